@@ -10,9 +10,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param dataDir directory of the store and its companion files; created if missing. A string,
  *     because an empty path would bind as the default and an unset variable would look like data
  *     loss
+ * @param wal where a hook is stored before its response: local, or dual for PostgreSQL as well
  */
 @ConfigurationProperties("highwater")
-public record HighwaterProperties(@DefaultValue("data") String dataDir) {
+public record HighwaterProperties(
+    @DefaultValue("data") String dataDir, @DefaultValue("local") WalMode wal) {
+  /** The values of {@code highwater.wal}. */
+  public enum WalMode {
+    LOCAL,
+    DUAL
+  }
+
   public HighwaterProperties {
     if (dataDir.isBlank()) {
       throw new IllegalArgumentException("highwater.data-dir must be a directory, not empty");

@@ -275,6 +275,16 @@ public final class Dispatcher implements DurableMarkListener {
     wake();
   }
 
+  /** Updates the counts after dead letters were durably imported. Thread-safe. */
+  public void deadLettersAdded(int sinkId, long rows, long bytes) {
+    lanes.deadLettersRemoved(sinkId, -rows, -bytes);
+  }
+
+  /** Resumes deliveries that the {@link DeliveryGate} held back. Thread-safe. */
+  public void gateOpened() {
+    wake();
+  }
+
   /** Applies a durable pause or resume. Running attempts finish. Thread-safe. */
   void setPaused(int sinkId, boolean paused) {
     lanes.setPaused(sinkId, paused);

@@ -97,7 +97,11 @@ public record Delivery(
   public enum State {
     PENDING((byte) 1),
     DELIVERED((byte) 2),
-    DEAD((byte) 3);
+    DEAD((byte) 3),
+    /** In a cluster: not delivered from this copy, which is kept until another is durable. */
+    STANDBY((byte) 4),
+    /** In a cluster: finished elsewhere, or durable in another copy. */
+    TRANSFERRED((byte) 5);
 
     private final byte code;
 

@@ -44,6 +44,12 @@ public enum IngestErrorCode {
       503,
       "A required call to the provider failed; the request was not stored."),
   CLAIM_UNAVAILABLE("claim_unavailable", 503, "The claimed body is temporarily unavailable."),
+  DATABASE_UNAVAILABLE(
+      "database_unavailable",
+      503,
+      "The cluster's database is unavailable; the request was not stored."),
+  OUTCOME_UNKNOWN(
+      "outcome_unknown", 504, "The request may have been stored, and may be delivered."),
   DRAINING("draining", 503, "This node is draining; the request was not stored.");
 
   private final String code;

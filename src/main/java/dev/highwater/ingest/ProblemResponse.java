@@ -143,6 +143,8 @@ public record ProblemResponse(
           SOURCE_UNUSABLE,
           OVERLOAD,
           STORE_UNAVAILABLE,
+          DATABASE_UNAVAILABLE,
+          OUTCOME_UNKNOWN,
           BACKLOG_FULL,
           QUARANTINE_FULL,
           DEAD_LETTERS_FULL,

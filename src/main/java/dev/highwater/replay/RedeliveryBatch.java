@@ -94,7 +94,7 @@ public final class RedeliveryBatch {
             new NewlyDueCount(candidate.sinkId(), -1, -candidate.bytes()),
             NewlyDueCount::plus);
       }
-      case DELIVERED -> {}
+      case DELIVERED, STANDBY, TRANSFERRED -> {}
     }
     return put(candidate, delivery.redelivered(at, replay));
   }
@@ -102,7 +102,7 @@ public final class RedeliveryBatch {
   private static PriorOutcome priorState(Delivery.State state) {
     return switch (state) {
       case PENDING -> PriorOutcome.WAITING;
-      case DELIVERED -> PriorOutcome.DELIVERED;
+      case DELIVERED, STANDBY, TRANSFERRED -> PriorOutcome.DELIVERED;
       case DEAD -> PriorOutcome.DEAD;
     };
   }

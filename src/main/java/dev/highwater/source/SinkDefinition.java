@@ -18,6 +18,11 @@ public record SinkDefinition(
     this(name, type, HookFilter.ALL, settings);
   }
 
+  /** Whether the sink has {@code order-by}. */
+  public boolean isOrdered() {
+    return settings.containsKey("order-by");
+  }
+
   /** Omits the settings, which may hold secrets. */
   @Override
   public String toString() {

@@ -19,8 +19,8 @@ public enum AggregateDeliveryStatus {
         case DEAD -> {
           return DEAD;
         }
-        case PENDING -> state = PENDING;
-        case DELIVERED -> {}
+        case PENDING, STANDBY -> state = PENDING;
+        case DELIVERED, TRANSFERRED -> {}
       }
     }
     return state;

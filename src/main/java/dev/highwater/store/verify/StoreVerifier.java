@@ -107,6 +107,7 @@ public final class StoreVerifier {
     switch (delivery.state()) {
       case DELIVERED -> findings.count(Kind.DELIVERED, 1);
       case PENDING -> findings.count(Kind.PENDING, 1);
+      case STANDBY, TRANSFERRED -> findings.count(Kind.OTHER, 1);
       case DEAD -> {
         findings.count(Kind.DEAD, 1);
         if (lease.get(ColumnFamily.INDEX, HookKeyCodec.dead(sinkId, delivery.due(), seq)) == null) {

@@ -1,0 +1,23 @@
+package dev.highwater.cluster.database;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.ConditionalOnCluster;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires the connection pools and the schema migration. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+@EnableConfigurationProperties(ClusterProperties.class)
+class DatabaseConfiguration {
+  @Bean
+  Database clusterDatabase(ClusterProperties properties) {
+    return new Database(properties);
+  }
+
+  @Bean
+  SchemaMigrator schemaMigrator(Database database) {
+    return new SchemaMigrator(database);
+  }
+}

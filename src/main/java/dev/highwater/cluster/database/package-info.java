@@ -1,0 +1,5 @@
+/** Connections, transactions and the schema. */
+@NullMarked
+package dev.highwater.cluster.database;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+/** Runs several nodes as one service on PostgreSQL ({@code wal: dual}). The only user of JDBC. */
+@NullMarked
+@ApplicationModule(
+    allowedDependencies = {
+      "config",
+      "hook",
+      "hook::*",
+      "store",
+      "store::*",
+      "queue",
+      "queue::*",
+      "source",
+      "source::*",
+      "sink",
+      "ingest::*",
+      "quarantine",
+      "dispatch",
+      "retention",
+      "retention::*",
+      "replay",
+      "replay::*"
+    })
+package dev.highwater.cluster;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

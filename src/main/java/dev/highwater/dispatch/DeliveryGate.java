@@ -1,0 +1,23 @@
+package dev.highwater.dispatch;
+
+import dev.highwater.hook.SourceRef;
+
+/**
+ * Holds back deliveries that may belong to another node. Read on the dispatch thread before
+ * attempts start, so it must not block. It may close at any time; after opening it, call {@link
+ * Dispatcher#gateOpened}.
+ */
+public interface DeliveryGate {
+  /** For {@code wal: local}. */
+  DeliveryGate OPEN = new DeliveryGate() {};
+
+  /** No delivery of a hook up to this seq starts; 0 for none, {@link Long#MAX_VALUE} for all. */
+  default long heldUpToSeq() {
+    return 0;
+  }
+
+  /** Whether this sink, which has {@code order-by}, may start deliveries. */
+  default boolean allowsOrdered(SourceRef source, String sink) {
+    return true;
+  }
+}
