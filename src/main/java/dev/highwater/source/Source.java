@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param allowFrom the accepted client addresses; empty for all
  * @param sinks at least one, with unique names
  * @param challenge the {@code WWW-Authenticate} value of its 401 responses, or null
+ * @param storesLocallyOnOutage whether hooks are acknowledged with one copy while the cluster's
+ *     database is unreachable
  */
 public record Source(
     SourceRef ref,
@@ -35,7 +37,8 @@ public record Source(
     RateLimits rateLimits,
     List<SinkDefinition> sinks,
     @Nullable String challenge,
-    BodyPathMissCounters pathMisses) {
+    BodyPathMissCounters pathMisses,
+    boolean storesLocallyOnOutage) {
 
   /** A source without HTTP authentication or body paths. */
   public Source(
@@ -63,7 +66,8 @@ public record Source(
         rateLimits,
         sinks,
         null,
-        BodyPathMissCounters.NONE);
+        BodyPathMissCounters.NONE,
+        false);
   }
 
   /** Returns the lower-case names of the headers that carry the secret itself. */

@@ -105,7 +105,18 @@ final class SourceFactory {
         limits,
         definitions,
         signing.challenge("highwater"),
-        new BodyPathMissCounters(dedupe.configuredPaths(), definitions));
+        new BodyPathMissCounters(dedupe.configuredPaths(), definitions),
+        storesLocallyOnOutage(key + ".on-outage", properties.onOutage()));
+  }
+
+  private static boolean storesLocallyOnOutage(String key, String policy) {
+    return switch (policy) {
+      case "refuse" -> false;
+      case "local" -> true;
+      default ->
+          throw new SourceConfigurationException(
+              key, "\"" + policy + "\" is not known; use refuse or local");
+    };
   }
 
   private static Provider provider(String key, SourceProperties properties) {

@@ -19,6 +19,8 @@ import org.springframework.util.unit.DataSize;
  * @param tolerance how far a timestamp may be from the clock; the provider's default unless set
  * @param onFailure what to do when verification fails: reject, quarantine, or flag to accept the
  *     hook marked as failed
+ * @param onOutage what to do while the cluster's database is unreachable: refuse, or local to
+ *     acknowledge hooks with one copy
  * @param dedupe the dedupe key and window; the provider's default unless set
  * @param methods the HTTP methods of hooks: POST, PUT, PATCH or DELETE
  * @param maxBody up to 64MB; 8MB or the provider's higher limit unless set
@@ -40,6 +42,7 @@ public record SourceProperties(
     List<ClientCertificateProperties> clientCertificates,
     @Nullable Duration tolerance,
     String onFailure,
+    String onOutage,
     @Nullable DedupeProperties dedupe,
     List<String> methods,
     @Nullable DataSize maxBody,
@@ -63,6 +66,7 @@ public record SourceProperties(
     type = type == null ? null : SettingValueParser.keyword(type);
     handshake = handshake == null ? null : SettingValueParser.keyword(handshake);
     onFailure = SettingValueParser.keyword(Objects.requireNonNullElse(onFailure, "reject"));
+    onOutage = SettingValueParser.keyword(Objects.requireNonNullElse(onOutage, "refuse"));
     methods = Objects.requireNonNullElse(methods, List.of("POST"));
 
     allowFrom = Objects.requireNonNullElse(allowFrom, List.of());

@@ -60,6 +60,7 @@ class ConfiguredSourcesTest {
         "secrets[1]            | file:           | cannot be read",
         "tolerance             | 5m              | signs no time",
         "on-failure            | drop            | use reject, quarantine or flag",
+        "on-outage             | drop            | use refuse or local",
         "dedupe.window         | -1s             | must be at most 365d",
         "dedupe.window         | 9999d           | must be at most 365d",
         "dedupe.window         | 10us            | at least 1ms",
@@ -345,6 +346,13 @@ class ConfiguredSourcesTest {
     source("on-failure", "flag");
     assertThat(a().verifier().strict().verify(request()))
         .isInstanceOf(RequestVerifier.Failed.class);
+  }
+
+  @Test
+  void storesLocallyOnOutageOnlyIfAsked() {
+    assertThat(a().storesLocallyOnOutage()).isFalse();
+    source("on-outage", "local");
+    assertThat(a().storesLocallyOnOutage()).isTrue();
   }
 
   @Test
