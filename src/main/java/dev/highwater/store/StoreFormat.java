@@ -27,14 +27,26 @@ public final class StoreFormat {
   }
 
   /**
-   * The format of this release. The first migration leads from 1 to 2. Only append; never change a
-   * released one.
+   * The format of a store that uses encryption or has joined a cluster. It only adds to format 1,
+   * so a store takes it on first use, and older releases can open the store until then.
    */
-  public static final StoreFormat CURRENT = new StoreFormat(List.of());
+  public static final long EXTENDED = 2;
+
+  /**
+   * The format of this release. The first migration leads from 1 to {@link #EXTENDED} and must be
+   * empty. Only append; never change a released one.
+   */
+  public static final StoreFormat CURRENT = new StoreFormat(List.of(), EXTENDED);
 
   private final List<Migration> migrations;
+  private final long newestReadable;
 
   StoreFormat(List<Migration> migrations) {
+    this(migrations, migrations.size() + 1L);
+  }
+
+  private StoreFormat(List<Migration> migrations, long newestReadable) {
+    this.newestReadable = newestReadable;
     this.migrations = List.copyOf(migrations);
   }
 
@@ -58,14 +70,14 @@ public final class StoreFormat {
       return;
     }
     long format = HookKeyCodec.numberOf(stored);
-    if (format < 1 || format > number()) {
+    if (format < 1 || format > newestReadable) {
       throw new StoreException(
           database
               + " has format "
               + format
               + "; this version reads format "
-              + number()
-              + (format > number() ? ": it was written by a newer version" : ""));
+              + newestReadable
+              + (format > newestReadable ? ": it was written by a newer version" : ""));
     }
     for (; format < number(); format++) {
       var batch = new StoreBatch();

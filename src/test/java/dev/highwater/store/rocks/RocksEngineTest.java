@@ -269,7 +269,7 @@ class RocksEngineTest {
     engine.write(batch, true);
     engine.close();
     assertThatThrownBy(this::open)
-        .hasMessageContaining("has format 7; this version reads format 1")
+        .hasMessageContaining("has format 7; this version reads format 2")
         .hasMessageContaining("newer version");
     assertThatThrownBy(this::open).as("it was closed again").hasMessageContaining("has format 7");
   }

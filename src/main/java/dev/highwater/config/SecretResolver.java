@@ -1,0 +1,90 @@
+package dev.highwater.config;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Resolves a secret from a literal or a {@code file:} reference. Errors never include the value.
+ */
+public final class SecretResolver {
+  private static final String FILE = "file:";
+
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  private static final int MAX_FILE_BYTES = 64 * 1024;
+
+  /** A lone variable reference, whose name is safe to report. */
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Z][A-Z0-9_]*)}");
+
+  private SecretResolver() {}
+
+  public static boolean namesFile(String configured) {
+    return configured.startsWith(FILE);
+  }
+
+  /**
+   * Returns the literal, or the file's text without its final newline. Either may be empty.
+   *
+   * @throws UnreadableSecretException if the file is unreadable or an unrendered template
+   */
+  public static String resolve(String setting, String configured) {
+    if (!namesFile(configured)) {
+      return configured;
+    }
+    String secret = readFile(setting, configured.substring(FILE.length()));
+    requireResolved(setting, secret);
+    return secret;
+  }
+
+  /**
+   * Refuses a value that is only a reference to a variable, as in a template that was not rendered.
+   *
+   * @throws UnreadableSecretException if there is one
+   */
+  private static void requireResolved(String setting, String value) {
+    Matcher variable = VARIABLE.matcher(value);
+    if (variable.matches()) {
+      throw new UnreadableSecretException(
+          setting, "the environment variable " + variable.group(1) + " is not set");
+    }
+  }
+
+  private static String readFile(String setting, String path) {
+    byte[] bytes;
+    try (InputStream file = Files.newInputStream(Path.of(path))) {
+      bytes = file.readNBytes(MAX_FILE_BYTES + 1);
+    } catch (NoSuchFileException e) {
+      throw new UnreadableSecretException(setting, "the file it names does not exist");
+    } catch (IOException | InvalidPathException e) {
+      // The cause is omitted because its message repeats the configured value.
+      String kind = e.getClass().getSimpleName();
+      throw new UnreadableSecretException(setting, "the file it names cannot be read: " + kind);
+    }
+    if (bytes.length > MAX_FILE_BYTES) {
+      throw new UnreadableSecretException(
+          setting, "the file it names is larger than " + MAX_FILE_BYTES + " bytes");
+    }
+    try {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return withoutNewline(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+    } catch (CharacterCodingException e) {
+      throw new UnreadableSecretException(setting, "the file it names is not UTF-8 text");
+    }
+  }
+
+  private static String withoutNewline(String text) {
+    if (text.endsWith("\r\n")) {
+      return text.substring(0, text.length() - 2);
+    }
+    return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
+  }
+}
