@@ -1,5 +1,6 @@
 package dev.highwater.operator.http;
 
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,14 @@ public final class ApiException extends RuntimeException {
     return new ApiException(HttpStatus.CONFLICT, "conflict", detail);
   }
 
-  /** The write path rejected the change; nothing was stored. */
+  /** The write path rejected the change and nothing was stored, unless the outcome is unknown. */
   public static ApiException refused(IntakeResult.Refused refusal, String detail) {
+    if (refusal.code() == IngestErrorCode.OUTCOME_UNKNOWN) {
+      return new ApiException(
+          HttpStatus.GATEWAY_TIMEOUT,
+          refusal.code().code(),
+          "The change may have been stored; check before you repeat it.");
+    }
     return new ApiException(
         HttpStatus.SERVICE_UNAVAILABLE, refusal.code().code(), detail, refusal.retryAfter());
   }
