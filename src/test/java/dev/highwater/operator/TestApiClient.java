@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Calls a running node and validates API responses with {@link OpenApiValidator}. */
-final class TestApiClient {
+public final class TestApiClient {
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private final HttpClient client =
@@ -29,29 +29,37 @@ final class TestApiClient {
     this.validate = validate;
   }
 
-  static TestApiClient forOperatorPort(int port) {
+  public static TestApiClient forOperatorPort(int port) {
     return new TestApiClient(port, true);
   }
 
   /** Returns a client for the public port, whose responses are not validated. */
-  static TestApiClient forPublicPort(int port) {
+  public static TestApiClient forPublicPort(int port) {
     return new TestApiClient(port, false);
   }
 
   /** An HTTP response with assertion helpers. */
-  record ApiResponse(HttpResponse<String> response) {
-    JsonNode json() {
+  public record ApiResponse(HttpResponse<String> response) {
+    public int status() {
+      return response.statusCode();
+    }
+
+    public String body() {
+      return response.body();
+    }
+
+    public JsonNode json() {
       return JSON.readTree(response.body());
     }
 
     /** Asserts the status, showing the body on failure. */
-    ApiResponse is(int status) {
+    public ApiResponse is(int status) {
       assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
       return this;
     }
 
     /** Asserts a problem document with this code and returns its detail. */
-    String problem(int status, String code) {
+    public String problem(int status, String code) {
       is(status);
       assertThat(response.headers().firstValue("content-type"))
           .contains("application/problem+json");
@@ -59,24 +67,24 @@ final class TestApiClient {
       return json().path("detail").asString();
     }
 
-    String tag() {
+    public String tag() {
       return response.headers().firstValue("etag").orElseThrow();
     }
   }
 
-  ApiResponse get(String path) {
+  public ApiResponse get(String path) {
     return call("GET", path, null);
   }
 
-  ApiResponse post(String path, @Nullable String body) {
+  public ApiResponse post(String path, @Nullable String body) {
     return call("POST", path, body);
   }
 
-  ApiResponse delete(String path) {
+  public ApiResponse delete(String path) {
     return call("DELETE", path, null);
   }
 
-  ApiResponse call(String method, String path, @Nullable String body, String... headers) {
+  public ApiResponse call(String method, String path, @Nullable String body, String... headers) {
     var request =
         HttpRequest.newBuilder(URI.create(base + path))
             .timeout(Duration.ofSeconds(60))

@@ -109,7 +109,7 @@ public final class TestBroker {
     }
   }
 
-  private static boolean hasDocker() {
+  public static boolean hasDocker() {
     try {
       return DockerClientFactory.instance().isDockerAvailable();
     } catch (RuntimeException e) {
