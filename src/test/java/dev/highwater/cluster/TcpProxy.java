@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -225,7 +226,7 @@ public final class TcpProxy implements AutoCloseable {
       }
       transaction.add(sql);
       if (sql.equals("COMMIT")) {
-        for (CommitFault fault : armed) {
+        for (CommitFault fault : List.copyOf(armed)) {
           if (transaction.stream().anyMatch(text -> text.contains(fault.sql))
               && armed.remove(fault)) {
             apply(fault);

@@ -1,5 +1,6 @@
 package dev.highwater.cluster;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -18,7 +19,8 @@ public record TestDatabase(InetSocketAddress address, String name) {
 
   /** The same database, reached through a proxy. */
   public TestDatabase via(TcpProxy proxy) {
-    return new TestDatabase(new InetSocketAddress("127.0.0.1", proxy.port()), name);
+    return new TestDatabase(
+        new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), proxy.port()), name);
   }
 
   public Connection connect() throws SQLException {

@@ -3,6 +3,7 @@ package dev.highwater.cluster;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.sink.TestBroker;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class TestPostgres implements AutoCloseable {
   }
 
   private TestPostgres(PostgresProcess process) {
-    this(new InetSocketAddress("127.0.0.1", process.port()), process);
+    this(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), process.port()), process);
   }
 
   /** Creates an empty database on the server that all tests of this JVM share. */
