@@ -1,6 +1,7 @@
 package dev.highwater.boot;
 
 import dev.highwater.dispatch.AttemptObserver;
+import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchWritePathAccess;
 import dev.highwater.dispatch.Dispatcher;
@@ -29,6 +30,7 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -207,8 +209,17 @@ class DeliveryConfiguration {
 
   @Bean
   DispatchLifecycle dispatchLifecycle(
-      Dispatcher dispatcher, RemovedSinkCache removed, ShutdownProperties shutdown) {
-    return new DispatchLifecycle(dispatcher, removed::contains, shutdown.attempts());
+      Dispatcher dispatcher,
+      RemovedSinkCache removed,
+      ObjectProvider<DeliveryGate> gate,
+      ObjectProvider<LiveMemberCount> members,
+      ShutdownProperties shutdown) {
+    return new DispatchLifecycle(
+        dispatcher,
+        removed::contains,
+        gate.getIfAvailable(() -> DeliveryGate.OPEN),
+        members.getIfAvailable(() -> LiveMemberCount.ONE),
+        shutdown.attempts());
   }
 
   @Bean

@@ -1,7 +1,9 @@
 package dev.highwater.boot;
 
+import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemovedSinkLookup;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
@@ -16,18 +18,27 @@ final class DispatchLifecycle implements SmartLifecycle {
 
   private final Dispatcher dispatcher;
   private final RemovedSinkLookup removed;
+  private final DeliveryGate gate;
+  private final LiveMemberCount members;
   private final Duration stopTimeout;
 
-  DispatchLifecycle(Dispatcher dispatcher, RemovedSinkLookup removed, Duration stopTimeout) {
+  DispatchLifecycle(
+      Dispatcher dispatcher,
+      RemovedSinkLookup removed,
+      DeliveryGate gate,
+      LiveMemberCount members,
+      Duration stopTimeout) {
     this.dispatcher = dispatcher;
     this.removed = removed;
+    this.gate = gate;
+    this.members = members;
     this.stopTimeout = stopTimeout;
   }
 
   @Override
   public void start() {
     try {
-      dispatcher.start(removed);
+      dispatcher.start(removed, gate, members);
     } catch (StoreException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }

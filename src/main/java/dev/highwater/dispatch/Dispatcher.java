@@ -10,6 +10,7 @@ import dev.highwater.queue.DurableMarkListener;
 import dev.highwater.queue.NewlyDueCount;
 import dev.highwater.queue.command.ErasedDelivery;
 import dev.highwater.sink.SinkFactory;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
@@ -84,6 +85,7 @@ public final class Dispatcher implements DurableMarkListener {
   private final LaneRegistry lanes;
 
   private final AtomicBoolean resumed = new AtomicBoolean();
+  private final AtomicBoolean gateOpened = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile @Nullable Thread thread;
   private volatile @Nullable Deadline stopping;
@@ -128,9 +130,9 @@ public final class Dispatcher implements DurableMarkListener {
     this.onFatal = onFatal;
   }
 
-  /** Calls {@link #start(RemovedSinkLookup)} with no explicitly removed sinks. */
+  /** Starts outside a cluster, with no explicitly removed sinks. */
   public void start() throws StoreException {
-    start(RemovedSinkLookup.NONE);
+    start(RemovedSinkLookup.NONE, DeliveryGate.OPEN, LiveMemberCount.ONE);
   }
 
   /**
@@ -141,7 +143,8 @@ public final class Dispatcher implements DurableMarkListener {
    * @throws IllegalArgumentException if a sink is misconfigured
    * @throws StoreException if the due rows cannot be read
    */
-  public void start(RemovedSinkLookup removed) throws StoreException {
+  public void start(RemovedSinkLookup removed, DeliveryGate gate, LiveMemberCount members)
+      throws StoreException {
     if (!started.compareAndSet(false, true)) {
       throw new IllegalStateException("the dispatcher was already started");
     }
@@ -157,7 +160,17 @@ public final class Dispatcher implements DurableMarkListener {
     }
     var scheduler =
         new DeliveryScheduler(
-            limits, store, queue, wallClock, random, observer, this::wake, stats, counters);
+            limits,
+            store,
+            queue,
+            wallClock,
+            random,
+            observer,
+            this::wake,
+            stats,
+            counters,
+            gate,
+            members);
     scheduler.deleteBreakerRows(oldBreakers);
     Thread dispatch =
         Thread.ofPlatform().name("highwater-dispatch").unstarted(() -> run(scheduler));
@@ -262,7 +275,8 @@ public final class Dispatcher implements DurableMarkListener {
   }
 
   /**
-   * Drops the deliveries of durably erased hooks, whatever the state of their sinks. Thread-safe.
+   * Drops deliveries that were durably erased or handed over to another node, whatever the state of
+   * their sinks. Thread-safe.
    */
   public void erased(List<ErasedDelivery> deliveries) {
     List<ErasedDelivery> orphaned =
@@ -277,11 +291,12 @@ public final class Dispatcher implements DurableMarkListener {
 
   /** Updates the counts after dead letters were durably imported. Thread-safe. */
   public void deadLettersAdded(int sinkId, long rows, long bytes) {
-    lanes.deadLettersRemoved(sinkId, -rows, -bytes);
+    lanes.deadLettersAdded(sinkId, rows, bytes);
   }
 
   /** Resumes deliveries that the {@link DeliveryGate} held back. Thread-safe. */
   public void gateOpened() {
+    gateOpened.set(true);
     wake();
   }
 
@@ -396,6 +411,9 @@ public final class Dispatcher implements DurableMarkListener {
     }
     for (DeliveryLane lane = lanes.poll(); lane != null; lane = lanes.poll()) {
       scheduler.drainMailbox(lane);
+    }
+    if (gateOpened.getAndSet(false)) {
+      scheduler.gateOpened();
     }
   }
 

@@ -45,7 +45,7 @@ final class LaneRegistry {
   private final ConcurrentMap<Integer, StoredBacklogCounter.Totals> orphaned =
       new ConcurrentHashMap<>();
 
-  /** Dead-letter totals at startup for sinks that have no lane yet. */
+  /** Dead-letter totals of sinks that have no lane yet. */
   private final ConcurrentMap<Integer, StoredBacklogCounter.Totals> dead =
       new ConcurrentHashMap<>();
 
@@ -251,6 +251,18 @@ final class LaneRegistry {
   /** Sets the dead-letter totals by sink id. Call before creating any lane. */
   void initDeadLetters(Map<Integer, StoredBacklogCounter.Totals> letters) {
     dead.putAll(letters);
+  }
+
+  synchronized void deadLettersAdded(int sinkId, long rows, long bytes) {
+    DeliveryLane lane = byId.get(sinkId);
+    if (lane != null) {
+      lane.stats().addDeadLetters(rows, bytes);
+    } else {
+      dead.merge(
+          sinkId,
+          new StoredBacklogCounter.Totals(rows, bytes, DeliveryLane.END),
+          StoredBacklogCounter.Totals::plus);
+    }
   }
 
   synchronized void deadLettersRemoved(int sinkId, long rows, long bytes) {

@@ -9,8 +9,10 @@ import dev.highwater.queue.HookSubmitter;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.CatchUrlDirectory;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.TenantLimitResolver;
 import java.time.Duration;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -79,8 +81,9 @@ class IngestConfiguration {
 
   @Bean
   @Fallback
-  RateLimiter rateLimiter(TenantLimitResolver limits) {
-    return new RateLimiter(System::nanoTime, limits);
+  RateLimiter rateLimiter(TenantLimitResolver limits, ObjectProvider<LiveMemberCount> members) {
+    return new RateLimiter(
+        System::nanoTime, limits, members.getIfAvailable(() -> LiveMemberCount.ONE));
   }
 
   @Bean

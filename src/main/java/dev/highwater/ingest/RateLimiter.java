@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.RateLimits;
 import dev.highwater.source.Source;
@@ -42,13 +43,16 @@ final class RateLimiter {
   private final Cache<SourceRef, Buckets> sources;
   private final Cache<Client, Buckets> clients;
   private final TenantLimitResolver tenantLimits;
+  private final LiveMemberCount members;
 
   /**
    * Creates a limiter with full buckets.
    *
    * @param tenantLimits overrides of the configured tenant limits
+   * @param members each member allows an equal share of every limit
    */
-  RateLimiter(LongSupplier nanoTime, TenantLimitResolver tenantLimits) {
+  RateLimiter(LongSupplier nanoTime, TenantLimitResolver tenantLimits, LiveMemberCount members) {
+    this.members = members;
     this.tenantLimits = tenantLimits;
     clock =
         new TimeMeter() {
@@ -77,14 +81,20 @@ final class RateLimiter {
 
   /** A limiter with the same clock and limits, and its own full buckets. */
   RateLimiter independentCopy() {
-    return new RateLimiter(clock::currentTimeNanos, tenantLimits);
+    return new RateLimiter(clock::currentTimeNanos, tenantLimits, members);
   }
 
   /** A client of one source. Clients with an unknown address share a key. */
   private record Client(SourceRef source, @Nullable InetAddress network) {}
 
-  /** The buckets of one key, replaced when {@code limit} changes. */
-  private record Buckets(RateLimit limit, @Nullable Bucket hooks, @Nullable Bucket bytes) {}
+  /** The buckets of one key, replaced when {@code limit} or {@code members} changes. */
+  private record Buckets(
+      RateLimit limit, int members, @Nullable Bucket hooks, @Nullable Bucket bytes) {
+
+    boolean isFor(RateLimit currentLimit, int currentMembers) {
+      return members == currentMembers && limit.equals(currentLimit);
+    }
+  }
 
   private record Consumed(Bucket bucket, long tokens) {}
 
@@ -130,7 +140,8 @@ final class RateLimiter {
     if (wait != null || bytes == 0) {
       return wait;
     }
-    return tryConsume(buckets.bytes(), Math.min(bytes, buckets.limit().burstBytes()), consumed);
+    long capacity = share(buckets.limit().burstBytes(), buckets.members());
+    return tryConsume(buckets.bytes(), Math.min(bytes, capacity), consumed);
   }
 
   private static @Nullable Duration tryConsume(
@@ -161,26 +172,36 @@ final class RateLimiter {
     if (limit == null) {
       return null;
     }
+    int live = members.get();
     Buckets known = all.get(key);
-    return known != null && known.limit().equals(limit)
+    return known != null && known.isFor(limit, live)
         ? known
         : all.compute(
-            key, (k, old) -> old != null && old.limit().equals(limit) ? old : bucketsOf(limit));
+            key, (k, old) -> old != null && old.isFor(limit, live) ? old : bucketsOf(limit, live));
   }
 
-  private Buckets bucketsOf(RateLimit limit) {
+  private Buckets bucketsOf(RateLimit limit, int live) {
     return new Buckets(
         limit,
-        bucketOf(limit.hooksPerSecond(), limit.burstHooks()),
-        bucketOf(limit.bytesPerSecond(), limit.burstBytes()));
+        live,
+        bucketOf(limit.hooksPerSecond(), limit.burstHooks(), live),
+        bucketOf(limit.bytesPerSecond(), limit.burstBytes(), live));
   }
 
-  private @Nullable Bucket bucketOf(long perSecond, long capacity) {
+  private static long share(long capacity, int members) {
+    return Math.max(1, capacity / members);
+  }
+
+  /** Divides the rate by stretching the period, which is exact even below one per second. */
+  private @Nullable Bucket bucketOf(long perSecond, long capacity, int live) {
     return perSecond == 0
         ? null
         : Bucket.builder()
             .addLimit(
-                limit -> limit.capacity(capacity).refillGreedy(perSecond, Duration.ofSeconds(1)))
+                limit ->
+                    limit
+                        .capacity(share(capacity, live))
+                        .refillGreedy(perSecond, Duration.ofSeconds(live)))
             .withCustomTimePrecision(clock)
             .build();
   }

@@ -230,13 +230,16 @@ final class DeliveredHookScanner {
     return deliveredIn(key, value) != null;
   }
 
-  /** Null if the delivery is pending, dead or corrupt. */
+  /** Null if the delivery is pending, dead, standby or corrupt. */
   private static @Nullable Delivery deliveredIn(byte[] key, byte[] value) {
     long seq = HookKeyCodec.seqOfDelivery(key);
     int sink = HookKeyCodec.sinkOfDelivery(key);
     try {
       Delivery delivery = DeliveryCodec.decode(seq, sink, value);
-      return delivery.state() == Delivery.State.DELIVERED ? delivery : null;
+      return switch (delivery.state()) {
+        case DELIVERED, TRANSFERRED -> delivery;
+        case PENDING, DEAD, STANDBY -> null;
+      };
     } catch (UnreadableValueException e) {
       log.error(
           "Retention found a corrupt delivery row of hook {} to sink {}; keeping the hook",

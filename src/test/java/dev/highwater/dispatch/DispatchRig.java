@@ -10,6 +10,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.queue.NewlyDueCount;
 import dev.highwater.queue.WatermarkSnapshot;
+import dev.highwater.queue.command.ErasedDelivery;
 import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.source.SinkDefinition;
@@ -53,6 +54,9 @@ public final class DispatchRig implements AutoCloseable {
 
   final AtomicLong wall = new AtomicLong(WALL);
   final AtomicInteger fatal = new AtomicInteger();
+  final AtomicInteger members = new AtomicInteger(1);
+  DeliveryGate gate = DeliveryGate.OPEN;
+  private final ErasureDispatchLock erasures = new ErasureDispatchLock();
 
   private final List<Dispatcher> abandoned = new ArrayList<>();
   private volatile WatermarkSnapshot marks = new WatermarkSnapshot(0, 0, START, START, 1, false);
@@ -129,7 +133,7 @@ public final class DispatchRig implements AutoCloseable {
     storeHandle = new RevocableStore(store);
     Dispatcher created = newDispatcher();
     dispatcher = created;
-    created.start(removed);
+    created.start(removed, gate, members::get);
     return created;
   }
 
@@ -138,8 +142,7 @@ public final class DispatchRig implements AutoCloseable {
     return new Dispatcher(
         limits,
         storeHandle,
-        new DispatchWritePathAccess(
-            this::marks, stamp::get, storeHandle, configured, new ErasureDispatchLock()),
+        new DispatchWritePathAccess(this::marks, stamp::get, storeHandle, configured, erasures),
         configured,
         List.of(configured),
         () -> Instant.ofEpochMilli(wall.get()),
@@ -354,6 +357,26 @@ public final class DispatchRig implements AutoCloseable {
         new WatermarkSnapshot(
             marks.appliedSeq(), marks.appliedSeq(), stamp.get(), stamp.get(), marks.epoch(), false);
     dispatcher().resumed();
+  }
+
+  /** Rewrites pending deliveries as a cluster does, without notifying the dispatcher. */
+  List<ErasedDelivery> handOver(int sinkId, List<Long> seqs, Delivery.State state) {
+    List<ErasedDelivery> cancelled = new ArrayList<>();
+    var batch = new StoreBatch();
+    erasures.begin();
+    try {
+      for (long seq : seqs) {
+        cancelled.add(new ErasedDelivery(sinkId, rows.delivery(seq, sinkId).due(), seq, 10, false));
+        batch.put(
+            ColumnFamily.DELIVERIES,
+            HookKeyCodec.delivery(seq, sinkId),
+            DeliveryCodec.encode(new Delivery(seq, sinkId, state, 0, stamp.get(), 0, "", null)));
+      }
+      write(batch);
+    } finally {
+      erasures.end();
+    }
+    return cancelled;
   }
 
   void setWritable(boolean yes) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.ingest.tomcat.PublicPortCustomizer;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.TenantLimitResolver;
 import java.io.IOException;
 import java.time.Duration;
@@ -78,7 +79,7 @@ public abstract class PublicPortFixture {
     /** Uses a frozen clock. */
     @Bean
     RateLimiter limiter() {
-      return new RateLimiter(() -> 0, TenantLimitResolver.CONFIGURED);
+      return new RateLimiter(() -> 0, TenantLimitResolver.CONFIGURED, LiveMemberCount.ONE);
     }
 
     @Bean

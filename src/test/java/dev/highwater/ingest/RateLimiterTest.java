@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,9 @@ class RateLimiterTest {
   private static final InetAddress OTHER = InetAddress.ofLiteral("203.0.113.2");
 
   private final AtomicLong clock = new AtomicLong();
-  private final RateLimiter limiter = new RateLimiter(clock::get, TenantLimitResolver.CONFIGURED);
+  private final AtomicInteger members = new AtomicInteger(1);
+  private final RateLimiter limiter =
+      new RateLimiter(clock::get, TenantLimitResolver.CONFIGURED, members::get);
 
   @Test
   void neverRejectsWithoutALimit() {
@@ -34,6 +37,24 @@ class RateLimiterTest {
       assertThat(limiter.tryConsume(free, ONE, 1 << 20)).isNull();
     }
     assertThat(limiter.clientCount()).isZero();
+  }
+
+  @Test
+  void membersShareTheRateAndTheBurst() {
+    RateLimit limit = hooks(2, 1);
+    for (Source source :
+        List.of(
+            source("a", "s", limit, null, null),
+            source("b", "s", null, limit, null),
+            source("c", "s", null, null, limit))) {
+      members.set(3);
+      assertThat(limiter.tryConsume(source, ONE, 0)).isNull();
+      assertThat(limiter.tryConsume(source, ONE, 0)).isEqualTo(Duration.ofMillis(1500));
+      members.set(1);
+      assertThat(limiter.tryConsume(source, ONE, 0)).isNull();
+      assertThat(limiter.tryConsume(source, ONE, 0)).isNull();
+      assertThat(limiter.tryConsume(source, ONE, 0)).isEqualTo(Duration.ofMillis(500));
+    }
   }
 
   @Test
@@ -53,7 +74,8 @@ class RateLimiterTest {
   @Test
   void tenantOverrideAppliesToAllItsSources() {
     var overriding =
-        new RateLimiter(clock::get, (tenant, limit) -> tenant.equals("a") ? hooks(1, 1) : limit);
+        new RateLimiter(
+            clock::get, (tenant, limit) -> tenant.equals("a") ? hooks(1, 1) : limit, members::get);
     assertThat(overriding.tryConsume(source("a", "free", null, null, null), ONE, 0)).isNull();
     assertThat(overriding.tryConsume(source("a", "other", hooks(9, 9), null, null), ONE, 0))
         .isNotNull();

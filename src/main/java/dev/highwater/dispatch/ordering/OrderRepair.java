@@ -208,7 +208,7 @@ public final class OrderRepair {
     private void promoteNext(StoreLease lease, Cursor cursor, OrderPosition head)
         throws StoreException {
       OrderPosition next = nextParked(cursor, head);
-      while (next != null && rows < ROWS_PER_CHUNK && isErased(lease, next.seq())) {
+      while (next != null && rows < ROWS_PER_CHUNK && isErasedOrHandedOver(lease, next.seq())) {
         rows++;
         queueUpdate(OrderingRowUpdate.finished(head.key(), next.seq()));
         lane.stats()
@@ -227,9 +227,11 @@ public final class OrderRepair {
               head.key(), new OrderHeadValue(row.seq(), row.seq() + 1, ruleId), row));
     }
 
-    private boolean isErased(StoreLease lease, long seq) throws StoreException {
-      return lease.get(ColumnFamily.DELIVERIES, HookKeyCodec.delivery(seq, lane.id())) == null
-          && lease.get(ColumnFamily.INDEX, HookKeyCodec.bySource(lane.source(), seq)) == null;
+    private boolean isErasedOrHandedOver(StoreLease lease, long seq) throws StoreException {
+      byte[] delivery = lease.get(ColumnFamily.DELIVERIES, HookKeyCodec.delivery(seq, lane.id()));
+      return delivery == null
+          ? lease.get(ColumnFamily.INDEX, HookKeyCodec.bySource(lane.source(), seq)) == null
+          : DeliveryCodec.isHandedOver(delivery);
     }
 
     /** A corrupt delivery counts as finished, so that it cannot block its key forever. */

@@ -1,6 +1,7 @@
 package dev.highwater.dispatch.scheduling;
 
 import dev.highwater.dispatch.DispatchProperties;
+import dev.highwater.source.LiveMemberCount;
 
 /**
  * Limits concurrent attempts and shares the capacity between tenants and sinks. Owned by the
@@ -29,12 +30,14 @@ final class AttemptConcurrencyLimiter {
   private static final int TENANT_SHARE_FACTOR = 3;
 
   private final DispatchProperties limits;
+  private final LiveMemberCount members;
   private final long maxBytes;
   private int running;
   private int rows;
   private long bytes;
 
-  AttemptConcurrencyLimiter(DispatchProperties limits) {
+  AttemptConcurrencyLimiter(DispatchProperties limits, LiveMemberCount members) {
+    this.members = members;
     this.limits = limits;
     this.maxBytes = limits.maxBytes().toBytes();
   }
@@ -43,8 +46,17 @@ final class AttemptConcurrencyLimiter {
     return running < limits.slots() && rows < limits.maxRows();
   }
 
-  boolean admits(AttemptSlotUsage tenant, AttemptSlotUsage sink, long length) {
-    return hasSlot() && admitsSlot(tenant, sink) && admitsBytes(tenant, sink, length);
+  boolean admits(AttemptSlotUsage tenant, DeliveryLane lane, long length) {
+    AttemptSlotUsage sink = lane.usage();
+    return hasSlot()
+        && sink.running() < capOf(lane)
+        && admitsSlot(tenant, sink)
+        && admitsBytes(tenant, sink, length);
+  }
+
+  /** Members share a sink's cap, except that only one of them delivers to an ordered sink. */
+  private int capOf(DeliveryLane lane) {
+    return lane.isOrdered() ? limits.perSink() : Math.max(1, limits.perSink() / members.get());
   }
 
   private boolean admitsSlot(AttemptSlotUsage tenant, AttemptSlotUsage sink) {
@@ -56,9 +68,7 @@ final class AttemptConcurrencyLimiter {
       return free > limits.slots() / 8;
     }
     int left = free - limits.slots() / 4;
-    return sink.running() < limits.perSink()
-        && sink.running() < left
-        && tenant.running() < TENANT_SHARE_FACTOR * left;
+    return sink.running() < left && tenant.running() < TENANT_SHARE_FACTOR * left;
   }
 
   private boolean admitsBytes(AttemptSlotUsage tenant, AttemptSlotUsage sink, long length) {

@@ -39,6 +39,7 @@ final class AttemptLauncher {
   private final AttemptExecutor attempts;
   private final OutcomeClassifier classifier;
   private final OutcomeWriter outcomes;
+  private final DeliveryGateEnforcer gate;
   private final Consumer<DeliveryLane> changed;
 
   /**
@@ -56,6 +57,7 @@ final class AttemptLauncher {
       AttemptExecutor attempts,
       OutcomeClassifier classifier,
       OutcomeWriter outcomes,
+      DeliveryGateEnforcer gate,
       Consumer<DeliveryLane> changed) {
     this.stamp = stamp;
     this.budget = budget;
@@ -66,6 +68,7 @@ final class AttemptLauncher {
     this.attempts = attempts;
     this.classifier = classifier;
     this.outcomes = outcomes;
+    this.gate = gate;
     this.changed = changed;
   }
 
@@ -92,17 +95,28 @@ final class AttemptLauncher {
       return false;
     }
     List<DueDelivery> toRequeue = new ArrayList<>();
+    List<DeliveryLane> refused = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       DueDelivery row = rows.get(i);
       DeliveryLane lane = row.lane();
       SinkInstance sinkInstance = lane.sinkInstance();
       // Checked after loading, so that no attempt starts on a sink that was replaced meanwhile.
       boolean isChanging = lane.mailbox().hasChange() || lane.keyOrder().isRepairing();
-      if (sinkInstance == null || isChanging || !start(row, sinkInstance, found.get(i))) {
+      // The gate may open meanwhile, and no row may overtake one that it refused.
+      if (sinkInstance == null || isChanging || refused.contains(lane)) {
+        toRequeue.add(row);
+      } else if (!(found.get(i) instanceof DeliveryLoader.Result.Erased) && !gate.allows(row)) {
+        refused.add(lane);
+        toRequeue.add(row);
+      } else if (!start(row, sinkInstance, found.get(i))) {
         toRequeue.add(row);
       }
     }
     putBack(toRequeue);
+    for (DeliveryLane lane : refused) {
+      gate.hold(lane);
+      changed.accept(lane);
+    }
     return true;
   }
 

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One sink's delivery queue: its scan position, the rows ready for a slot and those in flight.
  *
- * <p>Every due row below the <em>floor</em> is held in memory. A scan raises the floor to the first
- * unread row; new rows, retries and fence recovery lower it. After the last row it is {@link #END}.
- * Scans therefore skip the tombstones of past deliveries, and an empty lane is not scanned.
+ * <p>Every due row below the <em>floor</em> is in memory, or was skipped because of the {@link
+ * #gate}. A scan raises the floor to the first unread row; new rows, retries and fence recovery
+ * lower it. After the last row it is {@link #END}. Scans therefore skip the tombstones of past
+ * deliveries, and an empty lane is not scanned.
  *
  * <p>A lane has no sink before its first {@link PendingLaneUpdate} or after removal, when its rows
  * can only be dead-lettered.
@@ -63,6 +64,7 @@ public final class DeliveryLane {
   /** Whether the next attempt may start before it is due. */
   private boolean expedited;
 
+  private final LaneGateState gate = new LaneGateState();
   private final LaneMailbox mailbox = new LaneMailbox();
   private final LogSuppressor logSuppressor = new LogSuppressor();
 
@@ -120,6 +122,14 @@ public final class DeliveryLane {
   /** Whether each delivery must wait for the previous one to finish. */
   public boolean isSerial() {
     return sinkInstance != null && sinkInstance.order() instanceof OrderRule.Serial;
+  }
+
+  boolean isOrdered() {
+    return sinkInstance != null && !(sinkInstance.order() instanceof OrderRule.None);
+  }
+
+  LaneGateState gate() {
+    return gate;
   }
 
   /** Whether nothing is in flight. */
@@ -277,6 +287,7 @@ public final class DeliveryLane {
   boolean wantsRows() {
     return sinkInstance != null
         && !stats.isPaused()
+        && !gate.holdsAll()
         && floorAt != END
         && ready.size() < READY_LOW
         && sinkInstance.breaker().admits()
@@ -311,6 +322,7 @@ public final class DeliveryLane {
   boolean mayStart() {
     return sinkInstance != null
         && !stats.isPaused()
+        && !gate.holdsAll()
         && !ready.isEmpty()
         && sinkInstance.breaker().admits()
         && !keyOrder.isRepairing()
@@ -409,7 +421,7 @@ public final class DeliveryLane {
     stats.serial(isSerial());
     if (floorAt != 0) {
       long oldest = held.isEmpty() ? END : held.values().iterator().next().at();
-      stats.oldestDue(Math.min(oldest, floorAt));
+      stats.oldestDue(Math.min(oldest, Math.min(floorAt, gate.firstSkippedAt())));
     }
   }
 

@@ -14,9 +14,11 @@ import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,7 @@ final class DeliveryLoader {
     /** The delivery exists but its hook does not. */
     record Missing() implements Result {}
 
-    /** Neither the hook nor the delivery exists. */
+    /** Neither the hook nor the delivery exists, or the delivery was handed over. */
     record Erased() implements Result {}
 
     /** This read failed while others succeeded. */
@@ -77,7 +79,7 @@ final class DeliveryLoader {
   }
 
   /**
-   * Reads each row's delivery state without the body; empty if the hook was erased.
+   * Reads each row's delivery state without the body; empty if erased or handed over.
    *
    * @throws StoreException if any read fails
    */
@@ -90,7 +92,10 @@ final class DeliveryLoader {
       for (int i = 0; i < rows.size(); i++) {
         DueDelivery row = rows.get(i);
         byte[] delivery = deliveries.get(i);
-        boolean isGone = delivery == null && lease.get(ColumnFamily.INDEX, hookKey(row)) == null;
+        boolean isGone =
+            delivery == null
+                ? lease.get(ColumnFamily.INDEX, hookKey(row)) == null
+                : DeliveryCodec.isHandedOver(delivery);
         found.add(isGone ? Optional.empty() : Optional.of(deliveryOf(row, delivery)));
       }
       return found;
@@ -102,29 +107,44 @@ final class DeliveryLoader {
     rows.forEach(row -> row.erasureCount(ended));
   }
 
-  /** Returns the rows whose hooks were erased since they were loaded. */
+  /** Returns the rows that were erased or handed over since they were loaded. */
   Set<DueDelivery> erased(List<DueDelivery> rows) throws StoreException {
     long ended = erasures.completed();
     List<DueDelivery> stale = rows.stream().filter(row -> row.erasureCount() != ended).toList();
-    return stale.isEmpty() ? Set.of() : missing(stale, DeliveryLoader::hookKey);
+    if (stale.isEmpty()) {
+      return Set.of();
+    }
+    // Deliveries first: retention may delete a transferred hook between the two reads.
+    Set<DueDelivery> gone =
+        matching(
+            stale,
+            ColumnFamily.DELIVERIES,
+            DeliveryLoader::deliveryKey,
+            DeliveryCodec::isHandedOver);
+    gone.addAll(matching(stale, ColumnFamily.INDEX, DeliveryLoader::hookKey, Objects::isNull));
+    return gone;
   }
 
   /** Returns the rows whose due keys are absent from the store. */
   Set<DueDelivery> notDue(List<DueDelivery> rows) throws StoreException {
-    return missing(rows, DueDelivery::dueKey);
+    return matching(rows, ColumnFamily.INDEX, DueDelivery::dueKey, Objects::isNull);
   }
 
-  private Set<DueDelivery> missing(List<DueDelivery> rows, Function<DueDelivery, byte[]> key)
+  private Set<DueDelivery> matching(
+      List<DueDelivery> rows,
+      ColumnFamily family,
+      Function<DueDelivery, byte[]> key,
+      Predicate<byte @Nullable []> test)
       throws StoreException {
-    Set<DueDelivery> missing = new HashSet<>();
+    Set<DueDelivery> matches = new HashSet<>();
     try (var lease = store.lease()) {
-      var values = lease.multiGet(ColumnFamily.INDEX, rows.stream().map(key).toList());
+      var values = lease.multiGet(family, rows.stream().map(key).toList());
       for (int i = 0; i < rows.size(); i++) {
-        if (values.get(i) == null) {
-          missing.add(rows.get(i));
+        if (test.test(values.get(i))) {
+          matches.add(rows.get(i));
         }
       }
-      return missing;
+      return matches;
     }
   }
 
@@ -184,6 +204,9 @@ final class DeliveryLoader {
   }
 
   private static Result decode(DueDelivery row, Values values) {
+    if (DeliveryCodec.isHandedOver(values.delivery())) {
+      return new Result.Erased();
+    }
     byte[] hook = values.hook();
     if (hook == null) {
       return values.delivery() == null ? new Result.Erased() : new Result.Missing();

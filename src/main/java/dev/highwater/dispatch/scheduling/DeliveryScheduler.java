@@ -1,6 +1,7 @@
 package dev.highwater.dispatch.scheduling;
 
 import dev.highwater.dispatch.AttemptObserver;
+import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.DispatchWritePathAccess;
@@ -11,6 +12,7 @@ import dev.highwater.dispatch.ordering.OrderBlockedDelivery;
 import dev.highwater.dispatch.ordering.OrderRepair;
 import dev.highwater.dispatch.ordering.OrderingResultAdjuster;
 import dev.highwater.dispatch.ordering.OrderingRowUpdate;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.store.Store;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -56,6 +58,7 @@ public final class DeliveryScheduler {
   private final OutcomeClassifier classifier;
   private final OutcomeWriter outcomes;
   private final BreakerUpdater breakers;
+  private final DeliveryGateEnforcer gate;
   private final AttemptLauncher launcher;
   private final OrderRepair orderRepair;
   private final RemovedSinkDeadLetterer reaper;
@@ -76,10 +79,13 @@ public final class DeliveryScheduler {
       AttemptObserver observer,
       Runnable wake,
       DispatchStats stats,
-      ReplayOutcomeCounters counters) {
+      ReplayOutcomeCounters counters,
+      DeliveryGate deliveryGate,
+      LiveMemberCount members) {
+    this.gate = new DeliveryGateEnforcer(deliveryGate);
     this.stats = stats;
     this.stamp = queue.stamp();
-    this.budget = new AttemptConcurrencyLimiter(limits);
+    this.budget = new AttemptConcurrencyLimiter(limits, members);
     this.fairQueue = new RoundRobinLaneQueue(budget);
     this.scans = new LaneScanner(queue, new DueRowReader(store, queue.marks(), queue.stamp()));
     this.attempts = new AttemptExecutor(limits.slots(), wallClock, observer, wake);
@@ -100,6 +106,7 @@ public final class DeliveryScheduler {
             attempts,
             classifier,
             outcomes,
+            gate,
             this::changed);
     this.orderRepair = new OrderRepair(store, scans, outcomes);
     this.reaper = new RemovedSinkDeadLetterer(scans, loader, classifier, outcomes);
@@ -121,6 +128,10 @@ public final class DeliveryScheduler {
       case PendingLaneUpdate.Close close -> close(lane);
     }
     lane.takeWake();
+    if (lane.gate().holdsAll() && lane.mailbox().hasErased()) {
+      // Parked rows are deleted only in their turn. The next pending row holds the lane again.
+      gate.release(lane);
+    }
     reaper.takeErased(lane);
     if (lane.mailbox().takeProbeRequest()) {
       breakers.requestProbe(lane);
@@ -128,7 +139,12 @@ public final class DeliveryScheduler {
     changed(lane);
   }
 
+  public void gateOpened() {
+    gate.releaseOpened(this::changed);
+  }
+
   private void open(DeliveryLane lane, SinkInstance next) {
+    gate.release(lane);
     SinkInstance previous = lane.sinkInstance();
     if (previous == null) {
       // Rows read while the sink was removed may not be due yet.
@@ -148,6 +164,7 @@ public final class DeliveryScheduler {
   }
 
   private void close(DeliveryLane lane) {
+    gate.release(lane);
     SinkInstance previous = lane.sinkInstance();
     if (previous != null) {
       lane.close();

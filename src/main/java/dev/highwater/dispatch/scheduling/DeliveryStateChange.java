@@ -41,6 +41,6 @@ public sealed interface DeliveryStateChange {
   /** The hook is missing, so the delivery is dropped. */
   record Lost() implements DeliveryStateChange {}
 
-  /** The hook was erased, so the remaining due row is deleted. */
+  /** The hook was erased or the delivery handed over, so the remaining due row is deleted. */
   record Erased() implements DeliveryStateChange {}
 }

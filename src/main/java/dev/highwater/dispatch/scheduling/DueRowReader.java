@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
 final class DueRowReader {
   private static final Logger log = LoggerFactory.getLogger(DueRowReader.class);
 
+  /** Keeps a long backlog behind the delivery gate from delaying other lanes. */
+  private static final int MAX_SKIPPED_ROWS = 1_024;
+
   enum Result {
     /** The available rows were added to the lane. */
     READ,
@@ -105,6 +108,7 @@ final class DueRowReader {
 
     private void walk(StorageEngine.Cursor cursor, long visible, long durableSeq)
         throws StoreException {
+      int skipped = 0;
       while (cursor.next()) {
         HookKeyCodec.Position position = positionOf(cursor.key());
         if (position == null) {
@@ -125,6 +129,11 @@ final class DueRowReader {
         floorSeq = position.seq() + 1;
         if (heldRow != null) {
           heldRow.foundAt(position.at());
+        } else if (position.seq() <= lane.gate().heldUpToSeq()) {
+          lane.gate().skipped(position.at());
+          if (++skipped == MAX_SKIPPED_ROWS) {
+            return;
+          }
         } else {
           rows.add(new DueDelivery(lane, position.at(), position.seq(), lengthOf(cursor.value())));
         }

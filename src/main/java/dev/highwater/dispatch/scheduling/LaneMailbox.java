@@ -72,6 +72,10 @@ public final class LaneMailbox {
     erased.add(delivery);
   }
 
+  boolean hasErased() {
+    return !erased.isEmpty();
+  }
+
   @Nullable ErasedDelivery pollErased() {
     return erased.poll();
   }

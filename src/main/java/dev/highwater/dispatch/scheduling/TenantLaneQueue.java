@@ -49,7 +49,7 @@ final class TenantLaneQueue {
     for (int i = readyLanes.size(); i > 0 && taken == null; i--) {
       DeliveryLane lane = readyLanes.remove();
       // A lane whose sink was removed drops out of the queue here.
-      if (lane.mayStart() && budget.admits(usage, lane.usage(), lane.firstReady().length())) {
+      if (lane.mayStart() && budget.admits(usage, lane, lane.firstReady().length())) {
         taken = lane.takeReady();
         budget.acquire(usage, lane.usage(), taken.length());
       }

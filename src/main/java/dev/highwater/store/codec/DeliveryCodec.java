@@ -51,6 +51,22 @@ public final class DeliveryCodec {
     return writer.toBytesWithChecksum();
   }
 
+  /** Whether the row is standby or transferred; false if it is missing or damaged. */
+  public static boolean isHandedOver(byte @Nullable [] value) {
+    if (value == null
+        || value.length < 2
+        || (value[1] != Delivery.State.STANDBY.code()
+            && value[1] != Delivery.State.TRANSFERRED.code())) {
+      return false;
+    }
+    try {
+      ByteReader.value("a delivery", value, VERSION);
+      return true;
+    } catch (UnreadableValueException e) {
+      return false;
+    }
+  }
+
   private static String truncate(String error, int maxLength) {
     return error.length() > maxLength ? error.substring(0, maxLength) : error;
   }

@@ -7,6 +7,7 @@ import dev.highwater.dispatch.FakeSink;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.SinkPolicies;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.SinkDefinition;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Adding and removing tenants and lanes between turns. */
 class RoundRobinLaneQueueTest {
   private final AttemptConcurrencyLimiter budget =
-      new AttemptConcurrencyLimiter(DispatchProperties.defaults());
+      new AttemptConcurrencyLimiter(DispatchProperties.defaults(), LiveMemberCount.ONE);
   private final RoundRobinLaneQueue fairQueue = new RoundRobinLaneQueue(budget);
   private int ids;
 

@@ -1,0 +1,61 @@
+package dev.highwater.dispatch.scheduling;
+
+import dev.highwater.dispatch.DeliveryGate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Applies the {@link DeliveryGate} to lanes. The gate closes without notice, so it is checked
+ * before each attempt. A lane that was refused remembers that and offers no such row again until
+ * the gate opens. Owned by the dispatch thread.
+ */
+final class DeliveryGateEnforcer {
+
+  private final DeliveryGate gate;
+  private final Set<DeliveryLane> gated = new HashSet<>();
+
+  DeliveryGateEnforcer(DeliveryGate gate) {
+    this.gate = gate;
+  }
+
+  boolean allows(DueDelivery row) {
+    return row.seq() > heldUpToSeq(row.lane());
+  }
+
+  private long heldUpToSeq(DeliveryLane lane) {
+    long seq = gate.heldUpToSeq();
+    // In an ordered lane, newer hooks must not overtake the held ones.
+    return lane.isOrdered() && (seq > 0 || !gate.allowsOrdered(lane.source(), lane.name()))
+        ? Long.MAX_VALUE
+        : seq;
+  }
+
+  /** Holds back what the gate refuses. Call after the refused rows were put back. */
+  void hold(DeliveryLane lane) {
+    long seq = heldUpToSeq(lane);
+    gated.add(lane);
+    lane.gate().holdUpTo(seq);
+    if (seq != Long.MAX_VALUE && !lane.isOrdered()) {
+      lane.clearReady();
+    }
+  }
+
+  /** Lets the lane offer all its rows again. */
+  void release(DeliveryLane lane) {
+    if (gated.remove(lane)) {
+      lane.lowerFloor(lane.gate().release());
+    }
+  }
+
+  /** Releases the lanes for which the gate has opened further. The others are not rescanned. */
+  void releaseOpened(Consumer<DeliveryLane> changed) {
+    for (DeliveryLane lane : List.copyOf(gated)) {
+      if (heldUpToSeq(lane) < lane.gate().heldUpToSeq()) {
+        release(lane);
+        changed.accept(lane);
+      }
+    }
+  }
+}
