@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Runs the packaged jar as a separate process on random ports. Its home directory holds {@code
  * application.yml} and the data, which survive a restart.
  */
-final class HighwaterProcess implements AutoCloseable {
+public final class HighwaterProcess implements AutoCloseable {
   /** Allows for startup or draining a backlog on a busy machine. */
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
@@ -53,8 +53,8 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** A response from either port, with any status. */
-  record Response(int status, String contentType, String body) {
-    JsonNode json() {
+  public record Response(int status, String contentType, String body) {
+    public JsonNode json() {
       return JsonMapper.shared().readTree(body);
     }
   }
@@ -64,19 +64,20 @@ final class HighwaterProcess implements AutoCloseable {
    *
    * @param highwater the YAML below {@code highwater:}, not indented
    */
-  static void configure(Path home, String highwater) throws IOException {
+  public static void configure(Path home, String highwater) throws IOException {
     Files.writeString(
         home.resolve("application.yml"),
         BASE + "highwater:\n  data-dir: data\n" + highwater.indent(2));
   }
 
   /** Starts it and waits until it is ready. */
-  static HighwaterProcess start(Path home) throws IOException {
+  public static HighwaterProcess start(Path home) throws IOException {
     return start(home, Map.of());
   }
 
   /** Starts it and waits until it is ready. */
-  static HighwaterProcess start(Path home, Map<String, String> environment) throws IOException {
+  public static HighwaterProcess start(Path home, Map<String, String> environment)
+      throws IOException {
     HighwaterProcess started = launch(home, environment);
     try {
       started.awaitReady();
@@ -88,8 +89,8 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** Starts it and does not wait. */
-  static HighwaterProcess launch(Path home, Map<String, String> environment, String... arguments)
-      throws IOException {
+  public static HighwaterProcess launch(
+      Path home, Map<String, String> environment, String... arguments) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     // Not *.log: injected faults use that suffix to target the write-ahead log.
     Path output = Files.createTempFile(home, "output", ".txt");
@@ -124,7 +125,7 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** Waits until readiness is up. */
-  void awaitReady() {
+  public void awaitReady() {
     await()
         .atMost(MAX_WAIT)
         .pollInterval(Duration.ofMillis(50))
@@ -133,7 +134,7 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** The source's webhook URL. */
-  URI webhookUrl(String source) {
+  public URI webhookUrl(String source) {
     return URI.create("http://127.0.0.1:" + port(PUBLIC_PORT) + "/webhooks/" + source);
   }
 
@@ -143,7 +144,7 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** GETs a path of the operator port. */
-  Response operator(String path) throws IOException {
+  public Response operator(String path) throws IOException {
     return get(port(OPERATOR_PORT), path);
   }
 
@@ -156,7 +157,7 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** The health of a component: its {@code status} and {@code details}. */
-  JsonNode health(String component) throws IOException {
+  public JsonNode health(String component) throws IOException {
     return operator("/actuator/health").json().get("components").get(component);
   }
 
@@ -199,6 +200,10 @@ final class HighwaterProcess implements AutoCloseable {
             });
   }
 
+  public long pid() {
+    return process.pid();
+  }
+
   /** SIGTERM. */
   void terminate() {
     process.destroy();
@@ -218,7 +223,7 @@ final class HighwaterProcess implements AutoCloseable {
   }
 
   /** Standard output and error so far. */
-  String log() {
+  public String log() {
     try {
       return Files.readString(output, UTF_8);
     } catch (IOException e) {
