@@ -9,9 +9,13 @@ import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.retention.EraseOutcome;
-import dev.highwater.retention.HookEraser;
+import dev.highwater.retention.ErasureService;
+import dev.highwater.retention.ProviderEventId;
+import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -24,9 +28,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/hooks")
 final class ErasureController {
-  private final HookEraser erasure;
+  private final ErasureService erasure;
+  private final SourceDirectory sources;
 
-  ErasureController(HookEraser erasure) {
+  ErasureController(ErasureService erasure, SourceDirectory sources) {
+    this.sources = sources;
     this.erasure = erasure;
   }
 
@@ -35,9 +41,12 @@ final class ErasureController {
    *
    * @param hooks the number of hooks erased
    * @param next the cursor for the next request; absent when the scan is complete
+   * @param unconfirmedMembers with wal: dual, once complete: the members that may still hold a copy
+   *     and erase it when they reconnect
    */
   @OpenApiName("Erasure.Erased")
-  record ErasureResult(int hooks, @Nullable String next) {}
+  record ErasureResult(
+      int hooks, @Nullable String next, @Nullable List<String> unconfirmedMembers) {}
 
   /**
    * Permanently erases a hook and cancels its pending deliveries. Delivered, archived and backed-up
@@ -47,7 +56,8 @@ final class ErasureController {
   @DeleteMapping("/{id}")
   ErasureResult eraseOne(@PathVariable HookId id) throws StoreException {
     ErasureResult erased = done(erasure.eraseById(id));
-    if (erased.hooks() == 0) {
+    if (erased.hooks() == 0
+        && (erased.unconfirmedMembers() == null || erased.unconfirmedMembers().isEmpty())) {
       throw ApiException.notFound("There is no hook " + id + ".");
     }
     return erased;
@@ -82,9 +92,11 @@ final class ErasureController {
     }
     if (source != null && key != null && !key.isEmpty()) {
       SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
+      Source known = sources.find(ref);
+      byte[] id = DedupeKey.hashIfTooLong(key.getBytes(StandardCharsets.UTF_8));
       return done(
-          erasure.eraseByDedupeKey(
-              ref, DedupeKey.hashIfTooLong(key.getBytes(StandardCharsets.UTF_8))));
+          erasure.eraseByEventId(
+              new ProviderEventId(ref, id, known != null && known.dedupe().hasScopedEventIds())));
     }
     if (key != null || !SourceRef.isName(tenant)) {
       throw ApiException.invalid("tenant must be a valid name, and key must not be empty.");
@@ -94,8 +106,9 @@ final class ErasureController {
 
   private static ErasureResult done(EraseOutcome outcome) {
     return switch (outcome) {
-      case EraseOutcome.Done(var hooks, var next) ->
-          new ErasureResult(hooks, next.isPresent() ? Long.toString(next.getAsLong()) : null);
+      case EraseOutcome.Done(var hooks, var next, var unconfirmed) ->
+          new ErasureResult(
+              hooks, next.isPresent() ? Long.toString(next.getAsLong()) : null, unconfirmed);
       case EraseOutcome.Refused(var refusal) -> throw ConditionalRequests.refused(refusal);
     };
   }

@@ -7,6 +7,7 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.quarantine.QuarantineOperations;
 import dev.highwater.quarantine.QuarantinePage;
 import dev.highwater.quarantine.QuarantinePurgeOutcome;
 import dev.highwater.quarantine.QuarantineReleaseOutcome;
@@ -31,10 +32,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/quarantine")
 final class QuarantineController {
-  private final QuarantineService quarantine;
+  private final QuarantineOperations quarantine;
   private final HookRedactor secrets;
 
-  QuarantineController(QuarantineService quarantine, HookRedactor secrets) {
+  QuarantineController(QuarantineOperations quarantine, HookRedactor secrets) {
     this.quarantine = quarantine;
     this.secrets = secrets;
   }
@@ -203,7 +204,8 @@ final class QuarantineController {
   PurgeView purge(
       @RequestParam String tenant,
       @RequestParam String source,
-      @RequestParam(required = false) @Nullable String cursor) {
+      @RequestParam(required = false) @Nullable String cursor)
+      throws StoreException {
     return purged(
         quarantine
             .purge(TenantAndSourceNameParser.parse(tenant, source), ApiPage.parseCursor(cursor, 0))

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * fetch a certificate. Futures complete on the syncer thread. Messages never contain bodies or
  * headers.
  */
-public final class QuarantineService {
+public final class QuarantineService implements QuarantineOperations {
   /** The condition for releasing an entry. */
   public enum Requirement {
     /** It must pass verification now. */
@@ -102,6 +102,7 @@ public final class QuarantineService {
   }
 
   /** Lists entries across sources. A null tenant or source matches all. */
+  @Override
   public QuarantinePage list(
       @Nullable String tenant, @Nullable String source, long below, int limit)
       throws StoreException {
@@ -165,6 +166,7 @@ public final class QuarantineService {
    *
    * @throws UnreadableValueException if the entry is corrupt
    */
+  @Override
   public @Nullable QuarantineEntry read(HookId id) throws StoreException {
     // Read the mark first: after a rollback it would cover rows that were never acknowledged.
     var epoch = new StaleReadDetector(queue);
@@ -196,6 +198,7 @@ public final class QuarantineService {
    * fails. That hook is flagged and gets no dedupe key, so a forgery cannot suppress the real
    * event.
    */
+  @Override
   public CompletableFuture<QuarantineReleaseOutcome> release(HookId id, Requirement requirement)
       throws StoreException {
     return switch (checkEligibility(id, requirement, null)) {
@@ -213,7 +216,12 @@ public final class QuarantineService {
    */
   public ReleaseEligibility checkEligibility(
       HookId id, Requirement requirement, @Nullable HookId replay) throws StoreException {
-    QuarantineEntry entry = read(id);
+    return checkEntry(read(id), requirement, replay);
+  }
+
+  /** The same for an entry that the caller has read; null if it found none. */
+  public ReleaseEligibility checkEntry(
+      @Nullable QuarantineEntry entry, Requirement requirement, @Nullable HookId replay) {
     if (entry == null) {
       return new ReleaseEligibility.Ineligible(new QuarantineReleaseOutcome.NotFound());
     }
@@ -289,6 +297,7 @@ public final class QuarantineService {
    *
    * @return completes when durable, with zero rows if there is no such entry
    */
+  @Override
   public CompletableFuture<QuarantinePurgeOutcome> purge(HookId id) throws StoreException {
     QuarantineRow row = find(id);
     return row == null
@@ -304,6 +313,7 @@ public final class QuarantineService {
    * @param from 0 at first, then {@link QuarantinePurgeOutcome.Purged#next}
    * @return completes when durable
    */
+  @Override
   public CompletableFuture<QuarantinePurgeOutcome> purge(SourceRef source, long from) {
     long bytes = quota.usage(source).bytes();
     return purge(
@@ -332,8 +342,8 @@ public final class QuarantineService {
     return purged;
   }
 
-  /** Falls back to an index scan if the entry is corrupt. */
-  private @Nullable QuarantineRow find(HookId id) throws StoreException {
+  /** An entry's summary, or null. Falls back to an index scan if the entry is corrupt. */
+  public @Nullable QuarantineRow find(HookId id) throws StoreException {
     try {
       QuarantineEntry entry = read(id);
       return entry == null ? null : QuarantineRow.of(entry);

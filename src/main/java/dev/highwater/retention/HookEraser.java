@@ -15,14 +15,15 @@ import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
-import dev.highwater.store.codec.DedupeValue;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe. Calls block until the erasure is durable.
  */
-public final class HookEraser {
+public final class HookEraser implements ErasureService {
   private static final Logger log = LoggerFactory.getLogger(HookEraser.class);
 
   static final int MAX_ERASED_PER_CALL = 256;
@@ -79,6 +80,7 @@ public final class HookEraser {
    * @param from the seq to start at; 0 for the first call
    * @throws StoreException if the hooks cannot be read
    */
+  @Override
   public EraseOutcome eraseTenant(String tenant, long from) throws StoreException {
     long bytesRead = 0;
     List<IndexKeysToErase> found = new ArrayList<>();
@@ -120,6 +122,7 @@ public final class HookEraser {
    *
    * @throws StoreException if it cannot be read
    */
+  @Override
   public EraseOutcome eraseById(HookId id) throws StoreException {
     byte[] stored;
     try (StoreLease lease = store.lease()) {
@@ -133,24 +136,43 @@ public final class HookEraser {
     }
   }
 
-  /**
-   * Erases the hook that has that dedupe key, if it is within its window.
-   *
-   * @throws StoreException if it cannot be read
-   */
-  public EraseOutcome eraseByDedupeKey(SourceRef source, byte[] key) throws StoreException {
-    DedupeValue value;
+  @Override
+  public EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException {
+    Map<Long, HookId> copies = new HashMap<>();
     try (StoreLease lease = store.lease()) {
-      value =
-          DedupeValue.decodeOrNull(lease.get(ColumnFamily.INDEX, HookKeyCodec.dedupe(source, key)));
-      // A dedupe key can outlive its hook, which is no reason to search the index.
-      if (value == null
-          || (lease.get(ColumnFamily.INDEX, HookKeyCodec.bySource(source, value.seq())) == null
-              && CorruptionTolerantHookCursor.read(lease, value.seq()) == null)) {
-        return nothing();
+      event.findIn(lease, MAX_ERASED_PER_CALL).forEach(row -> copies.put(row.seq(), row.id()));
+    }
+    // Erased keys are gone, so the next call starts over.
+    return eraseCopies(
+        copies, copies.size() == MAX_ERASED_PER_CALL ? OptionalLong.of(0) : OptionalLong.empty());
+  }
+
+  /** Erases the durable hooks among these, given as ids by seq, in one write. */
+  public EraseOutcome eraseCopies(Map<Long, HookId> copies) throws StoreException {
+    return eraseCopies(copies, OptionalLong.empty());
+  }
+
+  private EraseOutcome eraseCopies(Map<Long, HookId> copies, OptionalLong next)
+      throws StoreException {
+    List<IndexKeysToErase> found = new ArrayList<>();
+    for (var copy : copies.entrySet()) {
+      long seq = copy.getKey();
+      if (seq <= queue.marks().durableSeq()) {
+        try (StoreLease lease = store.lease()) {
+          Hook hook = readOrNull(lease, seq);
+          if (hook == null || hook.content().id().equals(copy.getValue())) {
+            found.add(references(lease, seq, hook));
+          }
+        }
       }
     }
-    return eraseBySeq(value.seq());
+    IndexKeysToErase.search(store, found);
+    return found.isEmpty() ? nothing() : erase(found, next);
+  }
+
+  /** The stored hook, or null if it is missing or corrupt. */
+  public static @Nullable Hook readOrNull(StoreLease lease, long seq) throws StoreException {
+    return decodeOrNull(seq, CorruptionTolerantHookCursor.read(lease, seq));
   }
 
   /**
@@ -158,6 +180,7 @@ public final class HookEraser {
    *
    * @throws StoreException if the store cannot be read
    */
+  @Override
   public EraseOutcome eraseBySeq(long seq) throws StoreException {
     return single(seq, null);
   }
@@ -168,7 +191,7 @@ public final class HookEraser {
     }
     List<IndexKeysToErase> found;
     try (StoreLease lease = store.lease()) {
-      Hook hook = decodeOrNull(seq, CorruptionTolerantHookCursor.read(lease, seq));
+      Hook hook = readOrNull(lease, seq);
       if (hook != null && expected != null && !hook.content().id().equals(expected)) {
         throw new UnreadableValueException("the id leads to another hook");
       }

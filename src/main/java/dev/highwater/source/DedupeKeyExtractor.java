@@ -5,6 +5,7 @@ import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.signature.DedupeKeySpec;
+import dev.highwater.source.signature.ProviderSignatureSchemes;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +27,15 @@ public final class DedupeKeyExtractor implements DedupeRule {
   private final Function<UnverifiedRequest, DedupeKeySpec> keySelector;
   private final Duration window;
   private final List<BodyPath> configuredPaths;
+  private final boolean scopedEventIds;
+
+  /** Creates the rule of a provider's own keys. */
+  public DedupeKeyExtractor(ProviderSignatureSchemes provider, Duration window) {
+    this.keySelector = provider::keyOf;
+    this.window = window;
+    this.configuredPaths = List.of();
+    this.scopedEventIds = provider.variants().stream().anyMatch(variant -> isScoped(variant.key()));
+  }
 
   /**
    * Creates a rule.
@@ -46,6 +56,19 @@ public final class DedupeKeyExtractor implements DedupeRule {
     this.keySelector = keySelector;
     this.window = window;
     this.configuredPaths = paths(configured).distinct().toList();
+    this.scopedEventIds = false;
+  }
+
+  /** A part that serves as the whole key when the rest is absent identifies the event. */
+  private static boolean isScoped(DedupeKeySpec key) {
+    return key instanceof DedupeKeySpec.FirstOf(var keys)
+        && keys.getFirst() instanceof DedupeKeySpec.Join(var parts)
+        && parts.getFirst().equals(keys.getLast());
+  }
+
+  @Override
+  public boolean hasScopedEventIds() {
+    return scopedEventIds;
   }
 
   private static Stream<BodyPath> paths(DedupeKeySpec key) {

@@ -16,6 +16,11 @@ public interface DedupeRule {
    */
   @Nullable DedupeKey keyOf(VerifiedRequest request);
 
+  /** Whether a joined key is an event id followed by an optional scope. */
+  default boolean hasScopedEventIds() {
+    return false;
+  }
+
   /** The body paths that the user configured for it. */
   default List<BodyPath> configuredPaths() {
     return List.of();

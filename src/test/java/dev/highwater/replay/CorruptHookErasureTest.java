@@ -13,6 +13,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.queue.WritePathRig;
 import dev.highwater.retention.EraseOutcome;
 import dev.highwater.retention.HookEraser;
+import dev.highwater.retention.ProviderEventId;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
@@ -97,7 +98,7 @@ class CorruptHookErasureTest {
     EraseOutcome outcome =
         switch (by) {
           case "id" -> erasure.eraseById(hook.content().id());
-          case "key" -> erasure.eraseByDedupeKey(SOURCE, KEY);
+          case "key" -> erasure.eraseByEventId(new ProviderEventId(SOURCE, KEY, false));
           case "tenant" -> erasure.eraseTenant(SOURCE.tenant(), 0);
           default -> erasure.eraseBySeq(hook.seq());
         };

@@ -14,6 +14,7 @@ import dev.highwater.replay.deadletter.DeadLetterActionResult;
 import dev.highwater.replay.deadletter.DeadLetterQuery;
 import dev.highwater.retention.EraseOutcome;
 import dev.highwater.retention.HookEraser;
+import dev.highwater.retention.ProviderEventId;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreException;
@@ -175,9 +176,9 @@ class ErasedHooksTest {
             rig.path.submit(rig.path.content(SOURCE, "a", "k1", "POST"), ReplayRig.MAIN));
     assertThat(first).isInstanceOf(IntakeResult.Stored.class);
     rig.settle();
-    assertThat(erasure.eraseByDedupeKey(SOURCE, "k1".getBytes(UTF_8)))
+    assertThat(erasure.eraseByEventId(new ProviderEventId(SOURCE, "k1".getBytes(UTF_8), false)))
         .isEqualTo(new EraseOutcome.Done(1, OptionalLong.empty()));
-    assertThat(erasure.eraseByDedupeKey(SOURCE, "k1".getBytes(UTF_8)))
+    assertThat(erasure.eraseByEventId(new ProviderEventId(SOURCE, "k1".getBytes(UTF_8), false)))
         .isEqualTo(new EraseOutcome.Done(0, OptionalLong.empty()));
     assertThat(
             WritePathRig.get(

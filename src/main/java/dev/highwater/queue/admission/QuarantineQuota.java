@@ -179,7 +179,8 @@ public final class QuarantineQuota {
     return shared.getAsBoolean() ? maxBytes / 2 : maxBytes;
   }
 
-  private synchronized void add(SourceRef source, long rows, long bytes) {
+  /** Counts entries without checking the limits, such as those that another node accepted. */
+  public synchronized void add(SourceRef source, long rows, long bytes) {
     all = all.plus(rows, bytes);
     put(byTenant, source.tenant(), of(byTenant, source.tenant()).plus(rows, bytes));
     put(bySource, source, of(bySource, source).plus(rows, bytes));

@@ -51,7 +51,8 @@ public sealed interface DedupeKeySpec {
 
   /** A body field, joined with the {@code scope} field if that is present. */
   static DedupeKeySpec inBodyWithin(String path, String scope) {
-    return firstOf(join(inBody(path), inBody(scope)), inBody(path));
+    DedupeKeySpec id = inBody(path);
+    return firstOf(join(id, inBody(scope)), id);
   }
 
   static DedupeKeySpec join(DedupeKeySpec... keys) {

@@ -1,0 +1,18 @@
+package dev.highwater.retention;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.store.StoreException;
+
+/** Erases hooks on an operator's request. Thread-safe. Calls block until the erasure is durable. */
+public interface ErasureService {
+  EraseOutcome eraseById(HookId id) throws StoreException;
+
+  /** Erases the hook that listings show with that seq. */
+  EraseOutcome eraseBySeq(long seq) throws StoreException;
+
+  /** Erases the hooks of one event, if their dedupe keys are within the window. */
+  EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException;
+
+  /** Erases one batch. Start from 0 and call again while the result has a next seq. */
+  EraseOutcome eraseTenant(String tenant, long from) throws StoreException;
+}

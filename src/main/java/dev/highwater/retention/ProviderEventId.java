@@ -1,0 +1,105 @@
+package dev.highwater.retention;
+
+import dev.highwater.hook.DedupeKey;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.retention.objectstore.Sha256;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.DedupeValue;
+import dev.highwater.store.codec.HookKeyCodec;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * A provider's event id, and the dedupe keys made from it: the id alone, the id with the hash of
+ * the body, or the id with a scope such as an API version.
+ *
+ * @param scoped whether the source's joined keys start with the event id; otherwise their first
+ *     part may be shared by many events and must not match
+ */
+public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
+  private static final int HASH_BYTES = 32;
+
+  /** The ids that match a hook. */
+  public static List<ProviderEventId> allOf(Hook.Content hook) {
+    if (hook.dedupe() == null) {
+      return List.of();
+    }
+    byte[] key = hook.dedupe().bytes();
+    List<ProviderEventId> ids = new ArrayList<>();
+    int end = key.length - HASH_BYTES;
+    boolean hashed =
+        end > 0 && HexFormat.of().formatHex(key, end, key.length).equals(Sha256.of(hook.body()));
+    for (byte[] id : hashed ? List.of(key, Arrays.copyOf(key, end)) : List.of(key)) {
+      ids.add(new ProviderEventId(hook.source(), id, false));
+      ids.add(new ProviderEventId(hook.source(), id, true));
+    }
+    int first = key.length > Integer.BYTES ? ByteBuffer.wrap(key).getInt() : 0;
+    if (first > 0 && first < key.length - Integer.BYTES) {
+      ids.add(
+          new ProviderEventId(
+              hook.source(), Arrays.copyOfRange(key, Integer.BYTES, Integer.BYTES + first), true));
+    }
+    return ids;
+  }
+
+  public boolean matches(Hook.Content hook) {
+    return source.equals(hook.source())
+        && allOf(hook).stream()
+            .anyMatch(id -> id.scoped == scoped && Arrays.equals(id.bytes, bytes));
+  }
+
+  /** The starts of the dedupe rows with longer keys. Check their hooks with {@link #matches}. */
+  public List<byte[]> rowPrefixes() {
+    List<byte[]> prefixes = new ArrayList<>();
+    if (bytes.length + HASH_BYTES <= DedupeKey.MAX_BYTES) {
+      prefixes.add(rowPrefix(bytes, HASH_BYTES));
+    }
+    byte[] part =
+        ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).array();
+    // Rows sort by the key's length first, and the scope may have any.
+    for (int rest = 1; scoped && part.length + rest <= DedupeKey.MAX_BYTES; rest++) {
+      prefixes.add(rowPrefix(part, rest));
+    }
+    return prefixes;
+  }
+
+  private byte[] rowPrefix(byte[] start, int rest) {
+    byte[] row = HookKeyCodec.dedupe(source, Arrays.copyOf(start, start.length + rest));
+    return Arrays.copyOf(row, row.length - rest);
+  }
+
+  /** The dedupe rows of up to {@code limit} stored hooks that match. */
+  public List<DedupeValue> findIn(StoreLease lease, int limit) throws StoreException {
+    List<DedupeValue> found = new ArrayList<>();
+    DedupeValue exact =
+        DedupeValue.decodeOrNull(lease.get(ColumnFamily.INDEX, HookKeyCodec.dedupe(source, bytes)));
+    // A dedupe key can outlive its hook, which is no reason to search the index.
+    if (exact != null
+        && (lease.get(ColumnFamily.INDEX, HookKeyCodec.bySource(source, exact.seq())) != null
+            || CorruptionTolerantHookCursor.read(lease, exact.seq()) != null)) {
+      found.add(exact);
+    }
+    for (byte[] prefix : rowPrefixes()) {
+      byte[] end = Arrays.copyOf(prefix, prefix.length + DedupeKey.MAX_BYTES);
+      Arrays.fill(end, prefix.length, end.length, (byte) 0xFF);
+      try (var rows = lease.scan(ColumnFamily.INDEX, prefix, end, Direction.FORWARD)) {
+        while (found.size() < limit && rows.next()) {
+          DedupeValue row = DedupeValue.decodeOrNull(rows.value());
+          Hook hook = row == null ? null : HookEraser.readOrNull(lease, row.seq());
+          if (row != null && hook != null && matches(hook.content())) {
+            found.add(row);
+          }
+        }
+      }
+    }
+    return found;
+  }
+}
