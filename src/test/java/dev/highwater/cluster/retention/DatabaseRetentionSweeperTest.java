@@ -1,0 +1,156 @@
+package dev.highwater.cluster.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.TestDatabase;
+import dev.highwater.cluster.TestPostgres;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.retention.RetentionProperties;
+import dev.highwater.store.StoreException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.unit.DataSize;
+
+class DatabaseRetentionSweeperTest {
+  private static final int PENDING = 0;
+  private static final int DEAD = 1;
+  private static final int DISCARDED = 2;
+  private static final int DELIVERED = 3;
+
+  private static TestDatabase tables;
+  private static Database database;
+
+  @BeforeAll
+  static void connect() throws Exception {
+    tables = TestPostgres.newDatabase();
+    database =
+        new Database(
+            new ClusterProperties(
+                tables.url(),
+                TestPostgres.USER,
+                TestPostgres.PASSWORD,
+                "a",
+                Duration.ofSeconds(30)));
+    new SchemaMigrator(database).migrate();
+  }
+
+  @AfterAll
+  static void disconnect() {
+    database.close();
+  }
+
+  @BeforeEach
+  void clear() {
+    tables.execute(
+        """
+        TRUNCATE hw_hook, hw_delivery, hw_finished, hw_retention_batch;
+        UPDATE hw_retention SET bytes = 0; UPDATE hw_cluster SET purged_before = 0""");
+  }
+
+  @Test
+  void purgesOnlyHooksWhoseLastOutcomeIsOld() throws Exception {
+    for (String source : List.of("waiting", "dead", "recent", "discarded", "unarchived")) {
+      hooks(source, 1, 10, "{x,y}");
+      deliveries(source, "x", DELIVERED, 120);
+    }
+    deliveries("waiting", "y", PENDING, 120);
+    deliveries("dead", "y", DEAD, 120);
+    deliveries("recent", "y", DELIVERED, 1);
+    deliveries("discarded", "y", DISCARDED, 90);
+    deliveries("unarchived", "@archive", PENDING, 120);
+    hooks("unmatched", 1, 10, "{}");
+
+    assertThat(sweep()).containsExactly("dead", "recent", "unarchived", "waiting");
+    assertThat(tables.number("SELECT count(*) FROM hw_delivery")).isEqualTo(8);
+    assertThat(tables.number("SELECT purged_before FROM hw_cluster")).isEqualTo(1001);
+
+    tables.execute("UPDATE hw_delivery SET state = 3");
+    assertThat(sweep()).containsExactly("recent");
+  }
+
+  @Test
+  void aBacklogNeitherBlocksTheQueueNorStaysInIt() throws Exception {
+    hooks("waiting", 1_500, 10, "{x,y}");
+    deliveries("waiting", "x", DELIVERED, 180);
+    deliveries("waiting", "y", PENDING, 180);
+    hooks("finished", 1_500, 10, "{x}");
+    deliveries("finished", "x", DELIVERED, 120);
+
+    assertThat(sweep()).containsExactly("waiting");
+    assertThat(tables.number("SELECT count(*) FROM hw_retention_batch")).isZero();
+    assertThat(tables.number("SELECT bytes FROM hw_retention")).isZero();
+  }
+
+  @Test
+  void purgesTheOldestEarlyAboveTheSizeLimit() throws Exception {
+    for (int age = 1; age <= 4; age++) {
+      hooks("age-" + age, 1, 400_000, "{x}");
+      deliveries("age-" + age, "x", DELIVERED, age);
+    }
+    assertThat(sweep()).containsExactly("age-1", "age-2");
+  }
+
+  @Test
+  void postponesAHookThatARedeliveryHasLocked() throws Exception {
+    hooks("locked", 1, 10, "{x}");
+    deliveries("locked", "x", DELIVERED, 120);
+    try (var redelivery = tables.connect();
+        var statement = redelivery.createStatement()) {
+      redelivery.setAutoCommit(false);
+      statement.execute("SELECT FROM hw_hook FOR KEY SHARE");
+      assertThat(sweep()).containsExactly("locked");
+      redelivery.rollback();
+    }
+    assertThat(sweep()).isEmpty();
+  }
+
+  @Test
+  void expiresDedupeKeysAfterTheirWindow() throws Exception {
+    tables.execute(
+        """
+        INSERT INTO hw_dedupe_key
+        SELECT gen_random_uuid(), gen_random_uuid(), hw_now() - n * 600000, ''
+        FROM generate_series(-2, 1200) n""");
+    sweep();
+    assertThat(tables.number("SELECT count(*) FROM hw_dedupe_key")).isEqualTo(2);
+  }
+
+  /** Returns the sources that still have hooks. */
+  private static List<String> sweep() throws StoreException {
+    var sweeper =
+        new DatabaseRetentionSweeper(
+            database, new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)));
+    for (int sweeps = 0; sweeper.sweep(); sweeps++) {
+      assertThat(sweeps).isLessThan(20);
+    }
+    return tables.strings("SELECT DISTINCT source FROM hw_hook ORDER BY source");
+  }
+
+  private static void hooks(String source, int count, int bytes, String sinks) {
+    tables.execute(
+        """
+        INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
+        SELECT gen_random_uuid(), 1000, 1, 1, ?, 'default', ?, ?::text[], '' FROM generate_series(1, ?)""",
+        bytes,
+        source,
+        sinks,
+        count);
+  }
+
+  private static void deliveries(String source, String sink, int state, int minutesAgo) {
+    tables.execute(
+        """
+        INSERT INTO hw_delivery (hook_id, seq, body_bytes, sink, state, due)
+        SELECT id, seq, body_bytes, ?, ?, hw_now() - ? * 60000 FROM hw_hook WHERE source = ?""",
+        sink,
+        state,
+        minutesAgo,
+        source);
+  }
+}
