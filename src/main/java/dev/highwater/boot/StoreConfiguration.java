@@ -1,10 +1,12 @@
 package dev.highwater.boot;
 
+import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.store.BeforeStoreOpenTask;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreProperties;
 import dev.highwater.store.StoreService;
 import dev.highwater.store.StoreSettings;
+import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.rocks.RocksEngine;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,15 +25,21 @@ public class StoreConfiguration {
   }
 
   @Bean
-  StoreSettings storeSettings(StoreProperties properties, HighwaterProperties highwater) {
-    return properties.toSettings(highwater.directory());
+  StoreSettings storeSettings(
+      StoreProperties properties,
+      HighwaterProperties highwater,
+      Keyring keyring,
+      ObjectProvider<CheckOnlyModeMarker> checkOnly) {
+    return properties
+        .toSettings(highwater.directory())
+        .with(checkOnly.getIfAvailable() == null ? keyring : keyring.readOnly());
   }
 
   @Bean(destroyMethod = "close")
   StoreService storeService(
       StoreSettings settings, Clock wallClock, ObjectProvider<BeforeStoreOpenTask> preparations)
       throws StoreException {
-    for (BeforeStoreOpenTask preparation : preparations) {
+    for (BeforeStoreOpenTask preparation : preparations.orderedStream().toList()) {
       preparation.prepare();
     }
     var store = new StoreService(RocksEngine.factory(settings), settings, wallClock);

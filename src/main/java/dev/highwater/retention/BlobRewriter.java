@@ -113,7 +113,7 @@ final class BlobRewriter {
   }
 
   /** Reads on the writer's thread, so that a row deleted a moment ago is not brought back. */
-  private static List<Change> copyNext(StoreLease view, ColumnFamily family, Iterator<byte[]> keys)
+  static List<Change> copyNext(StoreLease view, ColumnFamily family, Iterator<byte[]> keys)
       throws StoreException {
     List<Change> copies = new ArrayList<>();
     long bytes = 0;

@@ -8,6 +8,7 @@ import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreService;
+import dev.highwater.store.StoreSettings;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,6 +43,16 @@ class RetentionConfiguration {
       ErasureDispatchLock erasures)
       throws StoreException {
     return new ErasedDataCompactor(settings, store, queue, writer, erasures, queue::stamp);
+  }
+
+  @Bean
+  BackgroundTaskLifecycle reencryptionLifecycle(
+      StoreService store,
+      StoreSettings settings,
+      WriteQueueStatusReader queue,
+      WriterService writer) {
+    var task = new StoreReencryptor(store, settings, queue, writer);
+    return new BackgroundTaskLifecycle(task::start, task::stop, task::isRunning);
   }
 
   @Bean

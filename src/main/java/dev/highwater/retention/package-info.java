@@ -11,6 +11,7 @@
       "hook",
       "store",
       "store::codec",
+      "store::encryption",
       "store::disk",
       "store::rocks",
       "queue",

@@ -1,5 +1,6 @@
 package dev.highwater.store;
 
+import dev.highwater.store.encryption.Keyring;
 import java.util.function.Consumer;
 
 /** The view of {@link StoreService} that other modules use. */
@@ -29,6 +30,11 @@ public interface Store {
    * Keep it short, as it delays a reopen.
    */
   void onTick(Runnable callback);
+
+  /** The keys of this store, for copies of its rows. Leases read and write plain text. */
+  default Keyring keyring() {
+    return Keyring.NONE;
+  }
 
   /** Increases by one at every open. */
   long generation();

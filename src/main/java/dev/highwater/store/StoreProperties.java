@@ -49,6 +49,7 @@ public record StoreProperties(
         writeBuffer.toBytes(),
         defaults.writeBuffers(),
         maxWal.toBytes(),
-        acceptLoss);
+        acceptLoss,
+        defaults.keyring());
   }
 }

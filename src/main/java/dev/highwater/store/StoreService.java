@@ -1,6 +1,7 @@
 package dev.highwater.store;
 
 import dev.highwater.store.disk.DiskSpaceMonitor;
+import dev.highwater.store.encryption.Keyring;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -214,6 +215,11 @@ public final class StoreService implements Store, AutoCloseable {
   @Override
   public void reopen() {
     gate.suspend();
+  }
+
+  @Override
+  public Keyring keyring() {
+    return settings.keyring();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.highwater.store;
 
+import dev.highwater.store.encryption.Keyring;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -20,6 +21,7 @@ import java.time.Duration;
  * @param writeBuffers memtables per family before writes stall
  * @param maxWalBytes log size at which the oldest rows are flushed
  * @param acceptLoss open although acknowledged hooks are missing
+ * @param keyring encrypts the secrets in the store
  */
 public record StoreSettings(
     Path directory,
@@ -34,7 +36,8 @@ public record StoreSettings(
     long writeBufferBytes,
     int writeBuffers,
     long maxWalBytes,
-    boolean acceptLoss) {
+    boolean acceptLoss,
+    Keyring keyring) {
 
   /** The setting that allows opening a store with acknowledged hooks missing. */
   public static final String ACCEPT_LOSS_KEY = "highwater.store.accept-loss";
@@ -74,7 +77,27 @@ public record StoreSettings(
         32 * MIB,
         4,
         128 * MIB,
-        false);
+        false,
+        Keyring.NONE);
+  }
+
+  /** Returns a copy with other encryption keys. */
+  public StoreSettings with(Keyring keys) {
+    return new StoreSettings(
+        directory,
+        minFreeBytes,
+        ballastBytes,
+        tick,
+        reopenMinInterval,
+        reopenBackoff,
+        reopenBackoffMax,
+        cacheBytes,
+        memtableBytes,
+        writeBufferBytes,
+        writeBuffers,
+        maxWalBytes,
+        acceptLoss,
+        keys);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.highwater.store;
 
+import dev.highwater.store.encryption.Keyring;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -60,6 +61,7 @@ public final class TestStoreSettings {
         MIB,
         StoreSettings.defaults(directory).writeBuffers(),
         16 * MIB,
-        acceptLoss);
+        acceptLoss,
+        Keyring.NONE);
   }
 }

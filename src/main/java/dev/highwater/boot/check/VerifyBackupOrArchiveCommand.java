@@ -1,6 +1,7 @@
 package dev.highwater.boot.check;
 
 import dev.highwater.boot.BindingConfiguration;
+import dev.highwater.boot.EncryptionConfiguration;
 import dev.highwater.retention.objectstore.BackupOrArchiveVerifier;
 import java.io.Console;
 import java.io.IOException;
@@ -26,7 +27,8 @@ public final class VerifyBackupOrArchiveCommand {
     boolean terminal =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     try (ConfigurableApplicationContext context =
-        new SpringApplicationBuilder(BindingConfiguration.class, kind)
+        new SpringApplicationBuilder(
+                BindingConfiguration.class, EncryptionConfiguration.class, kind)
             .web(WebApplicationType.NONE)
             .run(arguments)) {
       return context

@@ -1,7 +1,9 @@
 package dev.highwater.boot.check;
 
 import dev.highwater.boot.BindingConfiguration;
+import dev.highwater.boot.EncryptionConfiguration;
 import dev.highwater.boot.StoreConfiguration;
+import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreService;
 import dev.highwater.store.StoreSettings;
@@ -32,7 +34,13 @@ public final class VerifyStoreCommand {
     boolean terminal =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     try (ConfigurableApplicationContext context =
-        new SpringApplicationBuilder(BindingConfiguration.class, StoreConfiguration.class)
+        new SpringApplicationBuilder(
+                BindingConfiguration.class, EncryptionConfiguration.class, StoreConfiguration.class)
+            .initializers(
+                starting ->
+                    starting
+                        .getBeanFactory()
+                        .registerSingleton("checkOnly", new CheckOnlyModeMarker()))
             .web(WebApplicationType.NONE)
             .run(arguments)) {
       var settings = context.getBean(StoreSettings.class);

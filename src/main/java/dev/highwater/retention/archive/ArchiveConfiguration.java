@@ -14,6 +14,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
 import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -74,8 +75,8 @@ class ArchiveConfiguration {
   }
 
   @Bean
-  ArchiveReader archive(ArchiveProperties settings) {
-    return new ArchiveReader(settings.location(), settings.s3());
+  ArchiveReader archive(ArchiveProperties settings, Keyring keyring) {
+    return new ArchiveReader(settings.location(), settings.s3(), keyring);
   }
 
   private static @Nullable ObjectStore open(ArchiveProperties settings) {

@@ -3,6 +3,7 @@ package dev.highwater.retention.archive;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.retention.objectstore.ObjectStore;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArchiveCursor {
   private final ObjectStore objects;
+  private final Keyring keyring;
   private final SourceRef source;
   private final long from;
   private final long to;
@@ -22,9 +24,16 @@ public final class ArchiveCursor {
   private ArchivePosition position;
   private long scanned;
 
-  ArchiveCursor(ObjectStore objects, SourceRef source, long from, long to, ArchivePosition position)
+  ArchiveCursor(
+      ObjectStore objects,
+      Keyring keyring,
+      SourceRef source,
+      long from,
+      long to,
+      ArchivePosition position)
       throws IOException {
     this.objects = objects;
+    this.keyring = keyring;
     this.source = source;
     this.from = from;
     this.to = to;
@@ -70,7 +79,7 @@ public final class ArchiveCursor {
           finishSegment(segment);
           return new Skipped();
         }
-        open = stored.hooks();
+        open = stored.hooks(keyring);
         hooks = open;
       }
     }

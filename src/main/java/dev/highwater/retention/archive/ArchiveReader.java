@@ -4,6 +4,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ArchiveReader implements AutoCloseable {
   private final @Nullable StorageLocation location;
   private final S3Properties s3;
+  private final Keyring keyring;
   private @Nullable ObjectStore objects;
 
   /**
@@ -21,9 +23,10 @@ public final class ArchiveReader implements AutoCloseable {
    *
    * @param location null if archiving is disabled
    */
-  public ArchiveReader(@Nullable StorageLocation location, S3Properties s3) {
+  public ArchiveReader(@Nullable StorageLocation location, S3Properties s3, Keyring keyring) {
     this.location = location;
     this.s3 = s3;
+    this.keyring = keyring;
   }
 
   /**
@@ -47,7 +50,7 @@ public final class ArchiveReader implements AutoCloseable {
    */
   public ArchiveCursor hooks(SourceRef source, long from, long to, ArchivePosition position)
       throws IOException {
-    return new ArchiveCursor(open(), source, from, to, position);
+    return new ArchiveCursor(open(), keyring, source, from, to, position);
   }
 
   private synchronized ObjectStore open() throws IOException {

@@ -3,6 +3,7 @@ package dev.highwater.retention.archive;
 import dev.highwater.retention.objectstore.BackupOrArchiveVerifier;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,9 +14,11 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 @EnableConfigurationProperties(ArchiveProperties.class)
 public final class ArchiveVerifier implements BackupOrArchiveVerifier {
   private final ArchiveProperties settings;
+  private final Keyring keyring;
 
-  ArchiveVerifier(ArchiveProperties settings) {
+  ArchiveVerifier(ArchiveProperties settings, Keyring keyring) {
     this.settings = settings;
+    this.keyring = keyring;
   }
 
   @Override
@@ -67,9 +70,9 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
   }
 
   /** Returns the segment's size in bytes. */
-  private static long read(ObjectStore objects, SegmentName name) throws IOException {
+  private long read(ObjectStore objects, SegmentName name) throws IOException {
     try (SegmentReader segment = SegmentReader.open(objects, name)) {
-      SegmentReader.HookIterator hooks = segment.hooks();
+      SegmentReader.HookIterator hooks = segment.hooks(keyring);
       while (hooks.next() != null) {
         // Decoding verifies each hook's checksum.
       }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds an archive segment in memory. The {@linkplain SegmentHeader index} is followed by the
@@ -98,7 +99,7 @@ final class SegmentBuilder {
   }
 
   /** Finishes the segment, which covers seqs up to {@code last}. */
-  Segment seal(long generation, long last) {
+  Segment seal(long generation, long last, byte @Nullable [] keyHistory) {
     try {
       out.close();
     } catch (IOException e) {
@@ -111,7 +112,7 @@ final class SegmentBuilder {
                 (name, count) -> list.add(new SegmentHeader.SourceCount(tenant, name, count))));
     var index =
         new SegmentHeader(
-            SegmentHeader.FORMAT,
+            keyHistory == null ? SegmentHeader.FORMAT : SegmentHeader.ENCRYPTED_FORMAT,
             generation,
             first,
             last,
@@ -120,7 +121,8 @@ final class SegmentBuilder {
             hooks,
             list,
             compressed.size(),
-            compressed.sha256());
+            compressed.sha256(),
+            keyHistory);
     return new Segment(index, index.encode(), compressed);
   }
 }

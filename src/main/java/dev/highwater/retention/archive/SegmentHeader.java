@@ -2,10 +2,12 @@ package dev.highwater.retention.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param sources hook counts by source
  * @param length of the data after the header
  * @param sha256 of the data after the header
+ * @param keys the store's {@linkplain Keyring key history}, if the hooks are encrypted
  */
 record SegmentHeader(
     int format,
@@ -28,8 +31,10 @@ record SegmentHeader(
     long hooks,
     List<SourceCount> sources,
     long length,
-    String sha256) {
+    String sha256,
+    @JsonInclude(JsonInclude.Include.NON_NULL) byte @Nullable [] keys) {
   static final int FORMAT = 1;
+  static final int ENCRYPTED_FORMAT = 2;
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -38,9 +43,9 @@ record SegmentHeader(
 
   SegmentHeader {
     sources = List.copyOf(sources);
-    if (format != FORMAT) {
+    if (format != FORMAT && format != ENCRYPTED_FORMAT) {
       throw new IllegalArgumentException(
-          "it has format " + format + "; this version reads format " + FORMAT);
+          "it has format " + format + "; this version reads format " + ENCRYPTED_FORMAT);
     }
   }
 

@@ -6,7 +6,11 @@ import dev.highwater.hook.Hook;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
+import dev.highwater.store.encryption.Keyring;
+import dev.highwater.store.encryption.MissingKeyException;
+import dev.highwater.store.encryption.RowCipher;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -87,9 +91,9 @@ final class SegmentReader implements AutoCloseable {
    * Reads and verifies the data.
    *
    * @throws CorruptSegmentException if it is corrupt
-   * @throws IOException on a transient failure
+   * @throws IOException on a transient failure, or if its key is missing
    */
-  HookIterator hooks() throws IOException {
+  HookIterator hooks(Keyring keyring) throws IOException {
     // Allocated once: readNBytes(int) would hold a large segment twice.
     byte[] data = new byte[Math.toIntExact(index.length())];
     int length = in.readNBytes(data, 0, data.length);
@@ -104,15 +108,47 @@ final class SegmentReader implements AutoCloseable {
     } catch (UnreadableValueException e) {
       throw damaged(objects, name, e);
     }
-    return new HookIterator(data);
+    requireKey(keyring);
+    return new HookIterator(data, keyring);
+  }
+
+  /** A retired key is in the key history of the segments written after it. */
+  private void requireKey(Keyring keyring) throws IOException {
+    byte[] history = index.keys();
+    if (history == null || keyring.tryOpenHistory(history)) {
+      return;
+    }
+    long generation = -1;
+    for (SegmentName later : SegmentName.list(objects).reversed()) {
+      if (later.generation() != generation) {
+        try (SegmentReader last = open(objects, later)) {
+          generation = later.generation();
+          byte[] laterHistory = last.index.keys();
+          if (laterHistory != null
+              && keyring.tryOpenHistory(laterHistory)
+              && keyring.tryOpenHistory(history)) {
+            return;
+          }
+        } catch (CorruptSegmentException _) {
+          // The segment before it has a history too.
+        }
+      }
+    }
+    try {
+      keyring.openHistory(history);
+    } catch (MissingKeyException e) {
+      throw new IOException(e.messageAbout(name + " in " + objects), e);
+    }
   }
 
   /** Iterates over the segment's hooks in order, from memory. */
   final class HookIterator {
     private final DataInputStream rows;
+    private final Keyring keyring;
     private long left = index.hooks();
 
-    private HookIterator(byte[] data) throws IOException {
+    private HookIterator(byte[] data, Keyring keyring) throws IOException {
+      this.keyring = keyring;
       rows = new DataInputStream(new GZIPInputStream(new ByteArrayInputStream(data), 8192));
     }
 
@@ -124,7 +160,8 @@ final class SegmentReader implements AutoCloseable {
       left--;
       try {
         long seq = rows.readLong();
-        return HookCodec.decode(seq, rows.readNBytes(rows.readInt()));
+        byte[] row = rows.readNBytes(rows.readInt());
+        return HookCodec.decode(seq, RowCipher.decrypt(keyring, HookKeyCodec.hook(seq), row));
       } catch (IOException | IllegalArgumentException | UnreadableValueException e) {
         // The checksum matched, so an incompatible version wrote it.
         throw new CorruptSegmentException(

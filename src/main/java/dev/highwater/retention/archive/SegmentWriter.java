@@ -19,7 +19,10 @@ import dev.highwater.store.StoreLease;
 import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
+import dev.highwater.store.encryption.Keyring;
+import dev.highwater.store.encryption.RowCipher;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +134,7 @@ final class SegmentWriter {
       if (!isDue()) {
         return null;
       }
-      segment = builder.seal(generation, next - 1);
+      segment = builder.seal(generation, next - 1, keyHistory());
       sealedSegment = segment;
       uploaded = false;
     }
@@ -156,6 +159,15 @@ final class SegmentWriter {
             || store.isLowOnSpace()
             || queue.status().drain() != null
             || queue.stamp() - builder.from() >= settings.segmentAge().toMillis());
+  }
+
+  private byte @Nullable [] keyHistory() throws StoreException {
+    if (!store.keyring().isEnabled()) {
+      return null;
+    }
+    try (StoreLease lease = store.lease()) {
+      return lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.keyHistory());
+    }
   }
 
   private boolean isFull() {
@@ -203,7 +215,12 @@ final class SegmentWriter {
         builder.cover(hook.at());
         skipped.add(id);
       } else {
-        builder.add(hook, row);
+        Keyring keys = store.keyring();
+        builder.add(
+            hook,
+            keys.isEnabled()
+                ? RowCipher.encryptHook(keys.newest(), HookKeyCodec.hook(seq), row)
+                : row);
       }
     } catch (UnreadableValueException e) {
       log.error("Archive skipped corrupt hook {}", seq, e);
@@ -228,7 +245,7 @@ final class SegmentWriter {
         name.toString(), new UploadContent(segment.length(), segment::open).throttled(throttle))) {
       // Uploaded before a crash, or the response was lost. Accept it only if it verifies.
       try (var existing = SegmentReader.open(objects, name)) {
-        existing.hooks();
+        existing.hooks(store.keyring());
       }
     }
   }

@@ -2,9 +2,13 @@ package dev.highwater.retention.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.highwater.retention.objectstore.Sha256;
+import dev.highwater.store.encryption.Keyring;
+import dev.highwater.store.encryption.MissingKeyException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param madeAt the checkpoint time; hooks acknowledged later are not included
  * @param durableSeq everything up to this seq is included
  * @param nextSeq the first seq that is certainly not included
+ * @param key the id of the store's encryption key in hex, if it has one
  */
 record BackupManifest(
     int format,
@@ -27,9 +32,11 @@ record BackupManifest(
     Instant madeAt,
     long durableSeq,
     long nextSeq,
-    List<FileEntry> files) {
+    List<FileEntry> files,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String key) {
 
   static final int FORMAT = 1;
+  static final int ENCRYPTED_FORMAT = 2;
   private static final String FOLDER = "manifests/";
   private static final String FILES = "files/";
   private static final Pattern NAME = Pattern.compile("manifests/(\\d{10})-(\\d{10})");
@@ -60,9 +67,9 @@ record BackupManifest(
 
   BackupManifest {
     files = List.copyOf(files);
-    if (format != FORMAT) {
+    if (format != FORMAT && format != ENCRYPTED_FORMAT) {
       throw new IllegalArgumentException(
-          "it has format " + format + "; this version reads format " + FORMAT);
+          "it has format " + format + "; this version reads format " + ENCRYPTED_FORMAT);
     }
     if (files.stream().noneMatch(file -> file.name().equals("CURRENT"))) {
       throw new IllegalArgumentException("it has no file CURRENT");
@@ -100,6 +107,17 @@ record BackupManifest(
 
   String name() {
     return nameOf(generation, number);
+  }
+
+  /** Fails, naming the key, unless the restored store would open with these keys. */
+  void requireKey(Keyring keyring) throws IOException {
+    try {
+      if (key != null) {
+        keyring.key(HexFormat.fromHexDigitsToLong(key));
+      }
+    } catch (MissingKeyException e) {
+      throw new IOException(e.messageAbout("the backup " + name()), e);
+    }
   }
 
   long bytes() {

@@ -138,7 +138,8 @@ public final class BackupScheduler {
               checkpointDirectory(store),
               settings.keep(),
               new TransferBandwidthLimiter(settings.maxRate().toBytes(), this::checkMayContinue),
-              clock);
+              clock,
+              store.keyring());
     }
 
     void run() {

@@ -5,6 +5,7 @@ import dev.highwater.retention.objectstore.BackupOrArchiveVerifier;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,14 +22,16 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 @EnableConfigurationProperties(BackupProperties.class)
 public final class BackupVerifier implements BackupOrArchiveVerifier {
   private final BackupProperties settings;
+  private final Keyring keyring;
 
   /** The fault of each checked object by name; an empty string if it is intact. */
   private final Map<String, String> verdicts = new HashMap<>();
 
   private long bytes;
 
-  BackupVerifier(BackupProperties settings) {
+  BackupVerifier(BackupProperties settings, Keyring keyring) {
     this.settings = settings;
+    this.keyring = keyring;
   }
 
   @Override
@@ -59,6 +62,7 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
     BackupManifest backup;
     try {
       backup = BackupWriter.read(objects, name);
+      backup.requireKey(keyring);
     } catch (IOException e) {
       output.accept(name);
       return List.of(String.valueOf(e.getMessage()));

@@ -7,6 +7,7 @@ import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.retention.objectstore.TransferBandwidthLimiter;
 import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ final class BackupWriter {
   private final int keep;
   private final TransferBandwidthLimiter throttle;
   private final InstantSource clock;
+  private final Keyring keyring;
 
   /** The files of this generation's last backup, so that unchanged ones are not hashed again. */
   private Map<String, FileEntry> previousFiles = Map.of();
@@ -74,7 +76,8 @@ final class BackupWriter {
       Path checkpoint,
       int keep,
       TransferBandwidthLimiter throttle,
-      InstantSource clock) {
+      InstantSource clock,
+      Keyring keyring) {
     this.checkpointer = checkpointer;
     this.marks = marks;
     this.objects = objects;
@@ -82,6 +85,7 @@ final class BackupWriter {
     this.keep = keep;
     this.throttle = throttle;
     this.clock = clock;
+    this.keyring = keyring;
   }
 
   /**
@@ -106,13 +110,14 @@ final class BackupWriter {
           last == 0 ? Map.of() : filesOf(BackupManifest.nameOf(generation.generation(), last));
       var manifest =
           new BackupManifest(
-              BackupManifest.FORMAT,
+              keyring.isEnabled() ? BackupManifest.ENCRYPTED_FORMAT : BackupManifest.FORMAT,
               generation.generation(),
               last + 1,
               madeAt,
               before.durableSeq(),
               after.appliedSeq() + 1,
-              upload());
+              upload(),
+              keyring.isEnabled() ? keyring.newest().toString() : null);
       stillOwner.orThrow();
       if (!objects.putOrMatch(manifest.name(), UploadContent.of(manifest.encode()))) {
         throw new IOException("the backup " + manifest.name() + " was written by another node");

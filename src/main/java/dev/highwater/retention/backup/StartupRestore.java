@@ -190,6 +190,9 @@ final class StartupRestore implements BeforeStoreOpenTask {
               + ": true for one start to continue without them");
     }
     BackupManifest backup = newest == null ? null : BackupWriter.read(objects, newest);
+    if (backup != null) {
+      backup.requireKey(settings.keyring());
+    }
     StoreGeneration next = mine;
     if (next == null || !isMine || !next.restoring()) {
       long highestKnown = Math.max(last.firstNumber(), backup == null ? 1 : backup.nextSeq());

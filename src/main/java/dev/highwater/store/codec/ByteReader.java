@@ -98,6 +98,15 @@ final class ByteReader {
     return value;
   }
 
+  void skip(int length) {
+    require(length);
+    at += length;
+  }
+
+  int position() {
+    return at;
+  }
+
   boolean atEnd() {
     return at == end;
   }

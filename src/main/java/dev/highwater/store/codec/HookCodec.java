@@ -102,6 +102,35 @@ public final class HookCodec {
     return new HookId(reader.i64(), reader.i64());
   }
 
+  /**
+   * Where the body starts in a hook row. Does not verify the checksum.
+   *
+   * @throws UnreadableValueException if the row ends before that
+   */
+  public static int bodyOffset(byte[] value) {
+    var reader = ByteReader.key("a hook", value);
+    reader.u8();
+    return skipToBody(reader);
+  }
+
+  static int skipToBody(ByteReader reader) {
+    reader.skip(24); // at, id
+    reader.skip(reader.u8()); // tenant
+    reader.skip(reader.u8()); // source
+    reader.skip(reader.u8()); // method
+    reader.skip(reader.i32()); // target
+    reader.skip(9); // received-at, verification
+    reader.skip(reader.u8()); // client
+    int dedupeKey = reader.u8();
+    reader.skip(dedupeKey == 0 ? 0 : dedupeKey + Long.BYTES);
+    reader.skip(reader.u16() * Integer.BYTES); // sinks
+    for (int texts = 2 * reader.u16(); texts > 0; texts--) {
+      reader.skip(reader.i32());
+    }
+    reader.i32();
+    return reader.position();
+  }
+
   /** Reads what {@link #write} wrote. */
   static Hook read(ByteReader reader, long seq) {
     try {

@@ -16,7 +16,7 @@ public final class MetadataKeyCodec {
   /** Its keys are made by {@link AuditValue}. */
   static final byte AUDIT = 'a';
 
-  private static final byte UNDO = 'n';
+  public static final byte UNDO = 'n';
 
   private MetadataKeyCodec() {}
 
@@ -53,6 +53,16 @@ public final class MetadataKeyCodec {
   /** The secret key for claim checks. */
   public static byte[] claimKey() {
     return ascii("m:claims");
+  }
+
+  /** The key history of an encrypted store. */
+  public static byte[] keyHistory() {
+    return ascii("m:keys");
+  }
+
+  /** Present while rows await the newest key; the value is the seq below which hooks do. */
+  public static byte[] reencryptBelow() {
+    return ascii("m:reencrypt");
   }
 
   /** The archive position; an {@link ArchivePositionValue}. */

@@ -37,6 +37,14 @@ public final class QuarantineCodec {
     return writer.toBytesWithChecksum();
   }
 
+  /** Like {@link HookCodec#bodyOffset}. */
+  public static int bodyOffset(byte[] value) {
+    var reader = ByteReader.key("a quarantined request", value);
+    reader.skip(17); // version, seq, bytes
+    reader.skip(reader.u8()); // reason
+    return HookCodec.skipToBody(reader);
+  }
+
   /**
    * Decodes an entry.
    *

@@ -25,12 +25,27 @@ public final class Keyring {
   private static final byte[] HISTORY = "key history".getBytes(US_ASCII);
 
   private final List<EncryptionKey> configured;
+  private final boolean readOnly;
   private final Map<Long, EncryptionKey> byId = new ConcurrentHashMap<>();
 
   /** Takes the configured keys, newest first. */
   public Keyring(List<EncryptionKey> configured) {
+    this(configured, false);
+  }
+
+  private Keyring(List<EncryptionKey> configured, boolean readOnly) {
+    this.readOnly = readOnly;
     this.configured = List.copyOf(configured);
     configured.forEach(key -> byId.put(key.id(), key));
+  }
+
+  /** The same keys for inspecting a store, which then stays unencrypted or keeps its key. */
+  public Keyring readOnly() {
+    return new Keyring(configured, true);
+  }
+
+  boolean adoptsNewest() {
+    return isEnabled() && !readOnly;
   }
 
   public boolean isEnabled() {
@@ -80,6 +95,15 @@ public final class Keyring {
   public EncryptionKey openHistory(byte[] history) {
     keysOf(history).forEach(key -> byId.putIfAbsent(key.id(), key));
     return key(EncryptionKey.idOf(history));
+  }
+
+  /** Like {@link #openHistory}, but returns false if the current key is unknown. */
+  public boolean tryOpenHistory(byte[] history) {
+    boolean known = byId.containsKey(EncryptionKey.idOf(history));
+    if (known) {
+      openHistory(history);
+    }
+    return known;
   }
 
   /** Returns the history with {@link #newest} as its current key. */

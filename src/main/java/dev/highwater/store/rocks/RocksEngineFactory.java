@@ -12,6 +12,7 @@ import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.disk.DataDirectory;
+import dev.highwater.store.encryption.StoreEncryption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
     }
   }
 
-  private RocksEngine open(StorageEngine.DirectoryLock lock) throws StoreException {
+  private StorageEngine open(StorageEngine.DirectoryLock lock) throws StoreException {
     var recovery = new WalDataLossCheck(settings);
     recovery.removeLeftovers();
     long acknowledged = readMark();
@@ -115,9 +116,10 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
       EffectiveRocksOptions.of(settings.database()).verify();
       StoreFormat.CURRENT.checkAndMigrate(engine, settings.database());
       checkNothingIsMissing(engine, acknowledged);
+      StorageEngine usable = StoreEncryption.open(engine, settings.keyring(), settings.database());
       good = true;
       openedBefore = true;
-      return engine;
+      return usable;
     } catch (UnreadableValueException e) {
       throw new StoreException(
           "a marker of " + settings.database() + " is damaged: " + e.getMessage(), e);

@@ -8,6 +8,7 @@ import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.retention.objectstore.TransferBandwidthLimiter;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ public final class ArchiveRig {
 
   /** The archive of that directory, for reading. */
   public static ArchiveReader archive(Path directory) {
-    return new ArchiveReader(location(directory), NO_S3);
+    return new ArchiveReader(location(directory), NO_S3, Keyring.NONE);
   }
 
   private static StorageLocation location(Path directory) {

@@ -12,6 +12,7 @@ import dev.highwater.retention.objectstore.OwnerGeneration;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.ArchivePositionValue;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -242,7 +243,7 @@ class ArchiverTest {
 
   private List<String> archived() throws IOException {
     return ArchiveRig.bodies(
-        new ArchiveReader(new StorageLocation.Directory(location), ArchiveRig.NO_S3),
+        new ArchiveReader(new StorageLocation.Directory(location), ArchiveRig.NO_S3, Keyring.NONE),
         SOURCE,
         0,
         Long.MAX_VALUE);

@@ -9,6 +9,7 @@ import dev.highwater.retention.objectstore.LocalS3Server;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.S3Proxy;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.store.encryption.Keyring;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ class S3ArchiveTest {
         assertThat(writer.uploadIfDue(() -> {})).isNotNull();
       }
 
-      try (var archive = new ArchiveReader(location, server.access())) {
+      try (var archive = new ArchiveReader(location, server.access(), Keyring.NONE)) {
         assertThat(ArchiveRig.bodies(archive, SOURCE, 0, Long.MAX_VALUE)).containsExactly("a", "b");
       }
       List<String> output = new ArrayList<>();
@@ -47,7 +48,8 @@ class S3ArchiveTest {
               Duration.ofMinutes(15),
               true,
               server.access());
-      assertThat(new ArchiveVerifier(settings).run(output::add, bytes -> {})).isTrue();
+      assertThat(new ArchiveVerifier(settings, Keyring.NONE).run(output::add, bytes -> {}))
+          .isTrue();
       assertThat(output).singleElement().asString().contains("2 files", "2 hooks", "intact");
     }
   }

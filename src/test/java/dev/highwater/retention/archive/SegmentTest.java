@@ -15,6 +15,7 @@ import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.encryption.Keyring;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +61,7 @@ class SegmentTest {
   private static SegmentBuilder.Segment segment() {
     var draft = new SegmentBuilder(3);
     HOOKS.forEach(hook -> draft.add(hook, HookCodec.encode(hook)));
-    return draft.seal(2, 9);
+    return draft.seal(2, 9, null);
   }
 
   private static byte[] bytesOf(SegmentBuilder.Segment segment) throws IOException {
@@ -101,7 +102,7 @@ class SegmentTest {
   private static List<Hook> read(SegmentName name, byte[] bytes) throws IOException {
     List<Hook> hooks = new ArrayList<>();
     try (var stored = SegmentReader.open(new OneObject(bytes), name)) {
-      var rows = stored.hooks();
+      var rows = stored.hooks(Keyring.NONE);
       for (Hook hook = rows.next(); hook != null; hook = rows.next()) {
         hooks.add(hook);
       }
@@ -168,10 +169,10 @@ class SegmentTest {
   void newerFormatIsNamedInTheError() {
     SegmentHeader index = segment().index();
     byte[] json = new String(index.encode(), UTF_8).lines().toList().get(1).getBytes(UTF_8);
-    byte[] later = new String(json, UTF_8).replace("\"format\":1", "\"format\":2").getBytes(UTF_8);
+    byte[] later = new String(json, UTF_8).replace("\"format\":1", "\"format\":3").getBytes(UTF_8);
 
     assertThatThrownBy(() -> SegmentHeader.decode(Sha256.of(later), later))
-        .hasMessageContaining("it has format 2; this version reads format 1");
+        .hasMessageContaining("it has format 3; this version reads format 2");
   }
 
   @Test
@@ -187,7 +188,7 @@ class SegmentTest {
             new int[0]);
     var draft = new SegmentBuilder(1);
     draft.add(hook, HookCodec.encode(hook));
-    SegmentBuilder.Segment segment = draft.seal(1, 1);
+    SegmentBuilder.Segment segment = draft.seal(1, 1, null);
 
     Hook.Content read = read(segment.index().name(), bytesOf(segment)).getFirst().content();
 

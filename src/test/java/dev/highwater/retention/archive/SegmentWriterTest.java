@@ -17,6 +17,7 @@ import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -293,7 +294,7 @@ class SegmentWriterTest {
   private List<String> verified() throws IOException {
     List<String> output = new ArrayList<>();
     var settings = ArchiveRig.settings(directory.resolve("archive"));
-    new ArchiveVerifier(settings).run(output::add, bytes -> {});
+    new ArchiveVerifier(settings, Keyring.NONE).run(output::add, bytes -> {});
     return output;
   }
 

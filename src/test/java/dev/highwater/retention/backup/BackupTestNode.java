@@ -12,6 +12,7 @@ import dev.highwater.store.StoreSettings;
 import dev.highwater.store.TestStoreSettings;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.rocks.RocksEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ final class BackupTestNode implements AutoCloseable {
             settings.directory().resolve("backing-up"),
             keep,
             new TransferBandwidthLimiter(Long.MAX_VALUE / 4_000_000_000L, () -> {}),
-            InstantSource.system());
+            InstantSource.system(),
+            Keyring.NONE);
   }
 
   /** Runs the startup restore and opens the store. */

@@ -1,0 +1,212 @@
+package dev.highwater.retention;
+
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.command.ErasureCleanupRequest;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.StorageEngine;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreFailureKind;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.StoreService;
+import dev.highwater.store.StoreSettings;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.QuarantineKeyCodec;
+import dev.highwater.store.encryption.StoreEncryption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * After a store has taken a new key, writes its older rows again, which encrypts them with that
+ * key. The {@link ErasedDataCompactor} then removes the old values from the files.
+ *
+ * <p>Progress through the hooks is stored with each step. Secrets and the quarantine are small, so
+ * a restart repeats them. The thread {@code highwater-reencrypt} owns all state and ends with the
+ * work.
+ */
+final class StoreReencryptor {
+  private static final Logger log = LoggerFactory.getLogger(StoreReencryptor.class);
+  private static final int MAX_ROWS_PER_STEP = 256;
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private final StoreService store;
+  private final StoreSettings settings;
+  private final WriteQueueStatusReader queue;
+  private final ErasureCleanupWriter writes;
+  private final Thread thread =
+      Thread.ofPlatform().name("highwater-reencrypt").daemon().unstarted(this::run);
+
+  private boolean onlyHooksLeft;
+
+  StoreReencryptor(
+      StoreService store,
+      StoreSettings settings,
+      WriteQueueStatusReader queue,
+      WriterService writer) {
+    this.store = store;
+    this.settings = settings;
+    this.queue = queue;
+    this.writes = new ErasureCleanupWriter(writer);
+  }
+
+  void start() {
+    if (store.keyring().isEnabled()) {
+      thread.start();
+    }
+  }
+
+  void stop() throws InterruptedException {
+    thread.interrupt();
+    thread.join(STOP_TIMEOUT.toMillis());
+  }
+
+  boolean isRunning() {
+    return thread.isAlive();
+  }
+
+  private void run() {
+    boolean warned = false;
+    while (!thread.isInterrupted()) {
+      try {
+        reencrypt();
+        return;
+      } catch (StoreException | RuntimeException e) {
+        if (!warned && !thread.isInterrupted()) {
+          log.warn("Encrypting existing rows failed; will retry: {}", e.getMessage());
+          warned = true;
+        }
+        LockSupport.parkNanos(this, RETRY_DELAY.toNanos());
+      }
+    }
+  }
+
+  private void reencrypt() throws StoreException {
+
+    byte[] request;
+    try (StoreLease lease = store.lease()) {
+      request = lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.reencryptBelow());
+    }
+    if (request == null) {
+      return;
+    }
+    if (!onlyHooksLeft) {
+      log.info("Encrypting existing rows with key {}", store.keyring().newest());
+      rewriteSecrets();
+      rewriteQuarantine();
+      onlyHooksLeft = true;
+    }
+    long below = HookKeyCodec.numberOf(request);
+    while (below > 0) {
+      below = rewriteHooks(below);
+    }
+    log.info(
+        "Existing rows are encrypted with key {}; the next erasure clean-up removes their old values from the files",
+        store.keyring().newest());
+  }
+
+  /** Skips undo rows, which the clean-up deletes. */
+  private void rewriteSecrets() throws StoreException {
+    byte[] end = {(byte) 0xFF};
+    for (List<byte[]> page = keysAfter(ColumnFamily.DEFAULT, new byte[0], end);
+        !page.isEmpty();
+        page = keysAfter(ColumnFamily.DEFAULT, page.getLast(), end)) {
+      rewrite(
+          ColumnFamily.DEFAULT,
+          page.stream()
+              .filter(key -> key[0] != MetadataKeyCodec.UNDO)
+              .filter(key -> StoreEncryption.isEncrypted(ColumnFamily.DEFAULT, key))
+              .toList());
+    }
+  }
+
+  /** Goes by the index, because a scan of the entries stops at a corrupt one. */
+  private void rewriteQuarantine() throws StoreException {
+    byte[] start = HookKeyCodec.first(QuarantineKeyCodec.QUARANTINE);
+    byte[] end = HookKeyCodec.after(QuarantineKeyCodec.QUARANTINE);
+    for (List<byte[]> page = keysAfter(ColumnFamily.INDEX, start, end);
+        !page.isEmpty();
+        page = keysAfter(ColumnFamily.INDEX, page.getLast(), end)) {
+      rewrite(
+          ColumnFamily.QUARANTINE,
+          page.stream()
+              .map(key -> QuarantineKeyCodec.entry(QuarantineKeyCodec.indexRowOf(key).id()))
+              .toList());
+    }
+  }
+
+  private List<byte[]> keysAfter(ColumnFamily family, byte[] last, byte[] end)
+      throws StoreException {
+    try (StoreLease lease = store.lease();
+        var rows =
+            lease.scan(family, Arrays.copyOf(last, last.length + 1), end, Direction.FORWARD)) {
+      return nextKeys(rows);
+    }
+  }
+
+  /** Goes newest first, as retention deletes the oldest meanwhile. Returns 0 when done. */
+  private long rewriteHooks(long below) throws StoreException {
+    List<byte[]> keys;
+    try (StoreLease lease = store.lease();
+        var rows = new CorruptionTolerantHookCursor(lease, 0, below, Direction.BACKWARD)) {
+      keys = nextKeys(rows);
+    }
+    rewrite(ColumnFamily.HOOKS, keys);
+    long reached = keys.isEmpty() ? 0 : HookKeyCodec.seqOfHook(keys.getLast());
+    var progress =
+        new Change(
+            ColumnFamily.DEFAULT,
+            MetadataKeyCodec.reencryptBelow(),
+            reached == 0 ? null : HookKeyCodec.number(reached));
+    writes.commit(
+        view -> List.of(progress, ErasureCleanupRequest.afterErasure(view, queue.stamp())));
+    return reached;
+  }
+
+  private static List<byte[]> nextKeys(StorageEngine.Cursor rows) throws StoreException {
+    List<byte[]> keys = new ArrayList<>();
+    while (keys.size() < MAX_ROWS_PER_STEP && rows.next()) {
+      keys.add(rows.key());
+    }
+    return keys;
+  }
+
+  private void rewrite(ColumnFamily family, List<byte[]> keys) throws StoreException {
+    Iterator<byte[]> remaining = readable(family, keys).iterator();
+    while (remaining.hasNext()) {
+      // Stays above the level at which retention deletes hooks early.
+      store.files().requireSpace(settings.minFreeBytes());
+      long began = System.nanoTime();
+      writes.commit(view -> BlobRewriter.copyNext(view, family, remaining));
+      // Leaves at least half of the write path's time to intake.
+      LockSupport.parkNanos(this, System.nanoTime() - began);
+    }
+  }
+
+  /** Also warms the caches, so that the writer does not wait for the disk. */
+  private List<byte[]> readable(ColumnFamily family, List<byte[]> keys) throws StoreException {
+    List<byte[]> readable = new ArrayList<>();
+    for (byte[] key : keys) {
+      try (StoreLease lease = store.lease()) {
+        if (lease.get(family, key) != null) {
+          readable.add(key);
+        }
+      } catch (StoreException e) {
+        if (!StoreFailureKind.isCorruptBlob(e)) {
+          throw e;
+        }
+      }
+    }
+    return readable;
+  }
+}
