@@ -86,6 +86,11 @@ logging:
     org.apache.kafka: error
     org.apache.kafka.clients.NetworkClient: "off"
     software.amazon.awssdk: error
+    # These log statements with their values, and every broken connection. Highwater logs a database
+    # outage or a failed migration once.
+    org.postgresql: "off"
+    com.zaxxer.hikari: "off"
+    org.flywaydb: "off"
     # Logs every failed batch; Highwater logs a collector outage once.
     io.opentelemetry.exporter: "off"
     software.amazon.awssdk.request: "off"

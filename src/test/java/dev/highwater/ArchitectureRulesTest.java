@@ -89,12 +89,24 @@ class ArchitectureRulesTest {
   @Test
   void eachClientLibraryIsUsedByOnePackage() {
     Map.of(
-            "com.rabbitmq..", "dev.highwater.sink.rabbitmq..",
-            "io.nats..", "dev.highwater.sink.nats..",
-            "org.apache.kafka..", "dev.highwater.sink.kafka..",
-            "software.amazon.awssdk.services.sqs..", "dev.highwater.sink.sqs..",
-            "software.amazon.awssdk.services.s3..", "dev.highwater.retention.objectstore..",
-            "io.opentelemetry..", "dev.highwater.telemetry.trace..")
+            "com.rabbitmq..",
+            "dev.highwater.sink.rabbitmq..",
+            "org.postgresql..",
+            "dev.highwater.cluster.database..",
+            "com.zaxxer.hikari..",
+            "dev.highwater.cluster.database..",
+            "org.flywaydb..",
+            "dev.highwater.cluster.database..",
+            "io.nats..",
+            "dev.highwater.sink.nats..",
+            "org.apache.kafka..",
+            "dev.highwater.sink.kafka..",
+            "software.amazon.awssdk.services.sqs..",
+            "dev.highwater.sink.sqs..",
+            "software.amazon.awssdk.services.s3..",
+            "dev.highwater.retention.objectstore..",
+            "io.opentelemetry..",
+            "dev.highwater.telemetry.trace..")
         .forEach(
             (client, pkg) ->
                 check(
@@ -105,6 +117,18 @@ class ArchitectureRulesTest {
                         .dependOnClassesThat()
                         .resideInAPackage(client)
                         .because("an integration can be removed together with its library")));
+  }
+
+  @Test
+  void onlyTheClusterUsesJdbc() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.highwater.cluster..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("java.sql..", "javax.sql..")
+            .because("wal: local needs no database"));
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties({HighwaterProperties.class, EncryptionProperties.class})
 public class EncryptionConfiguration {
   @Bean
-  Keyring keyring(EncryptionProperties properties, HighwaterProperties highwater) {
+  public static Keyring keyring(EncryptionProperties properties, HighwaterProperties highwater) {
     Keyring keyring = properties.toKeyring();
     if (highwater.wal() == HighwaterProperties.WalMode.DUAL && !keyring.isEnabled()) {
       throw new IllegalArgumentException(

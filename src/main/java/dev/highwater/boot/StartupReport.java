@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.cluster.DualWalCondition;
 import dev.highwater.hook.BasePath;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.Source;
@@ -65,7 +66,9 @@ public final class StartupReport {
                 "8081")
             + "/console");
     lines.add(
-        "Each 2xx is sent after fdatasync of the write-ahead log in "
+        "Each 2xx is sent after "
+            + (DualWalCondition.isDual(environment) ? "a commit in PostgreSQL and " : "")
+            + "fdatasync of the write-ahead log in "
             + Path.of(environment.getRequiredProperty("highwater.data-dir"))
                 .toAbsolutePath()
                 .normalize()
@@ -74,6 +77,17 @@ public final class StartupReport {
   }
 
   List<String> warnings() {
+    List<String> warnings = new ArrayList<>(unverifiedSources());
+    if (!DualWalCondition.isDual(environment)
+        && environment.containsProperty("highwater.cluster.url")) {
+      warnings.add(
+          "highwater.cluster.url is set but highwater.wal is local: this node is not in a cluster"
+              + " and keeps one copy of each hook");
+    }
+    return warnings;
+  }
+
+  private List<String> unverifiedSources() {
     return sources.all().stream()
         .filter(source -> source.type().equals("none"))
         .map(

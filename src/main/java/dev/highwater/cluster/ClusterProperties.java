@@ -1,5 +1,6 @@
 package dev.highwater.cluster;
 
+import dev.highwater.config.SecretResolver;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Settings of {@code wal: dual}.
  *
- * @param url the database, as a JDBC URL or a postgres:// URI
+ * @param url the database, as a JDBC URL or a postgres:// URI, or file: and a path
  * @param username the database user, unless the URL names one
  * @param password that user's password, or file: and a path
  * @param node this node's label; the host name by default
@@ -30,6 +31,37 @@ public record ClusterProperties(
       throw new IllegalArgumentException(
           "highwater.cluster.takeover-after must be 2s to 1h, not " + takeoverAfter);
     }
+    if (node != null && !node.matches("\\P{Cntrl}{0,253}")) {
+      throw new IllegalArgumentException(
+          "highwater.cluster.node must be one line of at most 253 characters");
+    }
+  }
+
+  public boolean hasUrl() {
+    return url != null && !url.isBlank();
+  }
+
+  /**
+   * The URL, read from its file if it names one.
+   *
+   * @throws IllegalArgumentException if none is set
+   */
+  public String resolvedUrl() {
+    if (url == null || url.isBlank()) {
+      throw new IllegalArgumentException(
+          "highwater.wal: dual needs highwater.cluster.url, such as jdbc:postgresql://db/highwater");
+    }
+    return SecretResolver.resolve("highwater.cluster.url", url);
+  }
+
+  /** The password, read from its file if it names one. */
+  public @Nullable String resolvedPassword() {
+    return password == null ? null : SecretResolver.resolve("highwater.cluster.password", password);
+  }
+
+  /** How long a statement may run, or a transaction be idle. */
+  public Duration statementTimeout() {
+    return Duration.ofMillis(Math.min(takeoverAfter.toMillis() / 2, 5_000));
   }
 
   /** This node's label. */

@@ -37,6 +37,7 @@ public final class CheckSettingsCommand {
     var program = new SpringApplication(application);
     program.addInitializers(
         context -> validateOverridden(context.getEnvironment(), store),
+        context -> ClusterSettingsCheck.validateWithDatabase(context.getEnvironment()),
         context ->
             context.getBeanFactory().registerSingleton("settingsOnly", new CheckOnlyModeMarker()),
         context ->
@@ -47,12 +48,23 @@ public final class CheckSettingsCommand {
                     new MapPropertySource(
                         "trial",
                         Map.of(
-                            "server.port", "0",
-                            "management.server.port", "0",
-                            "highwater.data-dir", store.toString(),
-                            "highwater.store.ballast", "0",
-                            "highwater.store.min-free", "0",
-                            "highwater.shutdown.grace", "0s"))));
+                            "server.port",
+                            "0",
+                            "management.server.port",
+                            "0",
+                            "highwater.data-dir",
+                            store.toString(),
+                            // A trial node that joined would claim deliveries.
+                            "highwater.wal",
+                            "local",
+                            "highwater.cluster.url",
+                            "",
+                            "highwater.store.ballast",
+                            "0",
+                            "highwater.store.min-free",
+                            "0",
+                            "highwater.shutdown.grace",
+                            "0s"))));
     try (ConfigurableApplicationContext context = program.run(arguments)) {
       int sources = context.getBean(SourceDirectory.class).all().size();
       int sinks = context.getBean(Dispatcher.class).stats().sinks().size();

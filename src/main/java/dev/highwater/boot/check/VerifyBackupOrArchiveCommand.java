@@ -30,6 +30,7 @@ public final class VerifyBackupOrArchiveCommand {
         new SpringApplicationBuilder(
                 BindingConfiguration.class, EncryptionConfiguration.class, kind)
             .web(WebApplicationType.NONE)
+            .initializers(ClusterSettingsCheck::validate)
             .run(arguments)) {
       return context
           .getBean(kind)

@@ -42,6 +42,7 @@ public final class VerifyStoreCommand {
                         .getBeanFactory()
                         .registerSingleton("checkOnly", new CheckOnlyModeMarker()))
             .web(WebApplicationType.NONE)
+            .initializers(ClusterSettingsCheck::validate)
             .run(arguments)) {
       var settings = context.getBean(StoreSettings.class);
       IntegrityReport findings =

@@ -1,13 +1,11 @@
 package dev.highwater.cluster.database;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.store.StoreException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import javax.sql.DataSource;
+import java.time.Duration;
 
 /**
  * Runs transactions on the cluster's database. Thread-safe.
@@ -21,8 +19,9 @@ public final class Database implements AutoCloseable {
 
   private static final int MAX_CONNECTIONS = 8;
 
-  private final HikariDataSource shared;
-  private final HikariDataSource reserved;
+  private final PrimaryConnector connector;
+  private final ConnectionPool shared;
+  private final ConnectionPool reserved;
   private final String settings;
 
   /** The statements of one transaction. */
@@ -33,39 +32,32 @@ public final class Database implements AutoCloseable {
 
   /** Creates the pools without connecting. */
   public Database(ClusterProperties properties) {
-    long timeout = Math.min(properties.takeoverAfter().toMillis() / 2, 5_000);
-    shared = pool("highwater-database", MAX_CONNECTIONS, properties, timeout);
-    reserved = pool("highwater-member", 1, properties, timeout);
+    long timeout = properties.statementTimeout().toMillis();
+    Duration borrowTimeout = Duration.ofMillis(Math.min(timeout, 2_000));
+    connector = new PrimaryConnector(properties);
+    shared = new ConnectionPool("highwater-database", MAX_CONNECTIONS, connector, borrowTimeout);
+    reserved = new ConnectionPool("highwater-member", 1, connector, borrowTimeout);
+    // A server's defaults could change the isolation or hide the warning that commit() looks for.
     // Queue tables change size faster than their statistics, and a plan that scans is then kept.
     settings =
         """
+        SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
         SELECT set_config('statement_timeout', '%1$d', true), set_config('lock_timeout', '%2$d', true),
           set_config('idle_in_transaction_session_timeout', '%1$d', true),
           set_config('synchronous_commit', 'on', true), set_config('application_name', '%3$s', true),
           set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
           set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true),
-          set_config('jit', 'off', true)"""
+          set_config('jit', 'off', true), set_config('client_min_messages', 'warning', true)"""
             .formatted(timeout, timeout / 2, TRANSACTION_NAME);
   }
 
-  private static HikariDataSource pool(
-      String name, int size, ClusterProperties properties, long timeout) {
-    var config = new HikariConfig();
-    config.setPoolName(name);
-    config.setJdbcUrl(properties.url());
-    config.setUsername(properties.username());
-    config.setPassword(properties.password());
-    config.setMaximumPoolSize(size);
-    config.setMinimumIdle(0);
-    config.setAutoCommit(false);
-    config.setInitializationFailTimeout(-1);
-    config.setConnectionTimeout(Math.min(timeout, 2_000));
-    config.setValidationTimeout(Math.min(timeout, 1_000));
-    config.addDataSourceProperty("socketTimeout", Long.toString(timeout / 1000 + 1));
-    config.addDataSourceProperty("targetServerType", "primary");
-    config.addDataSourceProperty("ApplicationName", "highwater");
-    config.addDataSourceProperty("logServerErrorDetail", "false");
-    return new HikariDataSource(config);
+  /**
+   * Checks the settings without connecting.
+   *
+   * @throws IllegalArgumentException if they are invalid
+   */
+  public static void validate(ClusterProperties properties) {
+    var _ = new PrimaryConnector(properties);
   }
 
   /**
@@ -82,29 +74,44 @@ public final class Database implements AutoCloseable {
     return run(reserved, work);
   }
 
-  private <T> T run(DataSource pool, Work<T> work) throws StoreException {
+  private <T> T run(ConnectionPool pool, Work<T> work) throws StoreException {
+    Connection borrowed;
+    try {
+      borrowed = pool.borrow();
+    } catch (SQLException e) {
+      throw new DatabaseException(e, false);
+    }
     boolean committing = false;
-    // The pool rolls back a connection that is returned uncommitted.
-    try (Connection connection = pool.getConnection()) {
+    try (Connection connection = borrowed) {
       var transaction = new Transaction(connection);
       transaction.update(settings);
       T result = work.run(transaction);
-      connection.clearWarnings();
       committing = true;
-      connection.commit();
-      SQLWarning warning = connection.getWarnings();
-      if (warning != null) {
-        // A cancelled wait for the synchronous standby succeeds with only a warning.
-        throw warning;
-      }
+      commit(connection);
       return result;
     } catch (SQLException e) {
-      throw new DatabaseException(e, committing);
+      var failure = new DatabaseException(e, committing);
+      if (failure.isServerLost()) {
+        // Otherwise each idle connection would cost a timeout, or stay with a former primary.
+        pool.evictAll();
+      }
+      throw failure;
     }
   }
 
-  DataSource dataSource() {
-    return shared;
+  static void commit(Connection connection) throws SQLException {
+    connection.clearWarnings();
+    connection.commit();
+    SQLWarning warning = connection.getWarnings();
+    if (warning != null) {
+      // A cancelled wait for the synchronous standby succeeds with only a warning.
+      throw new SQLException(warning.getMessage(), DatabaseException.CANCELLED, warning);
+    }
+  }
+
+  /** Opens a connection outside the pools. */
+  Connection connect() throws SQLException {
+    return connector.connect();
   }
 
   @Override

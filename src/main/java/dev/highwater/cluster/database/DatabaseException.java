@@ -9,18 +9,17 @@ import java.util.stream.Stream;
 public final class DatabaseException extends StoreException {
   private static final long serialVersionUID = 1L;
 
+  static final String CANNOT_CONNECT = "08001";
+  static final String REJECTED = "28000";
+  static final String CANCELLED = "57014";
+
   private final String sqlState;
   private final boolean outcomeUnknown;
 
   DatabaseException(SQLException cause, boolean outcomeUnknown) {
-    super("database: " + String.valueOf(rootOf(cause).getMessage()).replaceAll("\\s+", " "), cause);
-    this.sqlState = Objects.requireNonNullElse(rootOf(cause).getSQLState(), "08000");
+    super("database: " + String.valueOf(cause.getMessage()).replaceAll("\\s+", " "), cause);
+    this.sqlState = Objects.requireNonNullElse(cause.getSQLState(), "08000");
     this.outcomeUnknown = outcomeUnknown;
-  }
-
-  /** The pool wraps the driver's reason in a timeout. */
-  private static SQLException rootOf(SQLException failure) {
-    return failure.getCause() instanceof SQLException cause ? cause : failure;
   }
 
   public String sqlState() {
@@ -34,14 +33,18 @@ public final class DatabaseException extends StoreException {
 
   /** Whether it lost to another transaction or a timeout, while the server is up. */
   public boolean isContention() {
-    return sqlState.startsWith("40") || sqlState.equals("55P03") || sqlState.equals("57014");
+    return sqlState.startsWith("40") || sqlState.equals("55P03") || sqlState.equals(CANCELLED);
   }
 
   /**
    * Whether the connection failed, or the server is starting, stopping, overloaded or a standby.
    */
   public boolean isUnreachable() {
-    return Stream.of("08", "53", "57P", "25006", "25P03").anyMatch(sqlState::startsWith);
+    return isServerLost() || sqlState.startsWith("53") || sqlState.equals("25P03");
+  }
+
+  boolean isServerLost() {
+    return Stream.of("08", "57P", "25006").anyMatch(sqlState::startsWith);
   }
 
   /** Whether the tables are gone, as in an emptied database. */

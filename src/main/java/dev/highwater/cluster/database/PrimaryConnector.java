@@ -1,0 +1,128 @@
+package dev.highwater.cluster.database;
+
+import dev.highwater.cluster.ClusterProperties;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+
+/**
+ * Opens connections to whichever host is the primary. Thread-safe.
+ *
+ * <p>Hosts are tried here because the driver reports only the last failure, which can hide a wrong
+ * password, and one silent host can use up its timeout for all of them.
+ */
+final class PrimaryConnector {
+  /** The driver's default. */
+  private static final int PREPARE_THRESHOLD = 5;
+
+  /** PgBouncer reports these with the same state as an outage. */
+  private static final Pattern POOLER_REJECTION =
+      Pattern.compile("authentication failed|no such (database|user)|unsupported startup");
+
+  private final DatabaseUrl url;
+  private final Properties properties = new Properties();
+  private volatile int lastPrimary;
+
+  /**
+   * Validates the settings without connecting.
+   *
+   * @throws IllegalArgumentException if they are invalid
+   */
+  PrimaryConnector(ClusterProperties settings) {
+    url = DatabaseUrl.parse(settings.resolvedUrl());
+    // Longer than the server's timeouts, whose errors keep the connection and the outcome known.
+    String seconds = Long.toString(settings.statementTimeout().toSeconds() + 1);
+    properties.setProperty("socketTimeout", seconds);
+    properties.setProperty("connectTimeout", seconds);
+    properties.setProperty("socketFactory", WriteTimeoutSocketFactory.class.getName());
+    properties.setProperty("ApplicationName", "highwater");
+    properties.setProperty("prepareThreshold", "0");
+    setUnlessEmpty("user", settings.username());
+    setUnlessEmpty("password", settings.resolvedPassword());
+    url.parameters().forEach(properties::setProperty);
+    properties.setProperty("targetServerType", "primary");
+    properties.setProperty("hostRecheckSeconds", "0");
+    // The detail of an error quotes rows.
+    properties.setProperty("logServerErrorDetail", "false");
+  }
+
+  private void setUnlessEmpty(String name, @Nullable String value) {
+    if (value != null && !value.isEmpty()) {
+      properties.setProperty(name, value);
+    }
+  }
+
+  /** Tries each host once, starting with the last known primary. */
+  Connection connect() throws SQLException {
+    Set<String> reasons = new TreeSet<>();
+    String state = DatabaseException.CANNOT_CONNECT;
+    int first = lastPrimary;
+    for (int i = 0; i < url.hosts().size(); i++) {
+      int index = (first + i) % url.hosts().size();
+      String host = url.hosts().get(index);
+      try {
+        Connection connection = connectTo(host);
+        lastPrimary = index;
+        return connection;
+      } catch (SQLException e) {
+        reasons.add(host + " (" + reason(e) + ")");
+        if (isRejection(e)) {
+          state = DatabaseException.REJECTED;
+        }
+      }
+    }
+    throw new SQLException("cannot connect to " + String.join(" or ", reasons), state);
+  }
+
+  private Connection connectTo(String host) throws SQLException {
+    Connection connection =
+        Objects.requireNonNull(new Driver().connect("jdbc:postgresql://" + host + "/", properties));
+    try {
+      // Prepared statements are session state. A pooler shows itself by a made-up process id.
+      PGConnection session = connection.unwrap(PGConnection.class);
+      if (!url.parameters().containsKey("prepareThreshold")
+          && new Transaction(connection)
+              .exists("SELECT WHERE pg_backend_pid() = ?", session.getBackendPID())) {
+        session.setPrepareThreshold(PREPARE_THRESHOLD);
+      }
+      connection.setAutoCommit(false);
+      return connection;
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  /** Whether the settings are wrong, so that waiting will not help. */
+  private static boolean isRejection(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("(22|28|3D|42)...|08004")
+        || POOLER_REJECTION.matcher(String.valueOf(failure.getMessage())).find()
+        || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(CertificateException.class::isInstance);
+  }
+
+  private static String reason(SQLException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return switch (failure.getCause()) {
+      case UnknownHostException _ -> "unknown host";
+      case SocketTimeoutException _ -> "timed out";
+      case SocketException cause -> String.valueOf(cause.getMessage());
+      case null, default ->
+          message.contains("targetServerType")
+              ? "a standby or read-only"
+              : message.replace("FATAL: ", "");
+    };
+  }
+}
