@@ -28,6 +28,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalManagementPort;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.test.annotation.DirtiesContext;
@@ -103,6 +104,15 @@ class HighwaterTest {
   @AfterAll
   static void stopTheService() {
     service.stop(0);
+  }
+
+  @Test
+  void walLocalCreatesNoClusterOrDatabaseBean(@Autowired ConfigurableApplicationContext context) {
+    assertThat(context.getBeanDefinitionNames())
+        .isNotEmpty()
+        .extracting(name -> String.valueOf(context.getType(name)))
+        .noneMatch(
+            type -> type.matches("(?i).*(highwater\\.cluster|hikari|flyway|postgresql|jdbc).*"));
   }
 
   @Test

@@ -30,10 +30,14 @@ public final class CheckSettingsCommand {
 
   /** Prints a summary on success; a failed start reports itself. */
   public static void run(Class<?> application, String[] arguments) {
-    Path store = directory();
     // Spring reads these two before it runs initializers.
     System.setProperty("logging.level.root", "error");
     System.setProperty("spring.main.banner-mode", "off");
+    startTrialNode(application, arguments);
+  }
+
+  static void startTrialNode(Class<?> application, String[] arguments) {
+    Path store = directory();
     var program = new SpringApplication(application);
     program.addInitializers(
         context -> validateOverridden(context.getEnvironment(), store),

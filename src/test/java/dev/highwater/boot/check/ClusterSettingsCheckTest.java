@@ -1,0 +1,52 @@
+package dev.highwater.boot.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.highwater.Highwater;
+import dev.highwater.cluster.TestCluster;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.mock.env.MockEnvironment;
+
+class ClusterSettingsCheckTest {
+  @ParameterizedTest
+  @CsvSource({
+    "highwater.cluster.url, '', needs highwater.cluster.url",
+    "highwater.cluster.url, db:5432, must be like",
+    "highwater.cluster.password, file:missing, does not exist",
+    "highwater.cluster.takeover-after, 1s, 2s to 1h",
+    "highwater.encryption.keys, '', needs highwater.encryption.keys"
+  })
+  void namesTheInvalidSetting(String name, String value, String reason) {
+    var environment =
+        new MockEnvironment()
+            .withProperty("highwater.wal", "dual")
+            .withProperty("highwater.cluster.url", "postgres://127.0.0.1/x")
+            .withProperty("highwater.encryption.keys", TestCluster.ENCRYPTION_KEY)
+            .withProperty(name, value);
+    try (var context = new GenericApplicationContext()) {
+      context.setEnvironment(environment);
+      assertThatThrownBy(() -> ClusterSettingsCheck.validate(context))
+          .hasStackTraceContaining(reason);
+    }
+  }
+
+  @Test
+  void checkLogsInButNeitherMigratesNorJoins() {
+    try (var cluster = new TestCluster()) {
+      CheckSettingsCommand.startTrialNode(Highwater.class, cluster.a().arguments());
+      assertThat(
+              cluster
+                  .database()
+                  .strings("SELECT tablename FROM pg_tables WHERE schemaname = 'public'"))
+          .isEmpty();
+
+      String[] wrong = cluster.a().set("highwater.cluster.password=wrong").arguments();
+      assertThatThrownBy(() -> CheckSettingsCommand.startTrialNode(Highwater.class, wrong))
+          .hasMessageContaining("password authentication failed");
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package dev.highwater.cluster.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.TcpProxy;
+import dev.highwater.cluster.TestDatabase;
+import dev.highwater.cluster.TestPostgres;
+import dev.highwater.store.StoreException;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DatabaseTest {
+  private final TestDatabase server = TestPostgres.newDatabase();
+
+  static Database open(String url) {
+    return open(url, TestPostgres.PASSWORD);
+  }
+
+  private static Database open(String url, String password) {
+    return new Database(
+        new ClusterProperties(url, TestPostgres.USER, password, null, Duration.ofSeconds(30)));
+  }
+
+  static String select(Database database, String value) throws StoreException {
+    return database.transaction(
+        transaction -> transaction.first("SELECT " + value, row -> row.getString(1)).orElseThrow());
+  }
+
+  private String behindHost(int port) {
+    return server.url().replace("//", "//127.0.0.1:" + port + ",");
+  }
+
+  @Test
+  void readsUriAndPasswordFromFiles(@TempDir Path directory) throws Exception {
+    Path url =
+        Files.writeString(directory.resolve("url"), server.url().replace("jdbc:", "") + "\n");
+    Path password = Files.writeString(directory.resolve("password"), TestPostgres.PASSWORD + "\n");
+    try (var database = open("file:" + url, "file:" + password)) {
+      assertThat(select(database, "current_database()")).isEqualTo(server.name());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', hunter, password authentication failed",
+    "'', '', no password",
+    "x, " + TestPostgres.PASSWORD + ", does not exist"
+  })
+  void rejectedLoginIsNoOutageEvenIfAnotherHostIsDown(
+      String suffix, String password, String reason) {
+    try (var down = new TcpProxy(server.address());
+        var database = open(behindHost(down.port()) + suffix, password)) {
+      down.cut();
+      assertThatThrownBy(() -> select(database, "1"))
+          .hasMessageContaining(reason)
+          .hasMessageNotContainingAny("hunter", "\n")
+          .isInstanceOfSatisfying(
+              DatabaseException.class, e -> assertThat(e.isUnreachable()).isFalse());
+    }
+  }
+
+  @Test
+  void skipsASilentHost() throws Exception {
+    try (var silent = new TcpProxy(server.address());
+        var database = open(behindHost(silent.port()) + "?socketTimeout=1&sslmode=disable")) {
+      silent.blackhole();
+      await().ignoreExceptions().until(() -> select(database, "1").equals("1"));
+    }
+  }
+
+  @Test
+  void firstTransactionAfterAnOutageSucceeds() throws Exception {
+    try (var proxy = new TcpProxy(server.address());
+        var database = open(server.via(proxy).url())) {
+      select(database, "1");
+      proxy.cut();
+      for (int i = 0; i < 3; i++) {
+        assertThatThrownBy(() -> select(database, "1"))
+            .isInstanceOfSatisfying(
+                DatabaseException.class,
+                e -> {
+                  assertThat(e.isUnreachable()).isTrue();
+                  assertThat(e.isOutcomeUnknown()).isFalse();
+                });
+      }
+      proxy.restore();
+
+      assertThat(select(database, "1")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void writeThatTheServerDoesNotReadEnds() {
+    try (var database = open(server.url())) {
+      // The sleeping server reads nothing, so the second statement fills the socket's buffers.
+      assertThatThrownBy(
+              () -> {
+                try (var connection = database.connect()) {
+                  connection.setNetworkTimeout(Runnable::run, 500);
+                  new Transaction(connection)
+                      .update("SELECT pg_sleep(30); SELECT length(?)", (Object) new byte[32 << 20]);
+                }
+              })
+          .hasRootCauseInstanceOf(SocketException.class)
+          .hasStackTraceContaining("WriteTimeoutSocket");
+    }
+  }
+
+  @Test
+  void overridesUnsafeDefaultsAndPreparesStatementsOnADirectConnection() throws Exception {
+    server.execute("ALTER DATABASE " + server.name() + " SET synchronous_commit = off");
+    server.execute(
+        "ALTER DATABASE " + server.name() + " SET default_transaction_isolation = serializable");
+    try (var database = open(server.url())) {
+      for (int i = 0; i < 30; i++) {
+        assertThat(select(database, "current_setting('synchronous_commit')")).isEqualTo("on");
+        assertThat(select(database, "current_setting('transaction_isolation')"))
+            .isEqualTo("read committed");
+      }
+      assertThat(select(database, "count(*) FROM pg_prepared_statements")).isNotEqualTo("0");
+    }
+  }
+
+  @Test
+  void errorsQuoteNoRow() {
+    server.execute("CREATE TABLE t (v text PRIMARY KEY)");
+    try (var database = open(server.url())) {
+      assertThatThrownBy(
+              () ->
+                  database.transaction(
+                      transaction ->
+                          transaction.update("INSERT INTO t VALUES (?), (?)", "hunter", "hunter")))
+          .hasMessageContaining("duplicate key")
+          .hasMessageNotContaining("hunter");
+    }
+  }
+
+  @Test
+  void cancelledWaitForTheSynchronousStandbyIsAnUnknownOutcome() {
+    try (var postgres =
+            TestPostgres.startPrivate(
+                "synchronous_standby_names = absent",
+                "synchronous_commit = local",
+                "client_min_messages = error");
+        var database = open(postgres.database("postgres").url() + "?socketTimeout=60")) {
+      TestDatabase admin = postgres.database("postgres");
+      var commit =
+          new FutureTask<>(
+              () ->
+                  database.transaction(
+                      transaction -> transaction.update("CREATE TABLE t AS SELECT 1")));
+      Thread.startVirtualThread(commit);
+
+      await()
+          .until(
+              () ->
+                  admin
+                      .strings(
+                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                      .contains("t"));
+
+      assertThatThrownBy(commit::get)
+          .cause()
+          .hasMessageContaining("synchronous replication")
+          .isInstanceOfSatisfying(
+              DatabaseException.class, e -> assertThat(e.isOutcomeUnknown()).isTrue());
+      assertThat(admin.number("SELECT count(*) FROM t")).isOne();
+    }
+  }
+}

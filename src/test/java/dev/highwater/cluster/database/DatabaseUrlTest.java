@@ -1,0 +1,46 @@
+package dev.highwater.cluster.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DatabaseUrlTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "jdbc:postgresql://db/hooks | db:5432 | {PGDBNAME=hooks}",
+        "' postgres://db_1:6432 ' | db_1:6432 | {}",
+        "postgresql://a,[::1]:5433/x?target_session_attrs=read-write | a:5432,[::1]:5433 | {PGDBNAME=x}",
+        "postgres://me%40org:a+b%2F:@#@db/ | db:5432 | {password=a+b/:@#, user=me@org}",
+        "jdbc:postgresql://db/?user=me@org&password=a+b | db:5432 | {password=a b, user=me@org}",
+        "postgres://db?sslmode=require&channel_binding=require | db:5432 | {channelBinding=require, sslmode=require}",
+        "postgres://db?sslrootcert=system | db:5432 | {sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory, sslmode=verify-full}"
+      })
+  void acceptsUrlsAsPasted(String text, String hosts, String parameters) {
+    DatabaseUrl url = DatabaseUrl.parse(text);
+
+    assertThat(url).hasToString(hosts);
+    assertThat(new TreeMap<>(url.parameters())).hasToString(parameters);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mysql://me:hunter@db/x, must be like", "host=db password=hunter, must be like",
+        "postgres:///x, must be like",
+    "postgres://me:1/hunter@db/x, must be like", "postgres://me:hunter@db:99999/x, 65535",
+        "postgres://me:%hunter@db/x, %25",
+    "postgres://db/x?password=a&hunter, does not know",
+        "postgres://db/x?ssl_mode=require, ssl_mode", "postgres://db/x?sslmode=yes, verify-full"
+  })
+  void refusesWithoutQuotingThePassword(String text, String reason) {
+    assertThatThrownBy(() -> DatabaseUrl.parse(text))
+        .hasMessageStartingWith("highwater.cluster.url")
+        .hasMessageContaining(reason)
+        .hasMessageNotContaining("hunter")
+        .hasNoCause();
+  }
+}
