@@ -108,8 +108,6 @@ CREATE TABLE hw_notice (
   member integer NOT NULL,
   number bigint GENERATED ALWAYS AS IDENTITY,
   hook_id uuid NOT NULL,
-  -- The position that applied it. The notice is deleted once that is durable.
-  position bigint,
   PRIMARY KEY (member, number)
 );
 

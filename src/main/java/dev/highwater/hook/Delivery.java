@@ -139,6 +139,12 @@ public record Delivery(
     return new Delivery(seq, sinkId, State.PENDING, 0, due, 0, "", replay);
   }
 
+  /** Returns a copy with another state and due time. */
+  public Delivery with(State next, long at) {
+    return new Delivery(
+        seq, sinkId, next, attempts, at, lastAttemptAt, lastError, replay, earlier, redeliveredAt);
+  }
+
   /** Returns a pending copy with the attempt count reset. */
   public Delivery redelivered(long at, @Nullable HookId by) {
     // Two redeliveries can get the same stamp.

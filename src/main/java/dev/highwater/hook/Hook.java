@@ -1,5 +1,6 @@
 package dev.highwater.hook;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,24 @@ public record Hook(long seq, long at, Content content, int[] sinkIds) {
     public Content withoutDedupe() {
       return new Content(
           id, source, method, target, headers, body, receivedAt, verification, client, null);
+    }
+
+    /** Returns a copy whose dedupe window, if it starts at that time, ends when this one does. */
+    public Content withDedupeWindowFrom(long at) {
+      long left = dedupe == null ? 0 : dedupe.window().toMillis() - Math.max(0, at - receivedAt);
+      return dedupe == null || left <= 0
+          ? withoutDedupe()
+          : new Content(
+              id,
+              source,
+              method,
+              target,
+              headers,
+              body,
+              receivedAt,
+              verification,
+              client,
+              new DedupeKey(dedupe.bytes(), Duration.ofMillis(left)));
     }
 
     /** Returns a copy with another body. */

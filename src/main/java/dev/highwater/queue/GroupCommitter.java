@@ -35,6 +35,7 @@ final class GroupCommitter {
 
   private final int retainedBatchBytes;
   private final AtomicLong written = new AtomicLong();
+  private volatile boolean marksUnreplicated;
 
   /**
    * Continues after the last applied seq.
@@ -62,6 +63,11 @@ final class GroupCommitter {
     this.nextSeq = marks.read().appliedSeq() + 1;
   }
 
+  /** Any thread. */
+  void markUnreplicatedHooks() {
+    marksUnreplicated = true;
+  }
+
   /** How many groups have been written. Any thread. */
   long written() {
     return written.get();
@@ -81,8 +87,13 @@ final class GroupCommitter {
       var group = new WriteGroup(lease, clock.now(), nextSeq, batch);
       if (writes.getFirst() instanceof PendingCommand command) {
         group.addCommand(command);
+      } else if (writes.getFirst() instanceof PendingWrite.PendingCommitted committed) {
+        group.addCommitted(committed);
       } else {
         group.add(writes);
+      }
+      if (marksUnreplicated) {
+        group.markUnreplicated();
       }
       if (group.writes()) {
         write(lease, group, now, began);
@@ -99,6 +110,8 @@ final class GroupCommitter {
     } finally {
       if (writes.getFirst() instanceof PendingCommand command) {
         command.command().finished();
+      } else if (writes.getFirst() instanceof PendingWrite.PendingCommitted committed) {
+        committed.write().finished();
       }
     }
   }

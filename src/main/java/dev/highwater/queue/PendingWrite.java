@@ -1,10 +1,12 @@
 package dev.highwater.queue;
 
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.queue.command.CommittedWrite;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +27,11 @@ sealed interface PendingWrite extends WaitingCaller {
 
   /** Returns the caller without the body, so that bodies are not retained during a slow fsync. */
   WaitingCaller applied();
+
+  /** Whether it reads the store and must see every earlier write. */
+  default boolean needsOwnGroup() {
+    return this instanceof PendingCommand || this instanceof PendingCommitted;
+  }
 
   /** A hook waiting to be written. */
   record PendingHook(
@@ -106,6 +113,46 @@ sealed interface PendingWrite extends WaitingCaller {
       permit.close();
       quota.settled(source, quotaBytes, answer instanceof IntakeResult.Accepted);
       future.complete(answer);
+    }
+  }
+
+  /** The local half of a replicated write. The syncer's notice completes it. */
+  record PendingCommitted(CommittedWrite write, long queuedAt, CompletableFuture<Boolean> durable)
+      implements PendingWrite, SyncEntry.Notify.Target {
+    @Override
+    public long deadline() {
+      return queuedAt + Long.MAX_VALUE / 2;
+    }
+
+    @Override
+    public long bytes() {
+      return 0;
+    }
+
+    @Override
+    public void complete(IntakeResult answer) {
+      durable.complete(answer instanceof IntakeResult.Accepted);
+    }
+
+    /** The replicator counts the refusals that its callers get. */
+    @Override
+    public void refuse(IngestErrorCode code, QueueObserver observer) {
+      durable.complete(false);
+    }
+
+    @Override
+    public WaitingCaller applied() {
+      return this;
+    }
+
+    @Override
+    public void durable(Object ref) {
+      durable.complete(true);
+    }
+
+    @Override
+    public void failed(Object ref, IntakeResult.Refused refusal) {
+      durable.complete(false);
     }
   }
 

@@ -5,11 +5,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Creates bounded executors with one named platform thread. */
-final class SingleThreadExecutors {
+public final class SingleThreadExecutors {
   private SingleThreadExecutors() {}
 
   /** Creates an executor that rejects tasks once {@code backlog} are waiting. */
-  static ThreadPoolExecutor named(String name, int backlog) {
+  public static ThreadPoolExecutor named(String name, int backlog) {
     return new ThreadPoolExecutor(
         1,
         1,

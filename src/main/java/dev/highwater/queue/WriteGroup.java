@@ -22,6 +22,7 @@ import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreFailureKind;
 import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DedupeValue;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
@@ -64,6 +65,7 @@ final class WriteGroup {
   private final List<QuarantineRow> quarantined = new ArrayList<>();
   private final Map<Integer, NewlyDueCount> dueRows = new TreeMap<>();
   private List<Change> undo = List.of();
+  private PendingWrite.@Nullable PendingCommitted committed;
   private long nextSeq;
   private long upto;
   private int duplicates;
@@ -250,6 +252,36 @@ final class WriteGroup {
     return true;
   }
 
+  /** Adds the local half of a committed transaction. */
+  void addCommitted(PendingWrite.PendingCommitted write) throws StoreException {
+    var rows = new CommittedGroupBuilder(lease, at, nextSeq, batch, footprints, dueRows);
+    try {
+      write.write().addTo(rows);
+    } catch (RuntimeException e) {
+      log.error("Cannot apply a committed transaction to the store", e);
+      throw new StoreException("a committed transaction cannot be applied", e);
+    }
+    nextSeq = Math.max(rows.nextSeq(), nextSeq + 1);
+    upto = lastSeq();
+    undo = rows.undo();
+    if (!undo.isEmpty()) {
+      UndoRow.put(batch, upto, undo);
+    }
+    committed = write;
+    addReply(write, DONE);
+  }
+
+  /**
+   * Marks hooks that the cluster's database lacks. The upload drops marks that a rollback leaves.
+   */
+  void markUnreplicated() {
+    if (committed == null) {
+      footprints.forEach(
+          hook ->
+              batch.put(ColumnFamily.INDEX, ClusterKeyCodec.unreplicated(hook.seq()), new byte[0]));
+    }
+  }
+
   private void addReply(PendingWrite write, IntakeResult result) {
     calls.add(write);
     results.add(result);
@@ -314,7 +346,9 @@ final class WriteGroup {
         epoch,
         List.copyOf(dueRows.values()),
         writtenAt,
-        new SyncEntry.Reply(calls.stream().map(PendingWrite::applied).toList(), results));
+        committed != null
+            ? new SyncEntry.Notify(committed, upto)
+            : new SyncEntry.Reply(calls.stream().map(PendingWrite::applied).toList(), results));
   }
 
   long upto() {

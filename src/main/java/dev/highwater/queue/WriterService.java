@@ -10,6 +10,7 @@ import dev.highwater.queue.admission.BacklogLimit;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.admission.LockFreeIntakeLimiter;
 import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.queue.command.CommittedWrite;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.queue.rows.DedupeKeySweeper;
@@ -235,6 +236,24 @@ public final class WriterService implements HookSubmitter, DurableMarkListener {
     return write.future();
   }
 
+  /**
+   * Queues the local half of a committed transaction. Any thread; the caller bounds how many wait.
+   *
+   * @return true once the syncer has notified that it is durable, false if it was not stored
+   */
+  public CompletableFuture<Boolean> submitCommitted(CommittedWrite committed) {
+    var write =
+        new PendingWrite.PendingCommitted(
+            committed, nanoTime.getAsLong(), new CompletableFuture<>());
+    enqueue(write);
+    return write.durable();
+  }
+
+  /** Marks every later hook that bypasses {@link #submitCommitted} for upload to the cluster. */
+  public void markUnreplicatedHooks() {
+    groups.markUnreplicatedHooks();
+  }
+
   private CompletableFuture<WriteCommandResult> refused(IngestErrorCode code) {
     observer.refused(code);
     return CompletableFuture.completedFuture(
@@ -354,7 +373,7 @@ public final class WriterService implements HookSubmitter, DurableMarkListener {
               || bytes + after.bytes() > settings.maxGroupBytes().toBytes();
       boolean commandBoundary =
           !writes.isEmpty()
-              && (after instanceof PendingCommand || writes.getFirst() instanceof PendingCommand);
+              && ((after != null && after.needsOwnGroup()) || writes.getFirst().needsOwnGroup());
       if ((full && !writes.isEmpty()) || commandBoundary) {
         break;
       }

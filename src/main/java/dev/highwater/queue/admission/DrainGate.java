@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
  * quarantine releases are needed to empty a node.
  *
  * <p>A grace period lets load balancers move traffic first, because some providers never retry.
- * Thread-safe; costs one volatile read when open.
+ * Thread-safe and lock-free.
  */
 public final class DrainGate implements HookSubmitter {
   private static final Logger log = LoggerFactory.getLogger(DrainGate.class);
 
-  private final HookSubmitter writer;
+  private volatile HookSubmitter writer;
   private final QueueObserver observer;
   private final LongSupplier nanoTime;
   private volatile @Nullable Closing closing;
@@ -75,6 +75,11 @@ public final class DrainGate implements HookSubmitter {
    */
   public void close(long since, Duration grace) {
     closing = new Closing(Instant.ofEpochMilli(since), nanoTime.getAsLong() + grace.toNanos());
+  }
+
+  /** Sends hooks to the cluster's write path instead of the writer. Call before serving. */
+  public void routeTo(HookSubmitter replicated) {
+    writer = replicated;
   }
 
   /** Lets hooks through again. */

@@ -64,11 +64,8 @@ public final class HookRows {
    */
   public static void put(
       StoreBatch batch, Hook hook, byte[] encoded, Footprint footprint, @Nullable HookId replay) {
+    putWithoutDeliveries(batch, hook, encoded, footprint);
     long seq = hook.seq();
-    byte[] hookKey = HookKeyCodec.hook(seq);
-    batch.put(ColumnFamily.HOOKS, hookKey, encoded);
-    batch.put(ColumnFamily.INDEX, HookKeyCodec.byId(footprint.id()), HookKeyCodec.number(seq));
-    batch.put(ColumnFamily.INDEX, HookKeyCodec.bySource(footprint.source(), seq), EMPTY);
     byte[] bodyBytes = HookKeyCodec.number(hook.content().body().length);
     for (int sinkId : hook.sinkIds()) {
       batch.put(
@@ -77,6 +74,16 @@ public final class HookRows {
           DeliveryCodec.encode(Delivery.pending(seq, sinkId, hook.at(), replay)));
       batch.put(ColumnFamily.INDEX, HookKeyCodec.due(sinkId, hook.at(), seq), bodyBytes);
     }
+  }
+
+  /** Adds all rows of a hook but its delivery and due rows. */
+  public static void putWithoutDeliveries(
+      StoreBatch batch, Hook hook, byte[] encoded, Footprint footprint) {
+    long seq = hook.seq();
+    byte[] hookKey = HookKeyCodec.hook(seq);
+    batch.put(ColumnFamily.HOOKS, hookKey, encoded);
+    batch.put(ColumnFamily.INDEX, HookKeyCodec.byId(footprint.id()), HookKeyCodec.number(seq));
+    batch.put(ColumnFamily.INDEX, HookKeyCodec.bySource(footprint.source(), seq), EMPTY);
     if (hook.sinkIds().length == 0) {
       // A hook without sinks is retained like a delivered one.
       batch.put(

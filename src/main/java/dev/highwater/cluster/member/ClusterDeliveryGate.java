@@ -1,0 +1,121 @@
+package dev.highwater.cluster.member;
+
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.dispatch.DeliveryGate;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.DurableMarks;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds deliveries that another node may have taken over: all older ones after a start, a pause or
+ * a revocation, and ordered ones without a lease. Thread-safe and lock-free.
+ */
+public final class ClusterDeliveryGate implements DeliveryGate {
+  /** One reason to hold. Compared by identity, so that lifting it cannot lift a later one. */
+  public static final class Hold {
+    private final long upToSeq;
+
+    private Hold(long upToSeq) {
+      this.upToSeq = upToSeq;
+    }
+  }
+
+  private final DurableMarks marks;
+  private final long leaseNanos;
+  private final Runnable opened;
+  private final AtomicReference<@Nullable Hold> hold = new AtomicReference<>();
+  private volatile Set<String> blockedSinks = Set.of();
+  private volatile long confirmedAt;
+  private volatile long runningAt = System.nanoTime();
+
+  /** Whether dispatch was turned away by a timeout and must be woken. */
+  private final AtomicBoolean timedOut = new AtomicBoolean();
+
+  ClusterDeliveryGate(DurableMarks marks, Duration takeoverAfter, Runnable opened) {
+    this.marks = marks;
+    this.leaseNanos = takeoverAfter.toNanos();
+    this.opened = opened;
+    this.confirmedAt = System.nanoTime() - leaseNanos;
+    holdStoredHooks();
+  }
+
+  @Override
+  public long heldUpToSeq() {
+    if (wasPaused(System.nanoTime())) {
+      timedOut.set(true);
+      return Long.MAX_VALUE;
+    }
+    Hold current = hold.get();
+    return current == null ? 0 : current.upToSeq;
+  }
+
+  @Override
+  public boolean allowsOrdered(SourceRef source, String sink) {
+    if (System.nanoTime() - confirmedAt >= leaseNanos) {
+      timedOut.set(true);
+      return false;
+    }
+    return hold.get() == null && !blockedSinks.contains(SinkPath.of(source, sink));
+  }
+
+  /** The last heartbeat may be up to one interval older than the pause. */
+  private boolean wasPaused(long now) {
+    return now - runningAt > leaseNanos * 2 / 3;
+  }
+
+  /** Notices a frozen process or a long fence. Call often, from one thread that never blocks. */
+  void detectPause() {
+    if (marks.read().fenced()) {
+      return;
+    }
+    long now = System.nanoTime();
+    boolean paused = wasPaused(now);
+    if (paused) {
+      holdStoredHooks();
+    }
+    runningAt = now;
+    if (paused || (now - confirmedAt < leaseNanos && timedOut.getAndSet(false))) {
+      opened.run();
+    }
+  }
+
+  /** Extends the leases from the start of a successful transaction. */
+  void membershipConfirmed(long began) {
+    confirmedAt = began;
+  }
+
+  long nanosSinceConfirmed() {
+    return System.nanoTime() - confirmedAt;
+  }
+
+  void holdStoredHooks() {
+    hold.set(new Hold(marks.read().appliedSeq()));
+  }
+
+  public @Nullable Hold currentHold() {
+    return hold.get();
+  }
+
+  public void lift(Hold settled) {
+    if (hold.compareAndSet(settled, null)) {
+      opened.run();
+    }
+  }
+
+  public Set<String> blockedSinks() {
+    return blockedSinks;
+  }
+
+  /** Sets the ordered sinks whose local deliveries are being given up. One caller at a time. */
+  public void blockSinks(Set<String> sinks) {
+    boolean anyOpened = !sinks.containsAll(blockedSinks);
+    blockedSinks = Set.copyOf(sinks);
+    if (anyOpened) {
+      opened.run();
+    }
+  }
+}

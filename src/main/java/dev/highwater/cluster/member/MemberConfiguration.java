@@ -1,0 +1,73 @@
+package dev.highwater.cluster.member;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.queue.DurableMarks;
+import dev.highwater.queue.WriterService;
+import dev.highwater.store.Store;
+import java.time.Duration;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires this node's cluster membership and heartbeat. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class MemberConfiguration {
+  @Bean
+  ClusterDeliveryGate deliveryGate(
+      DurableMarks marks, ClusterProperties properties, ObjectProvider<Dispatcher> dispatcher) {
+    // Resolved lazily, because the dispatcher depends on the gate.
+    return new ClusterDeliveryGate(
+        marks, properties.takeoverAfter(), () -> dispatcher.getObject().gateOpened());
+  }
+
+  @Bean
+  MemberSession memberSession(
+      Database database,
+      SchemaMigrator schema,
+      ObjectProvider<JoinCheck> checks,
+      Store store,
+      DurableMarks marks,
+      WriterService writer,
+      ClusterDeliveryGate gate,
+      ClusterProperties properties) {
+    return new MemberSession(
+        database,
+        schema,
+        new JoinTransaction(properties, checks.orderedStream().toList()),
+        store,
+        marks,
+        writer,
+        gate,
+        properties.takeoverAfter());
+  }
+
+  @Bean
+  Heartbeat heartbeat(
+      MemberSession session,
+      Database database,
+      ClusterDeliveryGate gate,
+      ClusterProperties properties) {
+    return new Heartbeat(session, database, gate, properties);
+  }
+
+  @Bean
+  PollingTask heartbeatTask(Heartbeat heartbeat) {
+    return new PollingTask("heartbeat", Heartbeat.PUBLISH_DELAY, heartbeat::step);
+  }
+
+  @Bean
+  PollingTask pauseDetectorTask(ClusterDeliveryGate gate) {
+    return new PollingTask(
+        "pause-detector",
+        Duration.ofMillis(100),
+        () -> {
+          gate.detectPause();
+          return false;
+        });
+  }
+}

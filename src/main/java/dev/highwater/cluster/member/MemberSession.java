@@ -1,0 +1,391 @@
+package dev.highwater.cluster.member;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.JoinTransaction.Confirmed;
+import dev.highwater.queue.DurableMarks;
+import dev.highwater.queue.WriterService;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.MemberValue;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node's store in step with its member row.
+ *
+ * <p><b>Threads.</b> One lock serializes the member's transactions and the submission of their
+ * local writes. It is released before the fsync, so one transaction commits while the previous one
+ * is synced. The syncer thread raises the durable position.
+ *
+ * <p><b>Order of effects.</b> Lock the member row and check incarnation, position and epoch; run
+ * the work; commit; submit the local write. The next transaction publishes what has become durable.
+ *
+ * <p><b>Failures.</b> An unknown commit, a failed check or a lost local write ends the incarnation,
+ * as does a crash. The next caller joins again, which gives up whatever was committed but not
+ * stored. If that fails too, the database counts as unavailable: callers fail at once, and only
+ * {@link #heartbeat} retries.
+ */
+public final class MemberSession {
+  private static final Logger log = LoggerFactory.getLogger(MemberSession.class);
+
+  /** The statements of a transaction that changes what this member holds. */
+  @FunctionalInterface
+  public interface Work<W extends LocalWrite> {
+    W run(Transaction transaction, Membership member, long position)
+        throws SQLException, StoreException;
+  }
+
+  /**
+   * A committed transaction.
+   *
+   * @param durable completes with whether the write was fsynced
+   */
+  public record Committed<W>(W write, CompletableFuture<Boolean> durable) {}
+
+  private final Database database;
+  private final SchemaMigrator schema;
+  private final JoinTransaction joining;
+  private final Store store;
+  private final DurableMarks marks;
+  private final WriterService writer;
+  private final ClusterDeliveryGate gate;
+  private final Duration takeoverAfter;
+
+  private final ReentrantLock lock = new ReentrantLock(true);
+
+  /**
+   * Local writes that have not completed, oldest first; bounded by their callers. Guarded by the
+   * lock.
+   */
+  private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
+
+  private record Unsynced(long submittedAt, CompletableFuture<Boolean> durable) {}
+
+  /** Guarded by the lock. */
+  private UUID unusedId = UUID.randomUUID();
+
+  private final AtomicLong durablePosition = new AtomicLong();
+  private volatile long publishedPosition;
+  private volatile @Nullable Confirmed confirmed;
+  private volatile boolean joined;
+  private volatile boolean reconciled;
+  private volatile boolean newMember;
+  private volatile @Nullable String failure;
+
+  MemberSession(
+      Database database,
+      SchemaMigrator schema,
+      JoinTransaction joining,
+      Store store,
+      DurableMarks marks,
+      WriterService writer,
+      ClusterDeliveryGate gate,
+      Duration takeoverAfter) {
+    this.database = database;
+    this.schema = schema;
+    this.joining = joining;
+    this.store = store;
+    this.marks = marks;
+    this.writer = writer;
+    this.gate = gate;
+    this.takeoverAfter = takeoverAfter;
+  }
+
+  /** The current membership; null until the node has joined, or joined again. */
+  public @Nullable Membership current() {
+    Confirmed last = joined ? confirmed : null;
+    return last == null ? null : last.membership();
+  }
+
+  public Membership require() throws StoreUnavailableException {
+    Membership member = current();
+    if (member == null) {
+      throw unavailable();
+    }
+    return member;
+  }
+
+  private StoreUnavailableException unavailable() {
+    return new StoreUnavailableException(
+        Objects.requireNonNullElse(failure, "this node is rejoining the cluster"));
+  }
+
+  /** Why the database is unavailable; null if it is not. */
+  public @Nullable String lastFailure() {
+    return failure;
+  }
+
+  public long position() {
+    Confirmed last = confirmed;
+    return last == null ? 0 : last.stored().position();
+  }
+
+  public long durablePosition() {
+    return durablePosition.get();
+  }
+
+  boolean hasUnpublishedPosition() {
+    return durablePosition.get() > publishedPosition;
+  }
+
+  /** Whether the store has been compared with the database, as far as the last join required. */
+  public boolean isReconciled() {
+    return reconciled;
+  }
+
+  /** Whether the store must be reconciled before the node serves. */
+  public boolean isNewMember() {
+    return newMember;
+  }
+
+  /**
+   * Whether the store has completed a join at some time, so that it can start without the database.
+   */
+  public boolean wasMember() throws StoreException {
+    try (StoreLease lease = store.lease()) {
+      MemberValue stored = PositionedWrite.read(lease);
+      return stored != null && !stored.epoch().equals(MemberValue.NEVER_RECONCILED);
+    }
+  }
+
+  /** Commits the work at the next position and submits its local write. */
+  public <W extends LocalWrite> Committed<W> commit(Work<W> work) throws StoreException {
+    return advance(null, false, work);
+  }
+
+  /** Commits work that was planned under that membership, and waits for the fsync. */
+  public <W extends LocalWrite> W commitDurably(Membership planned, Work<W> work)
+      throws StoreException {
+    Committed<W> committed = advance(planned, false, work);
+    requireStored(committed.durable().join());
+    return committed.write();
+  }
+
+  /** Records that every local hook has been compared with the database. */
+  public void finishReconciling(Membership planned) throws StoreException {
+    requireStored(
+        advance(
+                planned,
+                true,
+                (transaction, member, position) -> {
+                  transaction.update(
+                      "UPDATE hw_member SET reconcile_seq = NULL WHERE number = ?",
+                      member.number());
+                  return LocalWrite.NOTHING;
+                })
+            .durable()
+            .join());
+  }
+
+  private <W extends LocalWrite> Committed<W> advance(
+      @Nullable Membership planned, boolean endsReconciling, Work<W> work) throws StoreException {
+    lockUnlessUnavailable();
+    try {
+      Confirmed last = ensureJoined();
+      Membership member = last.membership();
+      if (planned != null && !planned.equals(member)) {
+        throw unavailable();
+      }
+      long position = last.stored().position() + 1;
+      Map.Entry<Long, W> result =
+          checked(last, position, transaction -> work.run(transaction, member, position));
+      if (endsReconciling) {
+        reconciled = true;
+      }
+      var stored =
+          reconciled
+              ? new MemberValue(member.id(), position, member.epoch(), result.getKey())
+              : new MemberValue(
+                  member.id(), position, last.stored().epoch(), last.stored().contactAt());
+      confirmed = new Confirmed(member, stored, last.heartbeat() + 1);
+      return new Committed<>(
+          result.getValue(), submit(new PositionedWrite(stored, false, result.getValue())));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Shows that the node is alive and publishes its durable position, joining first if needed. */
+  public Membership heartbeat() throws StoreException {
+    lock.lock();
+    try {
+      Confirmed last = ensureJoined();
+      long durable = durablePosition.get();
+      checked(
+          last,
+          last.stored().position(),
+          transaction ->
+              transaction.update(
+                  "DELETE FROM hw_journal WHERE member = ? AND position <= ?",
+                  last.membership().number(),
+                  durable));
+      confirmed = new Confirmed(last.membership(), last.stored(), last.heartbeat() + 1);
+      return last.membership();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** During an outage the heartbeat holds the lock for whole timeouts. */
+  private void lockUnlessUnavailable() throws StoreUnavailableException {
+    if (failure != null) {
+      throw unavailable();
+    }
+    lock.lock();
+    if (failure != null) {
+      lock.unlock();
+      throw unavailable();
+    }
+  }
+
+  /** Returns the database's time with the work's result. */
+  private <T> Map.Entry<Long, T> checked(Confirmed last, long position, Database.Work<T> work)
+      throws StoreException {
+    Membership member = last.membership();
+    long durable = durablePosition.get();
+    long began = System.nanoTime();
+    try {
+      Map.Entry<Long, T> result =
+          database.reservedTransaction(
+              transaction -> {
+                Optional<Long> now =
+                    transaction.first(
+                        """
+            UPDATE hw_member SET position = ?, durable_position = ?, heartbeat = heartbeat + 1, seen_at = hw_now()
+            WHERE number = ? AND incarnation = ? AND position = ? AND heartbeat = ?
+              AND (SELECT epoch FROM hw_cluster) = ?
+            RETURNING seen_at""",
+                        row -> row.getLong(1),
+                        position,
+                        durable,
+                        member.number(),
+                        member.incarnation(),
+                        last.stored().position(),
+                        last.heartbeat(),
+                        member.epoch());
+                if (now.isEmpty()) {
+                  joined = false;
+                  throw unavailable();
+                }
+                return Map.entry(now.get(), work.run(transaction));
+              });
+      publishedPosition = durable;
+      gate.membershipConfirmed(began);
+      return result;
+    } catch (DatabaseException e) {
+      if (e.isOutcomeUnknown() || e.isUnreachable() || e.isSchemaMissing()) {
+        joined = false;
+      }
+      throw e;
+    }
+  }
+
+  private Confirmed ensureJoined() throws StoreException {
+    unsynced.removeIf(write -> write.durable().isDone());
+    Unsynced oldest = unsynced.peek();
+    if (marks.read().fenced()
+        || (oldest != null && System.nanoTime() - oldest.submittedAt() > takeoverAfter.toNanos())) {
+      // The heartbeat stops too, so peers take over if this lasts.
+      throw new StoreUnavailableException("the store cannot make writes durable");
+    }
+    Confirmed last = confirmed;
+    return joined && last != null ? last : join();
+  }
+
+  private Confirmed join() throws StoreException {
+    for (Unsynced write : unsynced) {
+      await(write.durable());
+    }
+    // Until the fence is lifted, the store may show a position that will be rolled back.
+    requireStored(!marks.read().fenced());
+    MemberValue found;
+    try (StoreLease lease = store.lease()) {
+      found = PositionedWrite.read(lease);
+    }
+    JoinTransaction.Joined result;
+    try {
+      schema.migrate();
+      result =
+          database.reservedTransaction(
+              transaction -> joining.run(transaction, found, confirmed, unusedId));
+    } catch (StoreException e) {
+      if (failure == null && confirmed != null) {
+        log.warn("The cluster's database is unavailable; will retry: {}", e.getMessage());
+      }
+      failure = String.valueOf(e.getMessage());
+      throw e;
+    }
+    Confirmed next = result.confirmed();
+    reconciled = !next.membership().mustReconcile();
+    if (!reconciled) {
+      gate.holdStoredHooks();
+    }
+    if (result.finding() != null) {
+      log.warn(result.finding());
+    }
+    confirmed = next;
+    newMember = result.newMember();
+    durablePosition.set(0);
+    publishedPosition = 0;
+    failure = null;
+    requireStored(await(submit(new PositionedWrite(next.stored(), true, LocalWrite.NOTHING))));
+    unusedId = UUID.randomUUID();
+    joined = true;
+    log.info("Joined the cluster as member {}", next.membership().id());
+    return next;
+  }
+
+  private CompletableFuture<Boolean> submit(PositionedWrite write) {
+    long position = write.value().position();
+    CompletableFuture<Boolean> durable =
+        writer
+            .submitCommitted(write)
+            .thenApply(
+                stored -> {
+                  if (stored) {
+                    durablePosition.accumulateAndGet(position, Math::max);
+                  } else {
+                    joined = false;
+                  }
+                  return stored;
+                });
+    unsynced.add(new Unsynced(System.nanoTime(), durable));
+    return durable;
+  }
+
+  private boolean await(CompletableFuture<Boolean> durable) throws StoreUnavailableException {
+    try {
+      return durable.get(takeoverAfter.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreUnavailableException("the node is stopping");
+    } catch (ExecutionException | TimeoutException e) {
+      throw new StoreUnavailableException("the store's fsync has stalled");
+    }
+  }
+
+  private static void requireStored(boolean stored) throws StoreUnavailableException {
+    if (!stored) {
+      throw new StoreUnavailableException("the store cannot write");
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.hook.DedupeKey;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.store.codec.HookKeyCodec;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Claims and uploads cluster-wide dedupe keys. */
+public final class DedupeKeyTable {
+  private DedupeKeyTable() {}
+
+  public static UUID digest(SourceRef source, byte[] key) {
+    return digest(HookKeyCodec.dedupe(source, key));
+  }
+
+  private static UUID digest(byte[] storedKey) {
+    try {
+      var hash = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(storedKey));
+      return new UUID(hash.getLong(), hash.getLong());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is unavailable", e);
+    }
+  }
+
+  /**
+   * A key and the hook that wants it.
+   *
+   * @param key as {@link HookKeyCodec#dedupe} makes it
+   */
+  public record KeyClaim(byte[] key, HookId hookId, long windowMillis) {
+    /** Null if the hook has no key. */
+    public static @Nullable KeyClaim of(Hook.Content hook) {
+      DedupeKey key = hook.dedupe();
+      return key == null
+          ? null
+          : new KeyClaim(
+              HookKeyCodec.dedupe(hook.source(), key.bytes()), hook.id(), key.window().toMillis());
+    }
+  }
+
+  /**
+   * Claims keys; among equal ones the first is tried.
+   *
+   * @param singly whether to try each key without waiting, because some were contended before
+   * @return for each claiming hook the hook that holds its key, possibly itself; no entry if an
+   *     unfinished transaction holds the key
+   */
+  public static Map<HookId, HookId> claim(
+      Transaction transaction, List<KeyClaim> claims, boolean singly) throws SQLException {
+    if (claims.isEmpty()) {
+      return Map.of();
+    }
+    List<UUID> digests = claims.stream().map(claim -> digest(claim.key())).toList();
+    Map<UUID, KeyClaim> distinct = new LinkedHashMap<>();
+    Map<UUID, Optional<HookId>> holders = new HashMap<>();
+    for (int i = 0; i < claims.size(); i++) {
+      distinct.putIfAbsent(digests.get(i), claims.get(i));
+    }
+    distinct.forEach((digest, claim) -> holders.put(digest, Optional.of(claim.hookId())));
+    transaction
+        .query(
+            "SELECT lost, holder FROM hw_claim_keys(?, ?, ?, ?, ?)",
+            row ->
+                Map.entry(
+                    row.getObject("lost", UUID.class),
+                    row.getObject("holder") == null
+                        ? Optional.<HookId>empty()
+                        : Optional.of(Transaction.hookId(row, "holder"))),
+            distinct.keySet().toArray(UUID[]::new),
+            distinct.values().stream().map(KeyClaim::hookId).toArray(HookId[]::new),
+            distinct.values().stream().mapToLong(KeyClaim::windowMillis).toArray(),
+            distinct.values().stream().map(KeyClaim::key).toArray(byte[][]::new),
+            singly)
+        .forEach(lost -> holders.put(lost.getKey(), lost.getValue()));
+    Map<HookId, HookId> result = new HashMap<>();
+    for (int i = 0; i < claims.size(); i++) {
+      HookId claimant = claims.get(i).hookId();
+      holders
+          .getOrDefault(digests.get(i), Optional.empty())
+          .ifPresent(holder -> result.put(claimant, holder));
+    }
+    return result;
+  }
+
+  /** Like {@link #claim}, but fails with a retryable error if a key is contended. */
+  public static Map<HookId, HookId> claimAll(Transaction transaction, List<KeyClaim> claims)
+      throws SQLException {
+    Map<HookId, HookId> holders = claim(transaction, claims, false);
+    if (!claims.stream().map(KeyClaim::hookId).allMatch(holders::containsKey)) {
+      throw new SQLException("another transaction holds a dedupe key", "55P03");
+    }
+    return holders;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.store.codec.DeliveryCodec;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/** A row of {@code hw_delivery}; the schema describes the columns. */
+public record DeliveryRow(
+    HookId hookId,
+    String sink,
+    int owner,
+    int state,
+    int attempts,
+    long due,
+    long redeliveredAt,
+    @Nullable HookId replay,
+    byte @Nullable [] detail) {
+  public static final int NO_OWNER = 0;
+
+  public static final int PENDING = 0;
+  public static final int DEAD = 1;
+  public static final int DISCARDED = 2;
+  public static final int DELIVERED = 3;
+
+  /** What {@link #read} needs, from a table aliased {@code d}. */
+  public static final String COLUMNS =
+      "d.hook_id, d.sink, d.owner, d.state, d.attempts, d.due, d.redelivered_at, d.replay, d.detail";
+
+  public static DeliveryRow read(ResultSet row) throws SQLException {
+    return new DeliveryRow(
+        Transaction.hookId(row, "hook_id"),
+        row.getString("sink"),
+        row.getInt("owner"),
+        row.getInt("state"),
+        row.getInt("attempts"),
+        row.getLong("due"),
+        row.getLong("redelivered_at"),
+        row.getObject("replay") == null ? null : Transaction.hookId(row, "replay"),
+        row.getBytes("detail"));
+  }
+
+  /** A delivery that has not been attempted. */
+  public static DeliveryRow pending(Hook.Content hook, String sink, int owner) {
+    return new DeliveryRow(hook.id(), sink, owner, PENDING, 0, hook.receivedAt(), 0, null, null);
+  }
+
+  /** A member's local delivery. A standby one becomes pending and has no owner. */
+  public static DeliveryRow of(HookId hookId, String sink, int member, Delivery delivery) {
+    int state =
+        switch (delivery.state()) {
+          case PENDING, STANDBY -> PENDING;
+          case DEAD -> DEAD;
+          case DELIVERED -> DELIVERED;
+          case TRANSFERRED ->
+              throw new IllegalArgumentException("a transferred delivery has no state here");
+        };
+    return new DeliveryRow(
+        hookId,
+        sink,
+        delivery.state() == Delivery.State.STANDBY ? NO_OWNER : member,
+        state,
+        delivery.attempts(),
+        delivery.due(),
+        delivery.redeliveredAt(),
+        delivery.replay(),
+        DeliveryCodec.encode(delivery));
+  }
+
+  /** Whether it is pending or a dead letter, and so needs an owner. */
+  public boolean isOpen() {
+    return state < DISCARDED;
+  }
+
+  /** Converts it, with its past attempts. A discarded one becomes {@code TRANSFERRED}. */
+  public Delivery toDelivery(long seq, int sinkId) {
+    Delivery last =
+        detail == null
+            ? Delivery.pending(seq, sinkId, due)
+            : DeliveryCodec.decode(seq, sinkId, detail);
+    if (last.redeliveredAt() != redeliveredAt) {
+      last = last.redelivered(due, replay);
+    }
+    Delivery.State local =
+        switch (state) {
+          case PENDING -> Delivery.State.PENDING;
+          case DEAD -> Delivery.State.DEAD;
+          case DELIVERED -> Delivery.State.DELIVERED;
+          default -> Delivery.State.TRANSFERRED;
+        };
+    return new Delivery(
+        seq,
+        sinkId,
+        local,
+        attempts,
+        due,
+        last.lastAttemptAt(),
+        last.lastError(),
+        replay,
+        last.earlier(),
+        redeliveredAt);
+  }
+}

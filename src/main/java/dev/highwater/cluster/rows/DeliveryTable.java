@@ -1,0 +1,85 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.hook.HookId;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+
+/** Reads deliveries in the database and merges a member's local state into them. */
+public final class DeliveryTable {
+  /** The greatest version of each delivery in the parameters. */
+  private static final String VERSIONS =
+      """
+      WITH n AS (
+        SELECT DISTINCT ON (hook_id, sink) *, ?::bigint AS position
+        FROM unnest(?::uuid[], ?::text[], ?::integer[], ?::integer[], ?::integer[], ?::bigint[], ?::bigint[],
+          ?::uuid[], ?::bytea[]) AS u (hook_id, sink, owner, state, attempts, due, redelivered_at, replay, detail)
+        ORDER BY hook_id, sink, redelivered_at DESC, state DESC, attempts DESC, owner DESC)
+      """;
+
+  /** A former owner may be cut off from the consumer too, so only its success counts. */
+  private static final String MERGE =
+      """
+      UPDATE hw_delivery d SET owner = n.owner, state = n.state, attempts = n.attempts, due = n.due,
+        redelivered_at = n.redelivered_at, replay = n.replay, detail = n.detail,
+        position = CASE WHEN d.owner = n.owner THEN d.position ELSE n.position END
+      FROM n WHERE d.hook_id = n.hook_id AND d.sink = n.sink
+        AND (n.redelivered_at, n.state, n.attempts) > (d.redelivered_at, d.state, d.attempts)
+        AND (d.owner = n.owner OR n.state = 3 OR n.redelivered_at > d.redelivered_at)""";
+
+  private DeliveryTable() {}
+
+  /** Reads all deliveries of the hooks, waiting for changes in progress and holding off others. */
+  public static List<DeliveryRow> lock(Transaction transaction, Collection<HookId> hookIds)
+      throws SQLException {
+    return transaction.query(
+        "SELECT "
+            + DeliveryRow.COLUMNS
+            + " FROM hw_delivery d WHERE hook_id = ANY (?) ORDER BY hook_id, sink FOR SHARE",
+        DeliveryRow::read,
+        (Object) hookIds.toArray(HookId[]::new));
+  }
+
+  /** Updates the rows for which these are newer versions. */
+  public static void merge(Transaction transaction, List<DeliveryRow> rows, long position)
+      throws SQLException {
+    run(transaction, MERGE, rows, position);
+  }
+
+  /** Also inserts the missing rows of hooks that the database has. */
+  public static void upload(Transaction transaction, List<DeliveryRow> rows, long position)
+      throws SQLException {
+    int inserted =
+        run(
+            transaction,
+            """
+        INSERT INTO hw_delivery
+          (hook_id, sink, seq, body_bytes, owner, position, state, attempts, due, redelivered_at, replay, detail)
+        SELECT hook_id, sink, seq, body_bytes, owner, n.position, state, attempts, due, redelivered_at, replay, detail
+        FROM n JOIN hw_hook h ON h.id = n.hook_id ON CONFLICT DO NOTHING""",
+            rows,
+            position);
+    if (inserted < rows.size()) {
+      merge(transaction, rows, position);
+    }
+  }
+
+  private static int run(Transaction transaction, String sql, List<DeliveryRow> rows, long position)
+      throws SQLException {
+    return rows.isEmpty()
+        ? 0
+        : transaction.update(
+            VERSIONS + sql,
+            position,
+            rows.stream().map(DeliveryRow::hookId).toArray(HookId[]::new),
+            rows.stream().map(DeliveryRow::sink).toArray(String[]::new),
+            rows.stream().mapToInt(DeliveryRow::owner).toArray(),
+            rows.stream().mapToInt(DeliveryRow::state).toArray(),
+            rows.stream().mapToInt(DeliveryRow::attempts).toArray(),
+            rows.stream().mapToLong(DeliveryRow::due).toArray(),
+            rows.stream().mapToLong(DeliveryRow::redeliveredAt).toArray(),
+            rows.stream().map(DeliveryRow::replay).toArray(HookId[]::new),
+            rows.stream().map(DeliveryRow::detail).toArray(byte[][]::new));
+  }
+}

@@ -1,0 +1,301 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.cluster.member.LocalWrite;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.queue.NewlyDueCount;
+import dev.highwater.queue.command.ErasedDelivery;
+import dev.highwater.queue.command.ErasureDispatchLock;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.queue.rows.ConfiguredSinks;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.queue.rows.SinkIdTable;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.ClusterKeyCodec;
+import dev.highwater.store.codec.DeliveryCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.RetentionIndexValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Stores copies of hooks and gives up local deliveries, as one transaction decided.
+ *
+ * <p>The transaction's thread fills it, with each hook at most once. The writer thread applies it,
+ * and the first thread calls {@link #notifyDispatch} once it is durable.
+ */
+public final class LocalCopyUpdate implements LocalWrite {
+  private static final byte[] EMPTY = {};
+
+  /** Creates updates. */
+  public record Factory(
+      LocalSinkNames names,
+      ErasureFilter tombstones,
+      ErasureDispatchLock outcomeLock,
+      Dispatcher dispatcher) {
+    public LocalCopyUpdate create(Membership member) {
+      return new LocalCopyUpdate(this, member.number());
+    }
+  }
+
+  /** Decides the state of a local delivery that is pending, dead or standby. */
+  @FunctionalInterface
+  public interface StateRule {
+    Delivery.State apply(String sink, Delivery local);
+  }
+
+  /** Why a copy is stored. */
+  public enum Reason {
+    /** The hook is new, so there is no other copy. */
+    ACCEPTED,
+    /** A duplicate needs its original on a disk; any existing copy will do. */
+    DUPLICATED,
+    /** Its deliveries keep their retry times. */
+    CLAIMED,
+    /** Its deliveries are due at once, because due times decide the order. */
+    CLAIMED_IN_ORDER
+  }
+
+  private record Copy(HookRow hook, List<DeliveryRow> deliveries, Reason reason) {
+    /** All of the hook's sinks come first: their order decides the dedupe ids that brokers get. */
+    Set<String> sinks() {
+      Set<String> sinks = new LinkedHashSet<>(hook.sinkPaths());
+      deliveries.forEach(delivery -> sinks.add(delivery.sink()));
+      sinks.remove(SinkPath.ARCHIVE);
+      return sinks;
+    }
+
+    Optional<DeliveryRow> deliveryTo(String sink) {
+      return deliveries.stream().filter(delivery -> delivery.sink().equals(sink)).findFirst();
+    }
+  }
+
+  private final Factory parts;
+  private final int member;
+  private final List<Copy> copies = new ArrayList<>();
+  private final Map<HookId, StateRule> revisions = new LinkedHashMap<>();
+  private final Set<Long> uploaded = new HashSet<>();
+  private final List<byte[]> obsoleteIndexKeys = new ArrayList<>();
+
+  private final List<ErasedDelivery> cancelled = new ArrayList<>();
+  private final List<NewlyDueCount> deadLetters = new ArrayList<>();
+  private boolean locked;
+
+  private LocalCopyUpdate(Factory parts, int member) {
+    this.parts = parts;
+    this.member = member;
+  }
+
+  /** Stores a copy. Of the given deliveries, those that this member does not own become standby. */
+  public void store(HookRow hook, List<DeliveryRow> deliveries, Reason reason) {
+    copies.add(new Copy(hook, deliveries, reason));
+  }
+
+  /** Applies the rule to every copy of the hook, except one that has yet to be uploaded. */
+  public void revise(HookId id, StateRule rule) {
+    revisions.put(id, rule);
+  }
+
+  /** Records that a hook accepted without the database has been uploaded. */
+  public void uploaded(long seq) {
+    uploaded.add(seq);
+    deleteIndexRow(ClusterKeyCodec.unreplicated(seq));
+  }
+
+  public void deleteIndexRow(byte[] key) {
+    obsoleteIndexKeys.add(key);
+  }
+
+  @Override
+  public void addTo(Group group) throws StoreException {
+    for (byte[] key : obsoleteIndexKeys) {
+      group.change(new Change(ColumnFamily.INDEX, key, null));
+    }
+    Map<String, Integer> sinkIds = allocateSinkIds(group);
+    for (Copy copy : copies) {
+      if (copy.reason() == Reason.ACCEPTED) {
+        add(group, copy, copy.hook().content(), sinkIds);
+      } else if (!parts.tombstones().isErased(group.view(), copy.hook().content())) {
+        addImported(group, copy, sinkIds);
+      }
+    }
+    for (var revision : revisions.entrySet()) {
+      for (long seq : HookCopyIndex.seqsOf(group.view(), revision.getKey())) {
+        if (uploaded.contains(seq)
+            || group.view().get(ColumnFamily.INDEX, ClusterKeyCodec.unreplicated(seq)) == null) {
+          reviseCopy(group, revision.getKey(), seq, revision.getValue());
+        }
+      }
+    }
+  }
+
+  private Map<String, Integer> allocateSinkIds(Group group) throws StoreException {
+    var allocation =
+        SinkIdTable.allocate(
+            group.view(),
+            copies.stream()
+                .flatMap(copy -> copy.sinks().stream())
+                .distinct()
+                .map(
+                    sink ->
+                        new ConfiguredSinks.Name(SinkPath.sourceOf(sink), SinkPath.nameOf(sink)))
+                .toList());
+    for (Change change : allocation.changes()) {
+      group.change(change);
+    }
+    Map<String, Integer> ids = new HashMap<>();
+    allocation.ids().forEach((name, id) -> ids.put(SinkPath.of(name.source(), name.sink()), id));
+    return ids;
+  }
+
+  private void addImported(Group group, Copy copy, Map<String, Integer> sinkIds)
+      throws StoreException {
+    Hook.Content content = copy.hook().content();
+    List<Long> earlier = HookCopyIndex.seqsOf(group.view(), content.id());
+    if (!earlier.isEmpty()) {
+      if (copy.reason() == Reason.DUPLICATED) {
+        return;
+      }
+      group.change(
+          new Change(
+              ColumnFamily.INDEX, ClusterKeyCodec.copy(content.id(), group.nextSeq()), EMPTY));
+    }
+    for (long seq : earlier) {
+      // Rolling back the new copy deletes the id row, and this one must still be found.
+      group.changePermanently(
+          new Change(ColumnFamily.INDEX, ClusterKeyCodec.copy(content.id(), seq), EMPTY));
+      reviseCopy(
+          group,
+          content.id(),
+          seq,
+          (sink, local) ->
+              copy.deliveryTo(sink).isPresent() ? Delivery.State.TRANSFERRED : local.state());
+    }
+    add(group, copy, content.withDedupeWindowFrom(group.at()), sinkIds);
+  }
+
+  private void add(Group group, Copy copy, Hook.Content content, Map<String, Integer> sinkIds)
+      throws StoreException {
+    long seq = group.nextSeq();
+    long at = group.at();
+    List<Delivery> deliveries = new ArrayList<>();
+    for (String sink : copy.sinks()) {
+      int sinkId = Objects.requireNonNull(sinkIds.get(sink));
+      DeliveryRow row = copy.deliveryTo(sink).orElse(null);
+      Delivery delivery =
+          row == null ? Delivery.pending(seq, sinkId, at) : row.toDelivery(seq, sinkId);
+      if (row == null || !row.isOpen()) {
+        delivery = delivery.with(Delivery.State.TRANSFERRED, at);
+      } else if (row.owner() != member || copy.reason() == Reason.DUPLICATED) {
+        delivery = delivery.with(Delivery.State.STANDBY, at);
+      } else if (row.state() == DeliveryRow.DEAD) {
+        deadLetters.add(new NewlyDueCount(sinkId, 1, content.body().length));
+      } else {
+        boolean awaitsRetry = copy.reason() == Reason.CLAIMED && row.attempts() > 0;
+        delivery =
+            delivery.with(Delivery.State.PENDING, awaitsRetry ? Math.max(at, row.due()) : at);
+      }
+      deliveries.add(delivery);
+    }
+    group.addHook(content, deliveries);
+    if (has(deliveries, Delivery.State.STANDBY)) {
+      markStandby(group, seq, content.id(), true);
+    } else if (!has(deliveries, Delivery.State.PENDING) && !has(deliveries, Delivery.State.DEAD)) {
+      startRetention(
+          group,
+          seq,
+          new RetentionIndexValue(content.id(), content.source(), content.body().length));
+    }
+  }
+
+  private void reviseCopy(Group group, HookId id, long seq, StateRule rule) throws StoreException {
+    if (!locked) {
+      parts.outcomeLock().begin();
+      locked = true;
+    }
+    List<Delivery> before = LocalHookReader.deliveries(group.view(), seq);
+    List<Delivery> after = new ArrayList<>();
+    for (Delivery local : before) {
+      String sink = parts.names().pathOf(group.view(), local.sinkId());
+      boolean finished =
+          local.state() == Delivery.State.DELIVERED || local.state() == Delivery.State.TRANSFERRED;
+      Delivery.State next = finished ? local.state() : rule.apply(sink, local);
+      after.add(next == local.state() ? local : giveUp(group, id, sink, local, next));
+    }
+    if (has(before, Delivery.State.STANDBY) != has(after, Delivery.State.STANDBY)) {
+      markStandby(group, seq, id, has(after, Delivery.State.STANDBY));
+    }
+  }
+
+  /** Dispatch removes the due row of a pending delivery, since it may be working on it. */
+  private Delivery giveUp(Group group, HookId id, String sink, Delivery local, Delivery.State next)
+      throws StoreException {
+    long seq = local.seq();
+    Hook hook = LocalHookReader.hook(group.view(), seq);
+    long bytes = hook == null ? 0 : hook.content().body().length;
+    Delivery changed = local.with(next, group.at());
+    group.change(
+        new Change(
+            ColumnFamily.DELIVERIES,
+            HookKeyCodec.delivery(seq, local.sinkId()),
+            DeliveryCodec.encode(changed)));
+    boolean dead = local.state() == Delivery.State.DEAD;
+    if (dead) {
+      group.change(
+          new Change(
+              ColumnFamily.INDEX, HookKeyCodec.dead(local.sinkId(), local.due(), seq), null));
+    }
+    if (local.state() != Delivery.State.STANDBY) {
+      cancelled.add(new ErasedDelivery(local.sinkId(), local.due(), seq, bytes, dead));
+    }
+    if (next == Delivery.State.TRANSFERRED) {
+      startRetention(group, seq, new RetentionIndexValue(id, SinkPath.sourceOf(sink), bytes));
+    }
+    return changed;
+  }
+
+  private static boolean has(List<Delivery> deliveries, Delivery.State state) {
+    return deliveries.stream().anyMatch(delivery -> delivery.state() == state);
+  }
+
+  private static void markStandby(Group group, long seq, HookId id, boolean standby)
+      throws StoreException {
+    group.change(
+        new Change(
+            ColumnFamily.INDEX,
+            ClusterKeyCodec.standby(seq),
+            standby ? ClusterKeyCodec.standbyValue(id) : null));
+  }
+
+  private static void startRetention(Group group, long seq, RetentionIndexValue value)
+      throws StoreException {
+    group.change(
+        new Change(ColumnFamily.INDEX, HookKeyCodec.delivered(group.at(), seq), value.encode()));
+  }
+
+  @Override
+  public void finished() {
+    parts.outcomeLock().end();
+  }
+
+  /** Reports the cancelled deliveries and imported dead letters. */
+  public void notifyDispatch() {
+    deadLetters.forEach(
+        added -> parts.dispatcher().deadLettersAdded(added.sinkId(), added.rows(), added.bytes()));
+    if (!cancelled.isEmpty()) {
+      parts.dispatcher().erased(cancelled);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.DeliveryCodec;
+import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads a local hook or its deliveries. A corrupt row is logged and skipped, so it blocks no other.
+ */
+public final class LocalHookReader {
+  private static final Logger log = LoggerFactory.getLogger(LocalHookReader.class);
+
+  private LocalHookReader() {}
+
+  /** Null if it is missing or corrupt. */
+  public static @Nullable Hook hook(StoreLease lease, long seq) throws StoreException {
+    return decode(seq, CorruptionTolerantHookCursor.read(lease, seq));
+  }
+
+  public static @Nullable Hook decode(long seq, byte @Nullable [] value) {
+    try {
+      return value == null ? null : HookCodec.decode(seq, value);
+    } catch (UnreadableValueException e) {
+      log.error("Replication skipped corrupt hook {}: {}", seq, e.getMessage());
+      return null;
+    }
+  }
+
+  /** A corrupt delivery counts as pending, as it does for dispatch. */
+  public static List<Delivery> deliveries(StoreLease lease, long seq) throws StoreException {
+    List<Delivery> deliveries = new ArrayList<>();
+    try (var rows =
+        lease.scan(
+            ColumnFamily.DELIVERIES,
+            HookKeyCodec.delivery(seq, 0),
+            HookKeyCodec.delivery(seq + 1, 0),
+            Direction.FORWARD)) {
+      while (rows.next()) {
+        int sinkId = HookKeyCodec.sinkOfDelivery(rows.key());
+        try {
+          deliveries.add(DeliveryCodec.decode(seq, sinkId, rows.value()));
+        } catch (UnreadableValueException e) {
+          log.error("Replication treats a corrupt delivery as pending: {}", e.getMessage());
+          deliveries.add(Delivery.pending(seq, sinkId, 0));
+        }
+      }
+    }
+    return deliveries;
+  }
+}

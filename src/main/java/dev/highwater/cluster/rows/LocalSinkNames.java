@@ -1,0 +1,70 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.hook.Hook;
+import dev.highwater.queue.DurableMarks;
+import dev.highwater.queue.WatermarkSnapshot;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.RegistryKeyCodec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Maps this store's sink ids to {@link SinkPath}s. Thread-safe; holds one entry per id. */
+public final class LocalSinkNames {
+  private final DurableMarks marks;
+  private volatile Loaded loaded = new Loaded(-1, Map.of());
+
+  /** Valid for one fence epoch, because a rollback frees ids. */
+  private record Loaded(long epoch, Map<Integer, String> paths) {}
+
+  public LocalSinkNames(DurableMarks marks) {
+    this.marks = marks;
+  }
+
+  public String pathOf(StoreLease lease, int sinkId) throws StoreException {
+    WatermarkSnapshot now = marks.read();
+    Loaded known = loaded;
+    if (known.epoch() != now.epoch() || !known.paths().containsKey(sinkId)) {
+      known = new Loaded(now.fenced() ? -1 : now.epoch(), read(lease));
+      loaded = known;
+    }
+    String path = known.paths().get(sinkId);
+    if (path == null) {
+      throw new StoreException("the store has no name for sink " + sinkId);
+    }
+    return path;
+  }
+
+  /** Returns the hook with its sinks by name. */
+  public HookRow rowOf(StoreLease lease, Hook.Content content, int[] sinkIds)
+      throws StoreException {
+    List<String> names = new ArrayList<>(sinkIds.length);
+    for (int sinkId : sinkIds) {
+      names.add(SinkPath.nameOf(pathOf(lease, sinkId)));
+    }
+    return new HookRow(content, names);
+  }
+
+  private static Map<Integer, String> read(StoreLease lease) throws StoreException {
+    Map<Integer, String> paths = new HashMap<>();
+    try (var rows =
+        lease.scan(
+            ColumnFamily.DEFAULT,
+            HookKeyCodec.first(RegistryKeyCodec.SINK_BY_NAME),
+            HookKeyCodec.after(RegistryKeyCodec.SINK_BY_NAME),
+            Direction.FORWARD)) {
+      while (rows.next()) {
+        RegistryKeyCodec.SinkName name = RegistryKeyCodec.sinkNameOf(rows.key());
+        paths.put(
+            Math.toIntExact(HookKeyCodec.numberOf(rows.value())),
+            SinkPath.of(name.source(), name.sink()));
+      }
+    }
+    return paths;
+  }
+}

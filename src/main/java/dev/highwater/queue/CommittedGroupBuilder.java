@@ -1,0 +1,108 @@
+package dev.highwater.queue;
+
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.queue.command.CommittedWrite;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.queue.rows.HookRows;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StoreBatch;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.DeliveryCodec;
+import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Adds the rows of a {@link CommittedWrite} to a group and records how to undo them. Writer thread
+ * only.
+ */
+final class CommittedGroupBuilder implements CommittedWrite.Group {
+  private final StoreLease lease;
+  private final long at;
+  private final StoreBatch batch;
+  private final List<HookRows.Footprint> footprints;
+  private final Map<Integer, NewlyDueCount> dueRows;
+  private final List<Change> undo = new ArrayList<>();
+  private long nextSeq;
+
+  CommittedGroupBuilder(
+      StoreLease lease,
+      long at,
+      long nextSeq,
+      StoreBatch batch,
+      List<HookRows.Footprint> footprints,
+      Map<Integer, NewlyDueCount> dueRows) {
+    this.lease = lease;
+    this.at = at;
+    this.nextSeq = nextSeq;
+    this.batch = batch;
+    this.footprints = footprints;
+    this.dueRows = dueRows;
+  }
+
+  @Override
+  public StoreLease view() {
+    return lease;
+  }
+
+  @Override
+  public long at() {
+    return at;
+  }
+
+  @Override
+  public long nextSeq() {
+    return nextSeq;
+  }
+
+  @Override
+  public void addHook(Hook.Content content, List<Delivery> deliveries) throws StoreException {
+    long seq = nextSeq++;
+    var hook = new Hook(seq, at, content, deliveries.stream().mapToInt(Delivery::sinkId).toArray());
+    var footprint = HookRows.Footprint.of(hook, null);
+    HookRows.putWithoutDeliveries(batch, hook, HookCodec.encode(hook), footprint);
+    footprints.add(footprint);
+    byte[] bodyBytes = HookKeyCodec.number(content.body().length);
+    for (Delivery delivery : deliveries) {
+      int sink = delivery.sinkId();
+      batch.put(
+          ColumnFamily.DELIVERIES,
+          HookKeyCodec.delivery(seq, sink),
+          DeliveryCodec.encode(delivery));
+      if (delivery.state() == Delivery.State.DEAD) {
+        change(
+            new Change(
+                ColumnFamily.INDEX, HookKeyCodec.dead(sink, delivery.due(), seq), bodyBytes));
+      } else if (delivery.state() == Delivery.State.PENDING) {
+        var due =
+            new Change(ColumnFamily.INDEX, HookKeyCodec.due(sink, delivery.due(), seq), bodyBytes);
+        if (delivery.due() == at) {
+          // The hook's footprint covers this row.
+          HookRows.apply(batch, due);
+        } else {
+          change(due);
+        }
+        dueRows.merge(sink, new NewlyDueCount(sink, 1, content.body().length), NewlyDueCount::plus);
+      }
+    }
+  }
+
+  @Override
+  public void change(Change change) throws StoreException {
+    undo.add(new Change(change.family(), change.key(), lease.get(change.family(), change.key())));
+    HookRows.apply(batch, change);
+  }
+
+  @Override
+  public void changePermanently(Change change) {
+    HookRows.apply(batch, change);
+  }
+
+  List<Change> undo() {
+    return undo;
+  }
+}

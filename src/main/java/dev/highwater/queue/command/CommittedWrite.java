@@ -1,0 +1,38 @@
+package dev.highwater.queue.command;
+
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import java.util.List;
+
+/**
+ * The local half of a transaction that the cluster's database has committed. It has a group to
+ * itself, and no limit, deadline or dedupe key can refuse it.
+ */
+public interface CommittedWrite {
+  /** Adds the rows, on the writer thread. If it throws, nothing is written. */
+  void addTo(Group group) throws StoreException;
+
+  /** Called on the writer thread after {@link #addTo}, whether or not the group was written. */
+  void finished();
+
+  /** One atomic write, which a fence rolls back. */
+  interface Group {
+    /** The store without this group's changes. */
+    StoreLease view();
+
+    long at();
+
+    /** The seq of the next hook added. */
+    long nextSeq();
+
+    /** Adds a hook with one delivery for each of its sinks, and their due or dead rows. */
+    void addHook(Hook.Content content, List<Delivery> deliveries) throws StoreException;
+
+    void change(WriteCommand.Change change) throws StoreException;
+
+    /** Adds a change that a rollback leaves in place. */
+    void changePermanently(WriteCommand.Change change);
+  }
+}

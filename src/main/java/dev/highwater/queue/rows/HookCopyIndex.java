@@ -1,0 +1,37 @@
+package dev.highwater.queue.rows;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds all local copies of a hook. Only a cluster member can have more than one. */
+public final class HookCopyIndex {
+  private HookCopyIndex() {}
+
+  /** Returns their seqs in ascending order. */
+  public static List<Long> seqsOf(StoreLease lease, HookId id) throws StoreException {
+    Set<Long> seqs = new TreeSet<>();
+    byte[] newest = lease.get(ColumnFamily.INDEX, HookKeyCodec.byId(id));
+    if (newest != null) {
+      seqs.add(HookKeyCodec.numberOf(newest));
+    }
+    try (var copies =
+        lease.scan(
+            ColumnFamily.INDEX,
+            ClusterKeyCodec.copy(id, 0),
+            ClusterKeyCodec.copy(id, Long.MAX_VALUE),
+            Direction.FORWARD)) {
+      while (copies.next()) {
+        seqs.add(ClusterKeyCodec.numberOf(copies.key()));
+      }
+    }
+    return List.copyOf(seqs);
+  }
+}
