@@ -25,6 +25,26 @@ operator:
 # Number of pods, each with its own volume. With one, hooks sent during a restart are lost unless the provider retries. See "Scale" in docs/guides/kubernetes.md
 replicas: 1
 
+cluster:
+  # Run the pods as one service on an existing PostgreSQL (`wal: dual`). Needs `encryption.secret`. See values-cluster.yaml
+  enabled: false
+  # JDBC URL or `postgres://` URI, without a password
+  url: ""
+  # Database user
+  username: ""
+  # Existing Secret with the password or the whole URL, mounted as `/etc/highwater/database/KEY`
+  secret: ""
+  # Key of the password in that Secret; unused with `urlKey`
+  passwordKey: password
+  # Key of a URL with credentials in that Secret, instead of `url`
+  urlKey: ""
+
+encryption:
+  # Existing Secret with the keys that encrypt stored secrets, each 32 bytes in base64
+  secret: ""
+  # Their names in that Secret, newest first
+  keys: [key]
+
 # Memory request and limit, in Mi or Gi, at least 768Mi. The heap and store cache are sized from it
 memory: 1Gi
 

@@ -92,3 +92,13 @@ topologySpreadConstraints:
     whenUnsatisfiable: DoNotSchedule
     labelSelector: {matchLabels: {app.kubernetes.io/name: highwater}}
 priorityClassName: high
+cluster:
+  enabled: true
+  url: jdbc:postgresql://db-1,db-2/highwater?sslmode=require
+  username: highwater
+  secret: database
+  passwordKey: secret
+  urlKey: ""
+encryption:
+  secret: encryption
+  keys: [new, old]

@@ -82,6 +82,48 @@ regions, so many large bodies would trigger full collections.
 {{- eq (lower (toString (get $ssl "client-auth"))) "need" -}}
 {{- end }}
 
+{{/* Settings from `cluster` and `encryption`. Both are absent after `helm upgrade --reuse-values` from an older chart. */}}
+{{- define "highwater.clusterConfig" -}}
+{{- $cluster := .Values.cluster | default dict -}}
+{{- $encryption := .Values.encryption | default dict -}}
+{{- if $encryption.secret }}
+encryption:
+  keys:
+    {{- range $encryption.keys | default (list "key") }}
+    - file:/etc/highwater/encryption/{{ . }}
+    {{- end }}
+{{- end }}
+{{- if $cluster.enabled }}
+{{- if not (or $encryption.secret (dig "highwater" "encryption" "keys" "" .Values.config)) }}
+{{- fail "cluster.enabled needs encryption.secret" }}
+{{- end }}
+{{- if eq (empty $cluster.url) (empty $cluster.urlKey) }}
+{{- fail "cluster.enabled needs exactly one of cluster.url and cluster.urlKey" }}
+{{- end }}
+{{- if and $cluster.urlKey (not $cluster.secret) }}
+{{- fail "cluster.urlKey needs cluster.secret" }}
+{{- end }}
+{{- if regexMatch "://[^/?]*:[^/?]*@|password=" ($cluster.url | default "") }}
+{{- fail "cluster.url would put a password in a ConfigMap: use cluster.secret" }}
+{{- end }}
+{{- range $kind := list "archive" "backup" }}
+{{- $to := dig "highwater" $kind "to" "" $.Values.config | default "" }}
+{{- if and (gt (int $.Values.replicas) 1) (hasPrefix "s3:" $to) (not (contains "${" $to)) }}
+{{- fail (printf "each pod needs its own config.highwater.%s.to: end it with /${POD_NAME}" $kind) }}
+{{- end }}
+{{- end }}
+wal: dual
+cluster:
+  url: {{ $cluster.url | default (printf "file:/etc/highwater/database/%s" $cluster.urlKey) | quote }}
+  {{- with $cluster.username }}
+  username: {{ quote . }}
+  {{- end }}
+  {{- if and $cluster.secret $cluster.url }}
+  password: file:/etc/highwater/database/{{ $cluster.passwordKey | default "password" }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{/* application.yml: the chart's fixed settings override the user's, which override the pod defaults. */}}
 {{- define "highwater.config" -}}
 {{- $memory := include "highwater.memory" . | fromYaml -}}
@@ -100,7 +142,8 @@ regions, so many large bodies would trigger full collections.
     "shutdown" (dict
       "grace" (printf "%ds" (int .Values.shutdown.grace))
       "attempts" (printf "%ds" (int .Values.shutdown.attempts)))) -}}
-{{- mergeOverwrite $usual (deepCopy .Values.config) $fixed | toYaml -}}
+{{- $cluster := dict "highwater" (include "highwater.clusterConfig" . | fromYaml) -}}
+{{- mergeOverwrite $usual (deepCopy .Values.config) $fixed $cluster | toYaml -}}
 {{- end }}
 
 {{/* The Prometheus selector for this release. */}}

@@ -7,7 +7,8 @@ metadata:
 spec:
   podSelector:
     matchLabels: {{- include "highwater.selector" . | nindent 6 }}
-  # Outbound connections of sinks are restricted by highwater.egress.
+  # Outbound connections of sinks are restricted by highwater.egress. A cluster needs no rule: its pods
+  # connect to the database, never to each other.
   policyTypes: [Ingress]
   ingress:
     - ports:

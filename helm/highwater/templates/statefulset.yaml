@@ -1,6 +1,7 @@
 {{- $name := include "highwater.name" . -}}
 {{- $operatorScheme := include "highwater.operatorScheme" . -}}
 {{- $shutdown := .Values.shutdown -}}
+{{- $secrets := dict "database" (.Values.cluster).secret "encryption" (.Values.encryption).secret -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -9,7 +10,7 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ $name }}-pods
-  # Pods are independent, so they start in parallel.
+  # Pods never connect to each other, so they start in parallel.
   podManagementPolicy: Parallel
   # A volume may hold acknowledged hooks that are not yet delivered.
   persistentVolumeClaimRetentionPolicy:
@@ -134,6 +135,13 @@ spec:
               mountPath: /etc/highwater/secrets/{{ $secret }}
               readOnly: true
             {{- end }}
+            {{- range $volume, $secret := $secrets }}
+            {{- if $secret }}
+            - name: {{ $volume }}
+              mountPath: /etc/highwater/{{ $volume }}
+              readOnly: true
+            {{- end }}
+            {{- end }}
             {{- if .Values.operator.tokensSecret }}
             - name: operator-tokens
               mountPath: /etc/highwater/operator
@@ -152,6 +160,14 @@ spec:
           secret:
             secretName: {{ $secret }}
             defaultMode: 0440
+        {{- end }}
+        {{- range $volume, $secret := $secrets }}
+        {{- if $secret }}
+        - name: {{ $volume }}
+          secret:
+            secretName: {{ quote $secret }}
+            defaultMode: 0440
+        {{- end }}
         {{- end }}
         {{- with .Values.operator.tokensSecret }}
         - name: operator-tokens

@@ -82,6 +82,16 @@ class StartupReportTest {
                 + "reach it");
   }
 
+  @Test
+  void warnsAboutClusterSettingsUnlessWalIsDual() {
+    environment.withProperty("highwater.cluster.url", "postgres://db/x");
+    assertThat(report().warnings()).singleElement().asString().contains("not in a cluster");
+
+    environment.withProperty("highwater.wal", "Dual ");
+    assertThat(report().warnings()).isEmpty();
+    assertThat(report().lines()).last().asString().contains("a commit in PostgreSQL");
+  }
+
   private StartupReport report(Source... sources) {
     return new StartupReport(new Sources(List.of(sources)), environment);
   }

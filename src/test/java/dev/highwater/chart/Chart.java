@@ -23,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param directory the directory that contains {@code Chart.yaml}
  */
 public record Chart(Path directory) {
+  static final Path CLUSTER_VALUES = Path.of("helm/highwater/values-cluster.yaml");
+
   private static final String KUBERNETES = "1.34.0";
 
   /** The chart in this repository. */
@@ -33,7 +35,7 @@ public record Chart(Path directory) {
   /** One values file per installation variant; the first sets nothing. */
   public static Stream<Path> valueFiles() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("helm/highwater/ci"))) {
-      return files.sorted().toList().stream();
+      return Stream.concat(files.sorted(), Stream.of(CLUSTER_VALUES)).toList().stream();
     }
   }
 

@@ -11,6 +11,7 @@ import dev.highwater.cluster.TestPostgres;
 import dev.highwater.sink.TestBroker;
 import dev.highwater.sink.TestPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,9 @@ class PgBouncerTest {
   void migratesAndRunsTransactionsWithoutSessionState(@TempDir Path home) throws Exception {
     TestDatabase server = TestPostgres.newDatabase();
     int port = TestPort.choose();
-    var pooled = new TestDatabase(new InetSocketAddress("127.0.0.1", port), server.name());
+    var pooled =
+        new TestDatabase(
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), server.name());
     Process pooler = start(home, server, port);
     try (var first = open(pooled.url());
         var second = open(pooled.url());

@@ -1,0 +1,71 @@
+package dev.highwater.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+class ChartClusterTest {
+  private static List<JsonNode> render(Map<String, String> settings) {
+    return Chart.shipped().render(Chart.CLUSTER_VALUES, settings);
+  }
+
+  private static String settingsOf(List<JsonNode> objects) {
+    return Chart.find(objects, "ConfigMap", "highwater").at("/data/application.yml").asString();
+  }
+
+  @Test
+  void runsThreePodsThatReachTheDatabaseAndAreEvictedSingly() {
+    List<JsonNode> objects = render(Map.of("config.highwater.cluster.takeover-after", "10s"));
+
+    assertThat(settingsOf(objects))
+        .contains(
+            "wal: dual",
+            "takeover-after: 10s",
+            "password: file:/etc/highwater/database/password",
+            "- file:/etc/highwater/encryption/key");
+    JsonNode pods = Chart.find(objects, "StatefulSet", "highwater");
+    assertThat(pods.at("/spec/replicas").asInt()).isEqualTo(3);
+    assertThat(pods.findValuesAsString("secretName"))
+        .containsExactly("highwater-database", "highwater-encryption");
+    assertThat(
+            Chart.find(objects, "PodDisruptionBudget", "highwater")
+                .at("/spec/maxUnavailable")
+                .asInt())
+        .isOne();
+    assertThat(Chart.find(objects, "NetworkPolicy", "highwater").at("/spec/policyTypes"))
+        .hasToString("[\"Ingress\"]");
+  }
+
+  @Test
+  void takesTheWholeUrlFromTheSecret() {
+    assertThat(settingsOf(render(Map.of("cluster.url", "", "cluster.urlKey", "uri"))))
+        .contains("url: file:/etc/highwater/database/uri")
+        .doesNotContain("password");
+  }
+
+  @Test
+  void keepsTheKeysAfterLeavingTheCluster() {
+    assertThat(settingsOf(render(Map.of("cluster.enabled", "false"))))
+        .contains("encryption/key")
+        .doesNotContain("wal:", "cluster:");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "encryption.secret, '', needs encryption.secret",
+    "cluster.url, '', exactly one",
+    "cluster.urlKey, uri, exactly one",
+    "cluster.url, postgres://me:secret@db/x, password in a ConfigMap",
+    "config.highwater.archive.to, s3://bucket/all, POD_NAME",
+    "config.highwater.backup.to, s3://bucket/all, POD_NAME"
+  })
+  void refusesValuesThatCannotWork(String name, String value, String reason) {
+    assertThatThrownBy(() -> render(Map.of(name, value))).hasMessageContaining(reason);
+  }
+}
