@@ -2,9 +2,11 @@ package dev.highwater.cluster.database;
 
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.store.StoreSettings;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 
 /** Wires the connection pools and the schema migration. */
 @Configuration(proxyBeanMethods = false)
@@ -19,5 +21,11 @@ class DatabaseConfiguration {
   @Bean
   SchemaMigrator schemaMigrator(Database database) {
     return new SchemaMigrator(database);
+  }
+
+  @Bean
+  @Order(0)
+  FirstStartDatabaseCheck firstStartDatabaseCheck(SchemaMigrator schema, StoreSettings store) {
+    return new FirstStartDatabaseCheck(schema, store.directory());
   }
 }

@@ -75,8 +75,11 @@ class ArchiveConfiguration {
   }
 
   @Bean
-  ArchiveReader archive(ArchiveProperties settings, Keyring keyring) {
-    return new ArchiveReader(settings.location(), settings.s3(), keyring);
+  ArchiveReader archive(
+      ArchiveProperties settings,
+      Keyring keyring,
+      ObjectProvider<ClusterArchiveLocations> cluster) {
+    return new ArchiveReader(settings.location(), settings.s3(), keyring, cluster.getIfAvailable());
   }
 
   private static @Nullable ObjectStore open(ArchiveProperties settings) {

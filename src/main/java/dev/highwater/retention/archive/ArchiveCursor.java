@@ -2,46 +2,43 @@ package dev.highwater.retention.archive;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the archived hooks of one source and time range in arrival order, skipping
  * duplicates. Holds one segment in memory and downloads only those that can match. Not thread-safe.
+ *
+ * <p>In a cluster it reads one location after another, and can return an id more than once.
  */
 public final class ArchiveCursor {
-  private final ObjectStore objects;
+
   private final Keyring keyring;
   private final SourceRef source;
   private final long from;
   private final long to;
-  private final Deque<SegmentName> segments;
+  private final Deque<LocatedSegment> segments;
   private SegmentReader.@Nullable HookIterator hooks;
   private ArchivePosition position;
   private long scanned;
 
   ArchiveCursor(
-      ObjectStore objects,
+      List<LocatedSegment> segments,
       Keyring keyring,
       SourceRef source,
       long from,
       long to,
-      ArchivePosition position)
-      throws IOException {
-    this.objects = objects;
+      ArchivePosition position) {
     this.keyring = keyring;
     this.source = source;
     this.from = from;
     this.to = to;
     this.position = position;
-    this.segments = new ArrayDeque<>();
-    SegmentName.list(objects).stream()
-        .filter(name -> name.overlaps(from, to))
-        .forEach(segments::add);
+    this.segments = new ArrayDeque<>(segments);
   }
 
   /** The result of advancing once. */
@@ -63,19 +60,19 @@ public final class ArchiveCursor {
    * @throws IOException on a transient failure; calling again resumes
    */
   public Step next() throws IOException {
-    SegmentName segment = segments.peek();
+    LocatedSegment segment = segments.peek();
     if (segment == null) {
       return new End();
     }
     SegmentReader.HookIterator open = hooks;
     if (open == null) {
-      if (position.isAfter(segment)) {
+      if (position.isAfter(segment.generation(), segment.name().last())) {
         segments.remove();
         return new Skipped();
       }
-      try (SegmentReader stored = SegmentReader.open(objects, segment)) {
+      try (SegmentReader stored = SegmentReader.open(segment.objects(), segment.name())) {
         if (!stored.index().has(source)) {
-          scanned += segment.hooks();
+          scanned += segment.name().hooks();
           finishSegment(segment);
           return new Skipped();
         }
@@ -93,12 +90,13 @@ public final class ArchiveCursor {
     }
     position = new ArchivePosition(segment.generation(), hook.seq() + 1);
     scanned++;
-    boolean wanted = hook.content().source().equals(source) && hook.at() >= from && hook.at() <= to;
+    long time = segment.timeOf(hook);
+    boolean wanted = hook.content().source().equals(source) && time >= from && time <= to;
     return wanted ? new Found(hook) : new Skipped();
   }
 
-  private void finishSegment(SegmentName segment) {
-    position = new ArchivePosition(segment.generation(), segment.last() + 1);
+  private void finishSegment(LocatedSegment segment) {
+    position = new ArchivePosition(segment.generation(), segment.name().last() + 1);
     hooks = null;
     segments.remove();
   }

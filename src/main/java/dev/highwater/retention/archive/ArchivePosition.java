@@ -9,11 +9,6 @@ package dev.highwater.retention.archive;
 public record ArchivePosition(long generation, long seq) {
   public static final ArchivePosition BEGINNING = new ArchivePosition(0, 0);
 
-  boolean isAfter(SegmentName segment) {
-    return generation > segment.generation()
-        || (generation == segment.generation() && seq > segment.last());
-  }
-
   boolean isAfter(long otherGeneration, long otherSeq) {
     return generation > otherGeneration || (generation == otherGeneration && seq > otherSeq);
   }

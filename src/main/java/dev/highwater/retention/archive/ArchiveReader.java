@@ -6,6 +6,11 @@ import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +21,8 @@ public final class ArchiveReader implements AutoCloseable {
   private final @Nullable StorageLocation location;
   private final S3Properties s3;
   private final Keyring keyring;
-  private @Nullable ObjectStore objects;
+  private final @Nullable ClusterArchiveLocations cluster;
+  private final Map<StorageLocation, ObjectStore> opened = new HashMap<>();
 
   /**
    * Creates a reader.
@@ -24,6 +30,15 @@ public final class ArchiveReader implements AutoCloseable {
    * @param location null if archiving is disabled
    */
   public ArchiveReader(@Nullable StorageLocation location, S3Properties s3, Keyring keyring) {
+    this(location, s3, keyring, null);
+  }
+
+  ArchiveReader(
+      @Nullable StorageLocation location,
+      S3Properties s3,
+      Keyring keyring,
+      @Nullable ClusterArchiveLocations cluster) {
+    this.cluster = cluster;
     this.location = location;
     this.s3 = s3;
     this.keyring = keyring;
@@ -37,10 +52,7 @@ public final class ArchiveReader implements AutoCloseable {
    * @throws IOException if the archive is unreadable or disabled
    */
   public long count(long from, long to) throws IOException {
-    return SegmentName.list(open()).stream()
-        .filter(name -> name.overlaps(from, to))
-        .mapToLong(SegmentName::hooks)
-        .sum();
+    return segments(from, to).stream().mapToLong(segment -> segment.name().hooks()).sum();
   }
 
   /**
@@ -50,23 +62,37 @@ public final class ArchiveReader implements AutoCloseable {
    */
   public ArchiveCursor hooks(SourceRef source, long from, long to, ArchivePosition position)
       throws IOException {
-    return new ArchiveCursor(open(), keyring, source, from, to, position);
+    return new ArchiveCursor(segments(from, to), keyring, source, from, to, position);
   }
 
-  private synchronized ObjectStore open() throws IOException {
-    if (location == null) {
+  private List<LocatedSegment> segments(long from, long to) throws IOException {
+    Map<Integer, StorageLocation> locations = new TreeMap<>();
+    if (cluster != null) {
+      locations.putAll(cluster.list());
+    } else if (location != null) {
+      locations.put(0, location);
+    }
+    if (location == null && locations.isEmpty()) {
       throw new IOException("there is no archive: highwater.archive.to is empty");
     }
-    if (objects == null) {
-      objects = location.open(s3);
+    List<LocatedSegment> segments = new ArrayList<>();
+    for (var numbered : locations.entrySet()) {
+      ObjectStore objects = open(numbered.getValue());
+      for (SegmentName name : SegmentName.list(objects)) {
+        if (name.overlaps(from, to)) {
+          segments.add(new LocatedSegment(numbered.getKey(), objects, name));
+        }
+      }
     }
-    return objects;
+    return segments;
+  }
+
+  private synchronized ObjectStore open(StorageLocation target) {
+    return opened.computeIfAbsent(target, _ -> target.open(s3));
   }
 
   @Override
   public synchronized void close() {
-    if (objects != null) {
-      objects.close();
-    }
+    opened.values().forEach(ObjectStore::close);
   }
 }

@@ -30,6 +30,7 @@ final class SegmentBuilder {
   private long hooks;
   private long from = Long.MAX_VALUE;
   private long to;
+  private long firstArrival = Long.MAX_VALUE;
 
   /** A sealed segment, ready to upload. */
   record Segment(SegmentHeader index, byte[] head, SegmentOutputBuffer data) {
@@ -83,6 +84,12 @@ final class SegmentBuilder {
     to = Math.max(to, at);
   }
 
+  /** Extends the range that searches see, without making the segment due sooner. */
+  void coverArrival(long receivedAt) {
+    firstArrival = Math.min(firstArrival, receivedAt);
+    to = Math.max(to, receivedAt);
+  }
+
   /** Whether it covers no hook at all. */
   boolean isEmpty() {
     return from == Long.MAX_VALUE;
@@ -116,7 +123,7 @@ final class SegmentBuilder {
             generation,
             first,
             last,
-            from,
+            Math.min(from, firstArrival),
             to,
             hooks,
             list,

@@ -17,6 +17,7 @@ import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
 import dev.highwater.store.codec.ArchivePositionValue;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
@@ -108,9 +109,7 @@ final class SegmentWriter {
 
   /** The timestamp of the oldest buffered hook; null if there is none. */
   @Nullable Long waitingSince() {
-    if (sealedSegment != null) {
-      return sealedSegment.index().from();
-    }
+
     return builder.isEmpty() ? null : builder.from();
   }
 
@@ -190,6 +189,7 @@ final class SegmentWriter {
     long bytes = 0;
     try (StoreLease lease = store.lease()) {
       boolean anyRestored = anyRestored(lease);
+      boolean inCluster = lease.get(ColumnFamily.DEFAULT, ClusterKeyCodec.member()) != null;
       try (Cursor cursor =
           new CorruptionTolerantHookCursor(lease, next, durable + 1, Direction.FORWARD)) {
         for (int rows = 0; rows < MAX_ROWS_PER_READ && bytes < MAX_BYTES_PER_READ; rows++) {
@@ -199,14 +199,14 @@ final class SegmentWriter {
           }
           byte[] row = cursor.value();
           bytes += row.length;
-          add(lease, HookKeyCodec.seqOfHook(cursor.key()), row, anyRestored);
+          add(lease, HookKeyCodec.seqOfHook(cursor.key()), row, anyRestored, inCluster);
         }
       }
     }
     return true;
   }
 
-  private void add(StoreLease lease, long seq, byte[] row, boolean anyRestored)
+  private void add(StoreLease lease, long seq, byte[] row, boolean anyRestored, boolean inCluster)
       throws StoreException {
     try {
       Hook hook = HookCodec.decode(seq, row);
@@ -221,6 +221,9 @@ final class SegmentWriter {
             keys.isEnabled()
                 ? RowCipher.encryptHook(keys.newest(), HookKeyCodec.hook(seq), row)
                 : row);
+        if (inCluster) {
+          builder.coverArrival(hook.content().receivedAt());
+        }
       }
     } catch (UnreadableValueException e) {
       log.error("Archive skipped corrupt hook {}", seq, e);

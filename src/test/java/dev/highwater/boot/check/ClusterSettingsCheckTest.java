@@ -35,6 +35,16 @@ class ClusterSettingsCheckTest {
   }
 
   @Test
+  void firstStartWithoutTheDatabaseLeavesTheDataDirectoryAlone() {
+    try (var cluster = new TestCluster()) {
+      cluster.a().proxy().cut();
+
+      assertThatThrownBy(cluster.a()::start).rootCause().hasMessageContaining("cannot connect to");
+      assertThat(cluster.a().dataDirectory()).doesNotExist();
+    }
+  }
+
+  @Test
   void checkLogsInButNeitherMigratesNorJoins() {
     try (var cluster = new TestCluster()) {
       CheckSettingsCommand.startTrialNode(Highwater.class, cluster.a().arguments());

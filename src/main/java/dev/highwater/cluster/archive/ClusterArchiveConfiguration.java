@@ -1,0 +1,43 @@
+package dev.highwater.cluster.archive;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.queue.WriterService;
+import dev.highwater.retention.archive.Archiver;
+import dev.highwater.store.Store;
+import java.time.Duration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires archiving in a cluster. Nodes without an archive take part too. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class ClusterArchiveConfiguration {
+  @Bean
+  ArchiveLocationRegistry archiveLocationRegistry(
+      Database database, Store store, WriterService writer) {
+    return new ArchiveLocationRegistry(database, store, writer);
+  }
+
+  @Bean
+  ArchiveWriterRegistration archiveWriterRegistration(
+      Database database, ClusterProperties cluster, Archiver archiver) {
+    return new ArchiveWriterRegistration(database, cluster.nodeName(), archiver.stats().location());
+  }
+
+  @Bean
+  PollingTask archiveObligationTask(
+      Database database,
+      MemberSession session,
+      Store store,
+      Archiver archiver,
+      ArchiveLocationRegistry locations) {
+    return new PollingTask(
+        "archive-obligations",
+        Duration.ofSeconds(1),
+        new ArchiveObligationFinisher(database, session, store, archiver, locations));
+  }
+}
