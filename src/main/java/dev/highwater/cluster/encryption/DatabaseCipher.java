@@ -3,23 +3,65 @@ package dev.highwater.cluster.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.encryption.EncryptionKey;
 import dev.highwater.store.encryption.Keyring;
+import dev.highwater.store.encryption.RowCipher;
+import org.jspecify.annotations.Nullable;
 
-/** Encrypts values for the database. Thread-safe. */
+/**
+ * Encrypts values with the database's current key, which every member has. During a rotation that
+ * is not yet this node's newest key. Thread-safe.
+ */
 public final class DatabaseCipher {
+  private static final byte[] HOOK_COLUMN = "hw_hook.content".getBytes(UTF_8);
+
   private final Keyring keyring;
 
-  public DatabaseCipher(Keyring keyring) {
+  /** Null until a join has checked the key, and after one has found it wrong. */
+  private volatile @Nullable EncryptionKey current;
+
+  DatabaseCipher(Keyring keyring) {
     this.keyring = keyring;
   }
 
-  /** Encrypts a value for a column, named as {@code table.column}. */
+  /**
+   * Encrypts a value; the result differs each time.
+   *
+   * @param column as {@code table.column}
+   * @throws StoreUnavailableException before the first join
+   */
   public byte[] encrypt(String column, byte[] plaintext) throws StoreUnavailableException {
-    return keyring.newest().encrypt(column.getBytes(UTF_8), plaintext);
+    return requireKey().encrypt(column.getBytes(UTF_8), plaintext);
   }
 
   /** See {@link Keyring#decrypt}. */
   public byte[] decrypt(String column, byte[] ciphertext) {
     return keyring.decrypt(column.getBytes(UTF_8), ciphertext);
+  }
+
+  /** Encrypts an encoded hook, except for its body. */
+  public byte[] encryptHook(byte[] row) throws StoreUnavailableException {
+    return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row);
+  }
+
+  /** See {@link RowCipher#decrypt}. */
+  public byte[] decryptHook(byte[] stored) {
+    return RowCipher.decrypt(keyring, HOOK_COLUMN, stored);
+  }
+
+  @Nullable EncryptionKey currentKey() {
+    return current;
+  }
+
+  void use(@Nullable EncryptionKey key) {
+    current = key;
+  }
+
+  private EncryptionKey requireKey() throws StoreUnavailableException {
+    EncryptionKey key = current;
+    if (key == null) {
+      throw new StoreUnavailableException("this node has not joined the cluster");
+    }
+    return key;
   }
 }
