@@ -2,6 +2,7 @@ package dev.highwater.cluster.encryption;
 
 import dev.highwater.cluster.ConditionalOnCluster;
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.PollingTask;
 import dev.highwater.store.BeforeStoreOpenTask;
 import dev.highwater.store.encryption.Keyring;

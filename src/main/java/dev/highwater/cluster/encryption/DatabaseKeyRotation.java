@@ -2,6 +2,7 @@ package dev.highwater.cluster.encryption;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;

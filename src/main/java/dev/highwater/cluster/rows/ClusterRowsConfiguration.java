@@ -2,6 +2,7 @@ package dev.highwater.cluster.rows;
 
 import dev.highwater.cluster.ConditionalOnCluster;
 import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.encryption.DatabaseCipher;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -19,8 +20,8 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnCluster
 class ClusterRowsConfiguration {
   @Bean
-  HookTable hookTable() {
-    return new HookTable();
+  HookTable hookTable(DatabaseCipher cipher) {
+    return new HookTable(cipher);
   }
 
   @Bean

@@ -1,9 +1,11 @@
 package dev.highwater.cluster.rows;
 
 import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.encryption.DatabaseCipher;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IntakeResult;
+import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.HookCodec;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -19,17 +21,24 @@ import org.jspecify.annotations.Nullable;
 public final class HookTable {
   private static final int[] NO_SINKS = {};
 
+  private final DatabaseCipher cipher;
+
+  HookTable(DatabaseCipher cipher) {
+    this.cipher = cipher;
+  }
+
   /**
    * Encodes a hook's {@code content} column.
    *
    * @throws IllegalArgumentException if a field is longer than the format allows
    */
-  public byte[] encode(Hook.Content content) {
-    return HookCodec.encode(new Hook(0, content.receivedAt(), content, NO_SINKS));
+  public byte[] encode(Hook.Content content) throws StoreUnavailableException {
+    return cipher.encryptHook(
+        HookCodec.encode(new Hook(0, content.receivedAt(), content, NO_SINKS)));
   }
 
   public Hook.Content decode(byte[] content) {
-    return HookCodec.decode(0, content).content();
+    return HookCodec.decode(0, cipher.decryptHook(content)).content();
   }
 
   /** Reads those that exist. The caller bounds their total size. */
@@ -122,7 +131,7 @@ public final class HookTable {
    */
   public IntakeResult.Accepted insertUnowned(
       Transaction transaction, HookRow hook, @Nullable HookId replay, boolean archive)
-      throws SQLException {
+      throws SQLException, StoreUnavailableException {
     HookId id = hook.id();
     var key = DedupeKeyTable.KeyClaim.of(hook.content());
     HookId holder =

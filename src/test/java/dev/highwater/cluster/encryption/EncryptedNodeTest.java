@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.util.FileSystemUtils;
 
 /** One node with {@code wal: local}, through the life of its keys. */
 class EncryptedNodeTest {
@@ -56,12 +57,15 @@ class EncryptedNodeTest {
       node.send("shop", "under the first key");
       eventually(() -> unpack(archive).contains("under the first key"));
 
+      node.stop();
+      // Or the archiver would wait a minute for its predecessor.
+      FileSystemUtils.deleteRecursively(archive.resolve("owners"));
       node.set(
               KEYS + "=" + key(2) + "," + key(1),
               "highwater.erasure",
               "highwater.backup.to=" + backups,
               "highwater.backup.take-over-after=5s")
-          .restart();
+          .start();
       node.send("shop", "under the second key");
       eventually(() -> unpack(archive).contains("under the second key"));
       eventually(() -> !files(backups.resolve("manifests")).isEmpty());
