@@ -139,6 +139,11 @@ public record Delivery(
     return new Delivery(seq, sinkId, State.PENDING, 0, due, 0, "", replay);
   }
 
+  /** Whether this copy of the hook is no longer needed for it. */
+  public boolean isFinished() {
+    return state == State.DELIVERED || state == State.TRANSFERRED;
+  }
+
   /** Returns a copy with another state and due time. */
   public Delivery with(State next, long at) {
     return new Delivery(

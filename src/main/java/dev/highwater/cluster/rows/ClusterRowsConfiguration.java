@@ -8,6 +8,8 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.DurableMarks;
 import dev.highwater.queue.command.ErasureDispatchLock;
+import dev.highwater.retention.UnarchivedHookGuard;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreLease;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +24,11 @@ class ClusterRowsConfiguration {
   @Bean
   HookTable hookTable(DatabaseCipher cipher) {
     return new HookTable(cipher);
+  }
+
+  @Bean
+  InstalledSinks installedSinks(SourceDirectory sources, UnarchivedHookGuard archive) {
+    return new InstalledSinks(sources, archive);
   }
 
   @Bean

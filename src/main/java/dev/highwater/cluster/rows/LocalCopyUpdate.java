@@ -22,7 +22,6 @@ import dev.highwater.store.codec.RetentionIndexValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,10 +81,13 @@ public final class LocalCopyUpdate implements LocalWrite {
     }
   }
 
+  /** Seq 0 stands for all copies. */
+  private record Revision(HookId id, long seq, StateRule rule) {}
+
   private final Factory parts;
   private final int member;
   private final List<Copy> copies = new ArrayList<>();
-  private final Map<HookId, StateRule> revisions = new LinkedHashMap<>();
+  private final List<Revision> revisions = new ArrayList<>();
   private final Set<Long> uploaded = new HashSet<>();
   private final List<byte[]> obsoleteIndexKeys = new ArrayList<>();
 
@@ -104,8 +106,13 @@ public final class LocalCopyUpdate implements LocalWrite {
   }
 
   /** Applies the rule to every copy of the hook, except one that has yet to be uploaded. */
-  public void revise(HookId id, StateRule rule) {
-    revisions.put(id, rule);
+  public void reviseAllCopies(HookId id, StateRule rule) {
+    revisions.add(new Revision(id, 0, rule));
+  }
+
+  /** The same for one copy. */
+  public void reviseCopy(HookId id, long seq, StateRule rule) {
+    revisions.add(new Revision(id, seq, rule));
   }
 
   /** Records that a hook accepted without the database has been uploaded. */
@@ -131,11 +138,14 @@ public final class LocalCopyUpdate implements LocalWrite {
         addImported(group, copy, sinkIds);
       }
     }
-    for (var revision : revisions.entrySet()) {
-      for (long seq : HookCopyIndex.seqsOf(group.view(), revision.getKey())) {
+    for (Revision revision : revisions) {
+      for (long seq :
+          revision.seq() == 0
+              ? HookCopyIndex.seqsOf(group.view(), revision.id())
+              : List.of(revision.seq())) {
         if (uploaded.contains(seq)
             || group.view().get(ColumnFamily.INDEX, ClusterKeyCodec.unreplicated(seq)) == null) {
-          reviseCopy(group, revision.getKey(), seq, revision.getValue());
+          apply(group, revision.id(), seq, revision.rule());
         }
       }
     }
@@ -163,7 +173,13 @@ public final class LocalCopyUpdate implements LocalWrite {
   private void addImported(Group group, Copy copy, Map<String, Integer> sinkIds)
       throws StoreException {
     Hook.Content content = copy.hook().content();
-    List<Long> earlier = HookCopyIndex.seqsOf(group.view(), content.id());
+    List<Long> earlier = new ArrayList<>();
+    for (long seq : HookCopyIndex.seqsOf(group.view(), content.id())) {
+      if (group.view().get(ColumnFamily.INDEX, HookKeyCodec.bySource(content.source(), seq))
+          != null) {
+        earlier.add(seq);
+      }
+    }
     if (!earlier.isEmpty()) {
       if (copy.reason() == Reason.DUPLICATED) {
         return;
@@ -176,7 +192,7 @@ public final class LocalCopyUpdate implements LocalWrite {
       // Rolling back the new copy deletes the id row, and this one must still be found.
       group.changePermanently(
           new Change(ColumnFamily.INDEX, ClusterKeyCodec.copy(content.id(), seq), EMPTY));
-      reviseCopy(
+      apply(
           group,
           content.id(),
           seq,
@@ -198,7 +214,7 @@ public final class LocalCopyUpdate implements LocalWrite {
           row == null ? Delivery.pending(seq, sinkId, at) : row.toDelivery(seq, sinkId);
       if (row == null || !row.isOpen()) {
         delivery = delivery.with(Delivery.State.TRANSFERRED, at);
-      } else if (row.owner() != member || copy.reason() == Reason.DUPLICATED) {
+      } else if (row.owner() != member) {
         delivery = delivery.with(Delivery.State.STANDBY, at);
       } else if (row.state() == DeliveryRow.DEAD) {
         deadLetters.add(new NewlyDueCount(sinkId, 1, content.body().length));
@@ -220,7 +236,7 @@ public final class LocalCopyUpdate implements LocalWrite {
     }
   }
 
-  private void reviseCopy(Group group, HookId id, long seq, StateRule rule) throws StoreException {
+  private void apply(Group group, HookId id, long seq, StateRule rule) throws StoreException {
     if (!locked) {
       parts.outcomeLock().begin();
       locked = true;
@@ -229,12 +245,10 @@ public final class LocalCopyUpdate implements LocalWrite {
     List<Delivery> after = new ArrayList<>();
     for (Delivery local : before) {
       String sink = parts.names().pathOf(group.view(), local.sinkId());
-      boolean finished =
-          local.state() == Delivery.State.DELIVERED || local.state() == Delivery.State.TRANSFERRED;
-      Delivery.State next = finished ? local.state() : rule.apply(sink, local);
+      Delivery.State next = local.isFinished() ? local.state() : rule.apply(sink, local);
       after.add(next == local.state() ? local : giveUp(group, id, sink, local, next));
     }
-    if (has(before, Delivery.State.STANDBY) != has(after, Delivery.State.STANDBY)) {
+    if (has(before, Delivery.State.STANDBY) || has(after, Delivery.State.STANDBY)) {
       markStandby(group, seq, id, has(after, Delivery.State.STANDBY));
     }
   }
@@ -246,11 +260,17 @@ public final class LocalCopyUpdate implements LocalWrite {
     Hook hook = LocalHookReader.hook(group.view(), seq);
     long bytes = hook == null ? 0 : hook.content().body().length;
     Delivery changed = local.with(next, group.at());
-    group.change(
+    var row =
         new Change(
             ColumnFamily.DELIVERIES,
             HookKeyCodec.delivery(seq, local.sinkId()),
-            DeliveryCodec.encode(changed)));
+            DeliveryCodec.encode(changed));
+    if (local.state() == Delivery.State.PENDING) {
+      // A rollback could not bring back a due row that dispatch has deleted in the meantime.
+      group.changePermanently(row);
+    } else {
+      group.change(row);
+    }
     boolean dead = local.state() == Delivery.State.DEAD;
     if (dead) {
       group.change(
@@ -270,18 +290,21 @@ public final class LocalCopyUpdate implements LocalWrite {
     return deliveries.stream().anyMatch(delivery -> delivery.state() == state);
   }
 
+  /** A mark that outlives its deliveries is harmless, so adding one is not rolled back. */
   private static void markStandby(Group group, long seq, HookId id, boolean standby)
       throws StoreException {
-    group.change(
-        new Change(
-            ColumnFamily.INDEX,
-            ClusterKeyCodec.standby(seq),
-            standby ? ClusterKeyCodec.standbyValue(id) : null));
+    byte[] key = ClusterKeyCodec.standby(seq);
+    if (standby) {
+      group.changePermanently(
+          new Change(ColumnFamily.INDEX, key, ClusterKeyCodec.standbyValue(id)));
+    } else {
+      group.change(new Change(ColumnFamily.INDEX, key, null));
+    }
   }
 
-  private static void startRetention(Group group, long seq, RetentionIndexValue value)
-      throws StoreException {
-    group.change(
+  /** Retention checks the hook's deliveries itself when it reaches this row. */
+  private static void startRetention(Group group, long seq, RetentionIndexValue value) {
+    group.changePermanently(
         new Change(ColumnFamily.INDEX, HookKeyCodec.delivered(group.at(), seq), value.encode()));
   }
 

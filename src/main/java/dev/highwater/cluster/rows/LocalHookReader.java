@@ -39,7 +39,6 @@ public final class LocalHookReader {
     }
   }
 
-  /** A corrupt delivery counts as pending, as it does for dispatch. */
   public static List<Delivery> deliveries(StoreLease lease, long seq) throws StoreException {
     List<Delivery> deliveries = new ArrayList<>();
     try (var rows =
@@ -49,15 +48,21 @@ public final class LocalHookReader {
             HookKeyCodec.delivery(seq + 1, 0),
             Direction.FORWARD)) {
       while (rows.next()) {
-        int sinkId = HookKeyCodec.sinkOfDelivery(rows.key());
-        try {
-          deliveries.add(DeliveryCodec.decode(seq, sinkId, rows.value()));
-        } catch (UnreadableValueException e) {
-          log.error("Replication treats a corrupt delivery as pending: {}", e.getMessage());
-          deliveries.add(Delivery.pending(seq, sinkId, 0));
-        }
+        deliveries.add(delivery(rows.key(), rows.value()));
       }
     }
     return deliveries;
+  }
+
+  /** A corrupt delivery counts as pending, as it does for dispatch. */
+  public static Delivery delivery(byte[] key, byte[] value) {
+    long seq = HookKeyCodec.seqOfDelivery(key);
+    int sinkId = HookKeyCodec.sinkOfDelivery(key);
+    try {
+      return DeliveryCodec.decode(seq, sinkId, value);
+    } catch (UnreadableValueException e) {
+      log.error("Replication treats a corrupt delivery as pending: {}", e.getMessage());
+      return Delivery.pending(seq, sinkId, 0);
+    }
   }
 }

@@ -1,0 +1,165 @@
+package dev.highwater.cluster.intake;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.rows.DedupeKeyTable;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.HookRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.InstalledSinks;
+import dev.highwater.cluster.rows.LocalCopyUpdate;
+import dev.highwater.cluster.rows.LocalSinkNames;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.IntakeResult;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Claims one group's dedupe keys and inserts its hooks. Used once, on the replicator thread. */
+final class IntakeTransaction implements MemberSession.Work<LocalCopyUpdate> {
+  /**
+   * Creates transactions.
+   *
+   * @param maxCopyBytes the limit on the originals that one group reads for its duplicates
+   */
+  record Factory(
+      HookTable table,
+      LocalSinkNames names,
+      InstalledSinks sinks,
+      LocalCopyUpdate.Factory updates,
+      long maxCopyBytes) {}
+
+  private record EncodedHook(HookRow row, byte[] content) {}
+
+  private final Factory parts;
+  private final boolean keysSingly;
+  private final List<EncodedHook> hooks = new ArrayList<>();
+  private final List<DedupeKeyTable.KeyClaim> keys = new ArrayList<>();
+  private final List<HookId> repeated = new ArrayList<>();
+
+  /** For each decided hook, the id that its response carries. */
+  private final Map<HookId, HookId> storedAs = new HashMap<>();
+
+  IntakeTransaction(Factory parts, boolean keysSingly) {
+    this.parts = parts;
+    this.keysSingly = keysSingly;
+  }
+
+  /**
+   * Adds a hook before the transaction starts.
+   *
+   * @throws IllegalArgumentException if it cannot be encoded; the others are unaffected
+   */
+  void add(StoreLease lease, HookAwaitingCommit hook) throws StoreException {
+    Hook.Content content = hook.content();
+    hooks.add(
+        new EncodedHook(
+            parts.names().rowOf(lease, content, hook.sinkIds()), parts.table().encode(content)));
+    var key = DedupeKeyTable.KeyClaim.of(content);
+    if (key == null) {
+      storedAs.put(content.id(), content.id());
+    } else {
+      keys.add(key);
+    }
+    if (hook.mayBeCommitted()) {
+      repeated.add(content.id());
+    }
+  }
+
+  @Override
+  public LocalCopyUpdate run(Transaction transaction, Membership member, long position)
+      throws SQLException {
+    storedAs.putAll(DedupeKeyTable.claim(transaction, keys, keysSingly));
+    Set<HookId> present = parts.table().lockExisting(transaction, repeated);
+    present.forEach(id -> storedAs.put(id, id));
+    Set<HookId> originals = new HashSet<>(storedAs.values());
+
+    LocalCopyUpdate update = parts.updates().create(member);
+    List<HookTable.NewHook> inserted = new ArrayList<>();
+    for (EncodedHook hook : hooks) {
+      HookId id = hook.row().id();
+      if (id.equals(storedAs.get(id)) && !present.contains(id)) {
+        List<DeliveryRow> deliveries = deliveriesOf(hook.row(), member);
+        inserted.add(new HookTable.NewHook(hook.row(), hook.content(), deliveries));
+        update.store(hook.row(), deliveries, LocalCopyUpdate.Reason.ACCEPTED);
+        originals.remove(id);
+      }
+    }
+    parts.table().insert(transaction, inserted, member.number(), position);
+    if (!originals.isEmpty()) {
+      copyUnsyncedOriginals(transaction, member, originals, update);
+    }
+    return update;
+  }
+
+  private List<DeliveryRow> deliveriesOf(HookRow hook, Membership member) {
+    List<DeliveryRow> deliveries = new ArrayList<>();
+    for (String sink : hook.sinkPaths()) {
+      deliveries.add(
+          DeliveryRow.pending(
+              hook.content(),
+              sink,
+              parts.sinks().isOrdered(sink) ? DeliveryRow.NO_OWNER : member.number()));
+    }
+    if (parts.sinks().hasArchive()) {
+      deliveries.add(DeliveryRow.pending(hook.content(), SinkPath.ARCHIVE, member.number()));
+    }
+    return deliveries;
+  }
+
+  /** This member's own originals need no copy: this group's fsync covers the earlier ones. */
+  private void copyUnsyncedOriginals(
+      Transaction transaction, Membership member, Set<HookId> originals, LocalCopyUpdate update)
+      throws SQLException {
+    var unsynced =
+        transaction.query(
+            """
+        SELECT id, octet_length(content) AS bytes FROM hw_hook h
+        WHERE id = ANY (?) AND member <> ? AND NOT EXISTS (
+          SELECT FROM hw_member m
+          WHERE m.number = h.member AND m.incarnation IS NOT NULL AND m.durable_position >= h.position)""",
+            row -> Map.entry(Transaction.hookId(row, "id"), row.getLong("bytes")),
+            originals.toArray(HookId[]::new),
+            member.number());
+    if (unsynced.isEmpty()) {
+      return;
+    }
+    List<HookId> wanted = new ArrayList<>();
+    long bytes = 0;
+    for (var original : unsynced) {
+      if (bytes < parts.maxCopyBytes()) {
+        wanted.add(original.getKey());
+        bytes += original.getValue();
+      } else {
+        storedAs.values().removeIf(original.getKey()::equals);
+      }
+    }
+    for (HookRow hook : parts.table().read(transaction, wanted).values()) {
+      update.store(
+          hook,
+          hook.sinkPaths().stream()
+              .map(sink -> DeliveryRow.pending(hook.content(), sink, DeliveryRow.NO_OWNER))
+              .toList(),
+          LocalCopyUpdate.Reason.DUPLICATED);
+    }
+  }
+
+  /** The result once the group is durable; null if the hook must be tried again. */
+  IntakeResult.@Nullable Accepted resultOf(HookId id) {
+    HookId stored = storedAs.get(id);
+    if (stored == null) {
+      return null;
+    }
+    return stored.equals(id) ? new IntakeResult.Stored(id) : new IntakeResult.Duplicate(stored);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.highwater.cluster.intake;
+
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.InstalledSinks;
+import dev.highwater.cluster.rows.LocalCopyUpdate;
+import dev.highwater.cluster.rows.LocalSinkNames;
+import dev.highwater.queue.BackgroundTaskLifecycle;
+import dev.highwater.queue.FatalErrorHandler;
+import dev.highwater.queue.QueueObserver;
+import dev.highwater.queue.QueueProperties;
+import dev.highwater.queue.SingleThreadExecutors;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.admission.BacklogLimit;
+import dev.highwater.queue.admission.DrainGate;
+import dev.highwater.store.Store;
+import java.util.concurrent.ThreadPoolExecutor;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires the replicator and routes hooks to it. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class ReplicatorConfiguration {
+  @Bean(destroyMethod = "shutdownNow")
+  ThreadPoolExecutor replicatorExecutor() {
+    return SingleThreadExecutors.named("highwater-replicator", 1);
+  }
+
+  @Bean
+  IntakeTransaction.Factory intakeTransactions(
+      HookTable table,
+      LocalSinkNames names,
+      InstalledSinks sinks,
+      LocalCopyUpdate.Factory updates,
+      QueueProperties settings) {
+    return new IntakeTransaction.Factory(
+        table, names, sinks, updates, capped(settings).maxGroupBytes().toBytes());
+  }
+
+  @Bean
+  ReplicatorService replicatorService(
+      MemberSession session,
+      IntakeTransaction.Factory transactions,
+      WriterService writer,
+      Store store,
+      WriteQueueStatusReader queue,
+      BacklogLimit backlog,
+      ObjectProvider<QuarantineIntake> quarantine,
+      QueueProperties settings,
+      ObjectProvider<QueueObserver> observer,
+      DrainGate gate) {
+    var replicator =
+        new ReplicatorService(
+            session,
+            transactions,
+            writer,
+            store,
+            queue,
+            backlog,
+            quarantine.getIfAvailable(() -> writer::quarantine),
+            capped(settings),
+            observer.getIfAvailable(() -> QueueObserver.NONE));
+    writer.markUnreplicatedHooks();
+    gate.routeTo(replicator);
+    return replicator;
+  }
+
+  @Bean
+  BackgroundTaskLifecycle replicatorLifecycle(
+      ReplicatorService replicator,
+      @Qualifier("replicatorExecutor") ThreadPoolExecutor executor,
+      FatalErrorHandler fatalErrors) {
+    return new BackgroundTaskLifecycle(
+        () -> replicator.start(executor, fatalErrors), replicator::stop, replicator::isRunning);
+  }
+
+  private static QueueProperties capped(QueueProperties settings) {
+    return settings.cappedToHeap(Runtime.getRuntime().maxMemory());
+  }
+}

@@ -1,0 +1,304 @@
+package dev.highwater.cluster.intake;
+
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
+import dev.highwater.queue.FatalErrorHandler;
+import dev.highwater.queue.HookSubmitter;
+import dev.highwater.queue.QueueObserver;
+import dev.highwater.queue.QueueProperties;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.admission.BacklogLimit;
+import dev.highwater.queue.admission.IntakeLimiter;
+import dev.highwater.queue.rows.DedupeLookup;
+import dev.highwater.source.Source;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.DedupeValue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits hooks in the database in groups, then hands each group to the writer. The syncer's notice
+ * releases the responses, so a {@code 2xx} means two copies.
+ *
+ * <p><b>Threads.</b> Any thread submits. One thread, {@code highwater-replicator}, commits; it does
+ * not wait for the fsync. Intake permits bound its queues.
+ *
+ * <p><b>Errors.</b> Everything that can refuse a hook runs before its transaction. Once a commit
+ * may have been sent, the hook is repeated under the same id until its deadline, and every failure
+ * is {@code 504}.
+ */
+public final class ReplicatorService implements HookSubmitter {
+  private static final Logger log = LoggerFactory.getLogger(ReplicatorService.class);
+
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** A database that accepts joins but fails this many transactions counts as unavailable. */
+  private static final int MAX_FAILURES = 4;
+
+  private final MemberSession session;
+  private final IntakeTransaction.Factory transactions;
+  private final WriterService writer;
+  private final Store store;
+  private final WriteQueueStatusReader queue;
+  private final BacklogLimit backlog;
+  private final QuarantineIntake quarantine;
+  private final QueueProperties settings;
+  private final QueueObserver observer;
+
+  private final BlockingQueue<HookAwaitingCommit> waiting = new LinkedBlockingQueue<>();
+
+  /** Hooks whose transaction failed or whose key was contended; retried apart from new ones. */
+  private final ArrayDeque<HookAwaitingCommit> retries = new ArrayDeque<>();
+
+  private long retriedAt = System.nanoTime();
+  private boolean failing;
+  private final CountDownLatch ended = new CountDownLatch(1);
+  private volatile boolean started;
+  private volatile boolean stopping;
+
+  ReplicatorService(
+      MemberSession session,
+      IntakeTransaction.Factory transactions,
+      WriterService writer,
+      Store store,
+      WriteQueueStatusReader queue,
+      BacklogLimit backlog,
+      QuarantineIntake quarantine,
+      QueueProperties settings,
+      QueueObserver observer) {
+    this.session = session;
+    this.transactions = transactions;
+    this.writer = writer;
+    this.store = store;
+    this.queue = queue;
+    this.backlog = backlog;
+    this.quarantine = quarantine;
+    this.settings = settings;
+    this.observer = observer;
+  }
+
+  @Override
+  public IntakeResult.@Nullable Refused refusal() {
+    return stopping ? new IntakeResult.Refused(IngestErrorCode.DRAINING) : writer.refusal();
+  }
+
+  @Override
+  public CompletableFuture<IntakeResult> submit(
+      Hook.Content content, int[] sinkIds, IntakeLimiter.Permit permit) {
+    var hook =
+        new HookAwaitingCommit(
+            content, sinkIds, permit, System.nanoTime() + settings.commitDeadline().toNanos());
+    IntakeResult.Refused refusal = refusal();
+    IngestErrorCode rejection =
+        refusal != null ? refusal.code() : backlog.refusal(content.source());
+    if (rejection != null) {
+      hook.fail(rejection, observer);
+    } else {
+      waiting.add(hook);
+      if (stopping && waiting.remove(hook)) {
+        hook.fail(IngestErrorCode.DRAINING, observer);
+      }
+    }
+    return hook.result();
+  }
+
+  @Override
+  public CompletableFuture<IntakeResult> quarantine(
+      Hook.Content content, String reason, IntakeLimiter.Permit permit) {
+    return quarantine.quarantine(content, reason, permit);
+  }
+
+  /** Starts the loop, which occupies one executor thread. */
+  void start(Executor executor, FatalErrorHandler fatalErrors) {
+    started = true;
+    executor.execute(
+        () -> {
+          try {
+            run();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          } catch (Throwable error) {
+            fatalErrors.terminate("highwater-replicator", error);
+          } finally {
+            ended.countDown();
+          }
+        });
+  }
+
+  /** Refuses new hooks and gives the queued ones until their deadline. */
+  void stop() throws InterruptedException {
+    stopping = true;
+    if (!ended.await(settings.commitDeadline().toNanos(), TimeUnit.NANOSECONDS)) {
+      log.warn("Stopping while a database transaction is still running");
+    }
+  }
+
+  boolean isRunning() {
+    return started && !stopping;
+  }
+
+  private void run() throws InterruptedException {
+    while (!stopping || !waiting.isEmpty() || !retries.isEmpty()) {
+      HookAwaitingCommit first = waiting.poll(RETRY_NANOS, TimeUnit.NANOSECONDS);
+      if (first != null) {
+        replicate(collect(first, waiting), false);
+      }
+      if (!retries.isEmpty() && System.nanoTime() - retriedAt >= RETRY_NANOS) {
+        replicate(collect(retries.remove(), retries), true);
+        retriedAt = System.nanoTime();
+      }
+    }
+  }
+
+  private List<HookAwaitingCommit> collect(
+      HookAwaitingCommit first, Queue<HookAwaitingCommit> rest) {
+    List<HookAwaitingCommit> group = new ArrayList<>();
+    long bytes = 0;
+    for (HookAwaitingCommit next = first; next != null; next = rest.poll()) {
+      group.add(next);
+      bytes += next.content().body().length;
+      HookAwaitingCommit after = rest.peek();
+      if (after == null
+          || group.size() >= settings.maxGroup()
+          || bytes + after.content().body().length > settings.maxGroupBytes().toBytes()) {
+        break;
+      }
+    }
+    return group;
+  }
+
+  private void replicate(List<HookAwaitingCommit> hooks, boolean retry) {
+    var transaction = new IntakeTransaction(transactions, retry);
+    IntakeResult.Refused localRefusal = writer.refusal();
+    List<HookAwaitingCommit> group = new ArrayList<>();
+    for (HookAwaitingCommit hook : hooks) {
+      if (admit(hook, localRefusal) && prepare(hook, transaction)) {
+        group.add(hook);
+      }
+    }
+    if (group.isEmpty()) {
+      return;
+    }
+    try {
+      respondWhenDurable(group, transaction, session.commit(transaction).durable());
+      failing = false;
+    } catch (StoreException | RuntimeException e) {
+      if (!failing && !(e instanceof StoreUnavailableException)) {
+        log.warn("Committing {} hooks failed; will retry: {}", group.size(), e.getMessage());
+        failing = true;
+      }
+      boolean unknown = e instanceof DatabaseException failure && failure.isOutcomeUnknown();
+      for (HookAwaitingCommit hook : group) {
+        if (unknown) {
+          hook.commitSent();
+        }
+        hook.transactionFailed();
+        retries.add(hook);
+      }
+    }
+  }
+
+  /** Returns whether the hook goes to the database now; otherwise it has been dealt with. */
+  private boolean admit(HookAwaitingCommit hook, IntakeResult.@Nullable Refused localRefusal) {
+    boolean outage = session.lastFailure() != null;
+    boolean givenUp = outage || hook.failures() >= MAX_FAILURES;
+    if (localRefusal != null) {
+      hook.fail(localRefusal.code(), observer);
+    } else if (givenUp && storesLocallyOnOutage(hook)) {
+      hook.storeLocally(writer);
+    } else if (givenUp && !hook.mayBeCommitted()) {
+      hook.fail(IngestErrorCode.DATABASE_UNAVAILABLE, observer);
+    } else if (hook.isLate(System.nanoTime())) {
+      hook.fail(IngestErrorCode.OVERLOAD, observer);
+    } else if (outage) {
+      retries.add(hook);
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  private boolean storesLocallyOnOutage(HookAwaitingCommit hook) {
+    Source source = transactions.sinks().sources().find(hook.content().source());
+    return source != null && source.storesLocallyOnOutage();
+  }
+
+  /** Returns whether the hook was added to the transaction; otherwise it has its response. */
+  private boolean prepare(HookAwaitingCommit hook, IntakeTransaction transaction) {
+    long durableSeq = queue.marks().durableSeq();
+    try (StoreLease lease = store.lease()) {
+      // The store also knows keys that are not uploaded yet, and those of earlier releases.
+      DedupeValue original =
+          hook.mayBeCommitted()
+              ? null
+              : DedupeLookup.originalOf(lease, hook.content(), queue.stamp());
+      if (original == null || original.seq() > durableSeq) {
+        transaction.add(lease, hook);
+        return true;
+      }
+      observer.acknowledged(1, 1, 0);
+      hook.accept(new IntakeResult.Duplicate(original.id()));
+    } catch (StoreException e) {
+      hook.fail(IngestErrorCode.STORE_UNAVAILABLE, observer);
+    } catch (RuntimeException e) {
+      log.error("Rejected {}: cannot encode it for storage", hook.content(), e);
+      hook.fail(IngestErrorCode.INTERNAL, observer);
+    }
+    return false;
+  }
+
+  private void respondWhenDurable(
+      List<HookAwaitingCommit> group,
+      IntakeTransaction transaction,
+      CompletableFuture<Boolean> durable) {
+    List<Map.Entry<HookAwaitingCommit, IntakeResult.Accepted>> decided = new ArrayList<>();
+    for (HookAwaitingCommit hook : group) {
+      IntakeResult.Accepted result = transaction.resultOf(hook.content().id());
+      if (result == null) {
+        retries.add(hook);
+      } else {
+        hook.commitSent();
+        decided.add(Map.entry(hook, result));
+      }
+    }
+    long committedAt = System.nanoTime();
+    var _ =
+        durable
+            .copy()
+            .completeOnTimeout(false, settings.commitDeadline().toNanos(), TimeUnit.NANOSECONDS)
+            .thenAccept(
+                stored -> {
+                  if (stored) {
+                    long duplicates =
+                        decided.stream()
+                            .filter(hook -> hook.getValue() instanceof IntakeResult.Duplicate)
+                            .count();
+                    decided.forEach(hook -> hook.getKey().accept(hook.getValue()));
+                    observer.acknowledged(
+                        decided.size(), (int) duplicates, System.nanoTime() - committedAt);
+                  } else {
+                    decided.forEach(
+                        hook -> hook.getKey().fail(IngestErrorCode.OUTCOME_UNKNOWN, observer));
+                  }
+                });
+  }
+}

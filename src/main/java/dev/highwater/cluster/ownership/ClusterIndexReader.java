@@ -1,0 +1,48 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Reads and counts rows of the {@link ClusterKeyCodec} indexes. */
+final class ClusterIndexReader {
+  private ClusterIndexReader() {}
+
+  /** Counts from that key to the end of its kind, up to {@link LocalClusterBacklog#MAX_COUNT}. */
+  static long count(Store store, byte[] from) throws StoreException {
+    long rows = 0;
+    try (StoreLease lease = store.lease();
+        var cursor =
+            lease.scan(ColumnFamily.INDEX, from, HookKeyCodec.after(from[0]), Direction.FORWARD)) {
+      while (rows < LocalClusterBacklog.MAX_COUNT && cursor.next()) {
+        rows++;
+      }
+    }
+    return rows;
+  }
+
+  /**
+   * Returns values by seq or number, from that key to the end of its kind, or until a limit is
+   * reached.
+   */
+  static NavigableMap<Long, byte[]> read(Store store, byte[] from, int maxRows, long maxBytes)
+      throws StoreException {
+    NavigableMap<Long, byte[]> rows = new TreeMap<>();
+    try (StoreLease lease = store.lease();
+        var cursor =
+            lease.scan(ColumnFamily.INDEX, from, HookKeyCodec.after(from[0]), Direction.FORWARD)) {
+      for (long bytes = 0; rows.size() < maxRows && bytes < maxBytes && cursor.next(); ) {
+        byte[] value = cursor.value();
+        rows.put(ClusterKeyCodec.numberOf(cursor.key()), value);
+        bytes += value.length;
+      }
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,111 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreUnavailableException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Joins the cluster before the web server starts, and reports the last outcomes after it has
+ * stopped. A new member reconciles before it serves; an existing one also starts without the
+ * database.
+ */
+final class ClusterJoinLifecycle implements SmartLifecycle {
+  private static final Logger log = LoggerFactory.getLogger(ClusterJoinLifecycle.class);
+
+  /** After dispatch and before the polling tasks. */
+  private static final int PHASE = DEFAULT_PHASE - 2400;
+
+  private static final int MAX_CONSECUTIVE_FAILURES = 10;
+  private static final long FLUSH_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final MemberSession session;
+  private final OwnershipCoordinator coordinator;
+  private final OutboxFlusher outbox;
+  private volatile boolean running;
+
+  ClusterJoinLifecycle(
+      MemberSession session, OwnershipCoordinator coordinator, OutboxFlusher outbox) {
+    this.session = session;
+    this.coordinator = coordinator;
+    this.outbox = outbox;
+  }
+
+  @Override
+  public void start() {
+    try {
+      join();
+    } catch (StoreException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+    running = true;
+  }
+
+  private void join() throws StoreException {
+    boolean wasMember = session.wasMember();
+    int failures = 0;
+    while (true) {
+      try {
+        session.heartbeat();
+        coordinator.step();
+        if (!session.isNewMember() || session.isReconciled()) {
+          return;
+        }
+        failures = 0;
+      } catch (DatabaseException e) {
+        if (wasMember && (e.isUnreachable() || e.isContention())) {
+          log.warn(
+              "Starting without the cluster's database; stored deliveries wait until it is back: {}",
+              e.getMessage());
+          return;
+        }
+        if (!e.isContention() || ++failures == MAX_CONSECUTIVE_FAILURES) {
+          throw e;
+        }
+      } catch (StoreUnavailableException e) {
+        if (++failures == MAX_CONSECUTIVE_FAILURES) {
+          if (wasMember) {
+            return;
+          }
+          throw e;
+        }
+      }
+    }
+  }
+
+  @Override
+  public void stop() {
+    running = false;
+    long began = System.nanoTime();
+    try {
+      boolean more = true;
+      while (more && System.nanoTime() - began < FLUSH_TIMEOUT_NANOS) {
+        more = outbox.flush();
+      }
+      session.heartbeat();
+    } catch (StoreException e) {
+      log.warn(
+          "Stopping without reporting the last outcomes; a takeover may repeat those deliveries: {}",
+          e.getMessage());
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  @Override
+  public boolean isPauseable() {
+    return false;
+  }
+
+  @Override
+  public int getPhase() {
+    return PHASE;
+  }
+}

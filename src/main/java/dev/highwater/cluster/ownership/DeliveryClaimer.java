@@ -1,0 +1,234 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.HookRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.InstalledSinks;
+import dev.highwater.cluster.rows.LocalCopyUpdate;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.dispatch.DispatchProperties;
+import dev.highwater.dispatch.SinkStats;
+import dev.highwater.hook.HookId;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Claims deliveries that have no live owner and imports them. Owned by the ownership thread. */
+final class DeliveryClaimer {
+  static final int MAX_ROWS = 500;
+  static final long MAX_BYTES = 4 * 1024 * 1024;
+
+  /** How long one step may keep claiming before the coordinator's other work has a turn. */
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Takes the first candidates that fit the byte limit. */
+  private static final String CLAIM =
+      """
+      WITH candidates AS (%s),
+      sized AS (
+        SELECT c.*, sum(octet_length(h.content)) OVER (ORDER BY c.seq) - octet_length(h.content) AS before
+        FROM candidates c JOIN hw_hook h ON h.id = c.hook_id),
+      claimed AS (
+        UPDATE hw_delivery d SET owner = ?, position = ? FROM sized s
+        WHERE d.hook_id = s.hook_id AND d.sink = s.sink AND d.state = s.state AND s.before < %d RETURNING d.*),
+      journal AS (INSERT INTO hw_journal SELECT owner, position, array_agg(hook_id) FROM claimed GROUP BY 1, 2)
+      SELECT %s, d.seq FROM claimed d ORDER BY d.seq""";
+
+  private static final String UNORDERED =
+      CLAIM.formatted(
+          """
+      SELECT hook_id, sink, state, seq FROM hw_delivery
+      WHERE state < 2 AND owner = ? AND state = ? AND sink = ? AND seq > ?
+        AND NOT EXISTS (SELECT FROM hw_member WHERE number = ? AND incarnation IS NOT NULL)
+      ORDER BY seq LIMIT ? FOR UPDATE SKIP LOCKED""",
+          MAX_BYTES,
+          DeliveryRow.COLUMNS);
+
+  /**
+   * One snapshot of all other owners' rows. No cursor and no skipping: seqs commit out of order.
+   */
+  private static final String ORDERED =
+      CLAIM.formatted(
+          """
+      SELECT d.* FROM hw_lease l,
+        LATERAL (SELECT 0 UNION ALL SELECT number FROM hw_member WHERE number <> l.member) o (number),
+        LATERAL (
+          SELECT hook_id, sink, state, seq FROM hw_delivery
+          WHERE owner = o.number AND state = 0 AND sink = l.sink ORDER BY seq LIMIT ?) d
+      WHERE l.sink = ? AND l.member = ? ORDER BY seq LIMIT ?""",
+          MAX_BYTES,
+          DeliveryRow.COLUMNS);
+
+  private record Claimed(DeliveryRow row, long seq) {
+    static Claimed read(ResultSet row) throws SQLException {
+      return new Claimed(DeliveryRow.read(row), row.getLong("seq"));
+    }
+  }
+
+  private final MemberSession session;
+  private final HookTable hooks;
+  private final InstalledSinks sinks;
+  private final LocalCopyUpdate.Factory updates;
+  private final DispatchProperties limits;
+  private final Store store;
+  private final AtomicLong takenOver = new AtomicLong();
+
+  DeliveryClaimer(
+      MemberSession session,
+      HookTable hooks,
+      InstalledSinks sinks,
+      LocalCopyUpdate.Factory updates,
+      DispatchProperties limits,
+      Store store) {
+    this.session = session;
+    this.hooks = hooks;
+    this.sinks = sinks;
+    this.updates = updates;
+    this.limits = limits;
+    this.store = store;
+  }
+
+  long takenOver() {
+    return takenOver.get();
+  }
+
+  /** Claims from the queues in turns, and returns whether more is ready. */
+  boolean claim(Membership member, List<OpenDeliveryQueue> queues) throws StoreException {
+    long began = System.nanoTime();
+    Map<OpenDeliveryQueue, Long> cursors = new LinkedHashMap<>();
+    queues.forEach(queue -> cursors.put(queue, 0L));
+    while (!cursors.isEmpty() && System.nanoTime() - began < SLICE_NANOS) {
+      for (var turns = cursors.entrySet().iterator(); turns.hasNext(); ) {
+        var turn = turns.next();
+        int capacity = capacityFor(turn.getKey());
+        OptionalLong reached =
+            capacity == 0
+                ? OptionalLong.empty()
+                : claimBatch(member, turn.getKey(), turn.getValue(), capacity);
+        reached.ifPresentOrElse(turn::setValue, turns::remove);
+      }
+    }
+    return !cursors.isEmpty();
+  }
+
+  /** How many rows this node's own limits allow. Any node can keep a dead letter. */
+  private int capacityFor(OpenDeliveryQueue queue) {
+    String path = queue.sink();
+    if (queue.isPending() && !sinks.contains(path)) {
+      return 0;
+    }
+    SinkStats sink =
+        path.equals(SinkPath.ARCHIVE)
+            ? null
+            : updates.dispatcher().stats().sinksOf(SinkPath.sourceOf(path)).stream()
+                .filter(stats -> stats.sink().equals(SinkPath.nameOf(path)))
+                .findFirst()
+                .orElse(null);
+    // If standby copies have filled the last node's disk, only delivering them frees it.
+    boolean idle = sink != null && queue.isPending() && sink.pending() == 0;
+    if (!store.hasFreeSpace() && !idle) {
+      return 0;
+    }
+    if (sink == null) {
+      return MAX_ROWS;
+    }
+    long rows =
+        queue.isPending()
+            ? limits.maxBacklog() - sink.pending()
+            : limits.maxDeadLetters() - sink.deadLetters();
+    long bytes =
+        queue.isPending()
+            ? limits.maxBacklogBytes().toBytes() - sink.pendingBytes()
+            : limits.maxDeadLetterBytes().toBytes() - sink.deadLetterBytes();
+    return bytes <= 0 ? 0 : Math.clamp(rows, 0, MAX_ROWS);
+  }
+
+  /** Returns the last seq claimed if the batch was large, so that more is likely. */
+  private OptionalLong claimBatch(Membership member, OpenDeliveryQueue queue, long after, int limit)
+      throws StoreException {
+    boolean ordered = queue.isPending() && sinks.isOrdered(queue.sink());
+    List<Claimed> claimed = new ArrayList<>();
+    Map<HookId, HookRow> found = new HashMap<>();
+    session
+        .commitDurably(
+            member,
+            (transaction, _, position) -> {
+              if (ordered) {
+                acquireLease(transaction, member, queue.sink());
+                claimed.addAll(
+                    transaction.query(
+                        ORDERED,
+                        Claimed::read,
+                        limit,
+                        queue.sink(),
+                        member.number(),
+                        limit,
+                        member.number(),
+                        position));
+              } else {
+                claimed.addAll(
+                    transaction.query(
+                        UNORDERED,
+                        Claimed::read,
+                        queue.owner(),
+                        queue.state(),
+                        queue.sink(),
+                        after,
+                        queue.owner(),
+                        limit,
+                        member.number(),
+                        position));
+              }
+              found.putAll(
+                  hooks.read(
+                      transaction, claimed.stream().map(one -> one.row().hookId()).toList()));
+              LocalCopyUpdate update = updates.create(member);
+              for (Claimed one : claimed) {
+                HookRow hook = found.get(one.row().hookId());
+                if (hook != null) {
+                  update.store(
+                      hook,
+                      List.of(one.row()),
+                      ordered
+                          ? LocalCopyUpdate.Reason.CLAIMED_IN_ORDER
+                          : LocalCopyUpdate.Reason.CLAIMED);
+                }
+              }
+              return update;
+            })
+        .notifyDispatch();
+    if (queue.owner() != DeliveryRow.NO_OWNER) {
+      takenOver.addAndGet(claimed.size());
+    }
+    boolean large =
+        claimed.size() >= MAX_ROWS / 5
+            || found.values().stream().mapToLong(hook -> hook.content().body().length).sum()
+                >= MAX_BYTES / 5;
+    return large ? OptionalLong.of(claimed.getLast().seq()) : OptionalLong.empty();
+  }
+
+  /** Not while this member holds pending rows: imports would queue behind later hooks. */
+  private static void acquireLease(Transaction transaction, Membership member, String sink)
+      throws SQLException {
+    transaction.update(
+        """
+        INSERT INTO hw_lease SELECT * FROM (VALUES (?::text, ?::integer)) n (sink, member)
+        WHERE NOT EXISTS (SELECT FROM hw_lease WHERE sink = n.sink)
+          AND NOT EXISTS (SELECT FROM hw_delivery WHERE owner = n.member AND state = 0 AND sink = n.sink)
+        ON CONFLICT DO NOTHING""",
+        sink,
+        member.number());
+  }
+}

@@ -1,0 +1,171 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.rows.DedupeKeyTable;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.DeliveryTable;
+import dev.highwater.cluster.rows.HookRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.InstalledSinks;
+import dev.highwater.cluster.rows.LocalCopyUpdate;
+import dev.highwater.cluster.rows.LocalHookReader;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Uploads local hooks that the database may lack. Owned by the ownership thread. */
+final class HookUploader {
+  private final MemberSession session;
+  private final Store store;
+  private final WriteQueueStatusReader queue;
+  private final HookTable table;
+  private final InstalledSinks sinks;
+  private final LocalCopyUpdate.Factory updates;
+
+  /** No hook below this seq is marked as unreplicated. */
+  private volatile long floor;
+
+  private record LocalHook(HookRow row, List<DeliveryRow> deliveries) {}
+
+  HookUploader(
+      MemberSession session,
+      Store store,
+      WriteQueueStatusReader queue,
+      HookTable table,
+      InstalledSinks sinks,
+      LocalCopyUpdate.Factory updates) {
+    this.session = session;
+    this.store = store;
+    this.queue = queue;
+    this.table = table;
+    this.sinks = sinks;
+    this.updates = updates;
+  }
+
+  long unreplicatedHooks() throws StoreException {
+    return ClusterIndexReader.count(store, ClusterKeyCodec.unreplicated(floor));
+  }
+
+  /** Uploads a batch of hooks accepted during an outage, and returns whether there were any. */
+  boolean uploadUnreplicated(Membership member) throws StoreException {
+    // A fence may still roll back the hooks above the durable mark.
+    long durableSeq = queue.marks().durableSeq();
+    Set<Long> marked =
+        ClusterIndexReader.read(
+                store,
+                ClusterKeyCodec.unreplicated(floor),
+                DeliveryClaimer.MAX_ROWS,
+                Long.MAX_VALUE)
+            .headMap(durableSeq, true)
+            .keySet();
+    if (marked.isEmpty()) {
+      return false;
+    }
+    LocalCopyUpdate update = updates.create(member);
+    List<Hook> hooks = new ArrayList<>();
+    long bytes = 0;
+    long last = 0;
+    try (StoreLease lease = store.lease()) {
+      for (var seqs = marked.iterator(); seqs.hasNext() && bytes < DeliveryClaimer.MAX_BYTES; ) {
+        last = seqs.next();
+        update.uploaded(last);
+        Hook hook = LocalHookReader.hook(lease, last);
+        if (hook != null) {
+          hooks.add(hook);
+          bytes += hook.content().body().length;
+        }
+      }
+    }
+    session
+        .commitDurably(
+            member,
+            (transaction, _, position) -> {
+              List<Hook.Content> uploaded = upload(transaction, member, position, hooks);
+              // Where another hook has taken the key meanwhile, both stay.
+              DedupeKeyTable.claimAll(
+                  transaction,
+                  uploaded.stream()
+                      .flatMap(
+                          hook ->
+                              Stream.ofNullable(
+                                  DedupeKeyTable.KeyClaim.of(
+                                      hook.withDedupeWindowFrom(queue.stamp()))))
+                      .toList());
+              LocalCopyReleaser.compare(transaction, member, hooks, update);
+              return update;
+            })
+        .notifyDispatch();
+    floor = last + 1;
+    return true;
+  }
+
+  /**
+   * Inserts what is missing of the hooks and their deliveries, and returns those that are not
+   * erased.
+   */
+  List<Hook.Content> upload(
+      Transaction transaction, Membership member, long position, List<Hook> hooks)
+      throws SQLException, StoreException {
+    List<Hook.Content> contents = hooks.stream().map(Hook::content).toList();
+    Set<HookId> erased = updates.tombstones().erasedAmong(transaction, contents);
+    long purgedBefore =
+        transaction.first("SELECT purged_before FROM hw_cluster", row -> row.getLong(1)).orElse(0L);
+    Set<HookId> present =
+        new HashSet<>(
+            table.lockExisting(transaction, contents.stream().map(Hook.Content::id).toList()));
+    List<HookTable.NewHook> missing = new ArrayList<>();
+    List<DeliveryRow> deliveries = new ArrayList<>();
+    for (Hook hook : hooks) {
+      Hook.Content content = hook.content();
+      if (erased.contains(content.id())) {
+        continue;
+      }
+      // Read inside the transaction, so that no outcome is reported between this and the insert.
+      LocalHook local = read(hook, member);
+      boolean expired =
+          content.receivedAt() < purgedBefore
+              && local.deliveries().stream().noneMatch(DeliveryRow::isOpen);
+      if (!expired && present.add(content.id())) {
+        missing.add(new HookTable.NewHook(local.row(), table.encode(content), List.of()));
+      }
+      deliveries.addAll(local.deliveries());
+    }
+    table.insert(transaction, missing, member.number(), position);
+    DeliveryTable.upload(transaction, deliveries, position);
+    return contents.stream().filter(content -> !erased.contains(content.id())).toList();
+  }
+
+  private LocalHook read(Hook hook, Membership member) throws StoreException {
+    List<DeliveryRow> rows = new ArrayList<>();
+    if (hook.seq() > sinks.archive().archivedUpTo()) {
+      rows.add(DeliveryRow.pending(hook.content(), SinkPath.ARCHIVE, member.number()));
+    }
+    try (StoreLease lease = store.lease()) {
+      for (Delivery delivery : LocalHookReader.deliveries(lease, hook.seq())) {
+        if (delivery.state() != Delivery.State.TRANSFERRED) {
+          rows.add(
+              DeliveryRow.of(
+                  hook.content().id(),
+                  updates.names().pathOf(lease, delivery.sinkId()),
+                  member.number(),
+                  delivery));
+        }
+      }
+      return new LocalHook(updates.names().rowOf(lease, hook.content(), hook.sinkIds()), rows);
+    }
+  }
+}

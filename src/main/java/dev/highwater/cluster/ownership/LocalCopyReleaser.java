@@ -1,0 +1,173 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.DeliveryTable;
+import dev.highwater.cluster.rows.LocalCopyUpdate;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.ClusterKeyCodec;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Gives up local deliveries that this member no longer owns, and lets retention have a standby copy
+ * once another node has fsynced it. Owned by the ownership thread.
+ *
+ * <p>Use it only once the store has been uploaded: a hook that the database then lacks was purged
+ * or erased.
+ */
+final class LocalCopyReleaser {
+  private static final int MAX_HOOKS = 500;
+
+  /** Rows that are still needed are checked again this often. */
+  private static final long STANDBY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private record DeliveryKey(HookId hookId, String sink) {}
+
+  private final MemberSession session;
+  private final Database database;
+  private final Store store;
+  private final LocalCopyUpdate.Factory updates;
+  private long standbyCursor;
+  private long nextStandbyCheck = System.nanoTime();
+
+  LocalCopyReleaser(
+      MemberSession session, Database database, Store store, LocalCopyUpdate.Factory updates) {
+    this.session = session;
+    this.database = database;
+    this.store = store;
+    this.updates = updates;
+  }
+
+  /** Makes just these copies follow the database. Another copy may not be uploaded yet. */
+  static void compare(
+      Transaction transaction, Membership member, List<Hook> copies, LocalCopyUpdate update)
+      throws SQLException {
+    var rules =
+        rules(transaction, member, copies.stream().map(copy -> copy.content().id()).toList());
+    for (Hook copy : copies) {
+      update.reviseCopy(copy.content().id(), copy.seq(), rules.apply(copy.content().id()));
+    }
+  }
+
+  private static Function<HookId, LocalCopyUpdate.StateRule> rules(
+      Transaction transaction, Membership member, List<HookId> ids) throws SQLException {
+    Map<DeliveryKey, DeliveryRow> rows = new HashMap<>();
+    DeliveryTable.lock(transaction, ids)
+        .forEach(row -> rows.put(new DeliveryKey(row.hookId(), row.sink()), row));
+    return id ->
+        (sink, local) -> {
+          DeliveryRow row = rows.get(new DeliveryKey(id, sink));
+          if (row == null || !row.isOpen()) {
+            return Delivery.State.TRANSFERRED;
+          }
+          return row.owner() == member.number() ? local.state() : Delivery.State.STANDBY;
+        };
+  }
+
+  /** Applies one batch of notices and returns whether there may be more. */
+  boolean applyNotices(Membership member) throws StoreException {
+    List<Map.Entry<Long, HookId>> notices = new ArrayList<>();
+    session
+        .commitDurably(
+            member,
+            (transaction, _, _) -> {
+              notices.addAll(
+                  transaction.query(
+                      "SELECT number, hook_id FROM hw_notice WHERE member = ? ORDER BY number LIMIT ?",
+                      row -> Map.entry(row.getLong("number"), Transaction.hookId(row, "hook_id")),
+                      member.number(),
+                      MAX_HOOKS));
+              LocalCopyUpdate update = updates.create(member);
+              List<HookId> ids = notices.stream().map(Map.Entry::getValue).distinct().toList();
+              var rules = rules(transaction, member, ids);
+              ids.forEach(id -> update.reviseAllCopies(id, rules.apply(id)));
+              return update;
+            })
+        .notifyDispatch();
+    database.transaction(
+        transaction ->
+            transaction.update(
+                "DELETE FROM hw_notice WHERE member = ? AND number = ANY (?)",
+                member.number(),
+                notices.stream().mapToLong(Map.Entry::getKey).toArray()));
+    return notices.size() == MAX_HOOKS;
+  }
+
+  long standbyCopies() throws StoreException {
+    return ClusterIndexReader.count(store, ClusterKeyCodec.standby(0));
+  }
+
+  /** Checks the next standby copies and returns whether more are likely to be free. */
+  boolean releaseStandby(Membership member) throws StoreException {
+    if (System.nanoTime() - nextStandbyCheck < 0) {
+      return false;
+    }
+    NavigableMap<Long, byte[]> page =
+        ClusterIndexReader.read(
+            store, ClusterKeyCodec.standby(standbyCursor), MAX_HOOKS, Long.MAX_VALUE);
+    standbyCursor = page.size() == MAX_HOOKS ? page.lastKey() + 1 : 0;
+    Set<HookId> ids =
+        page.values().stream().map(ClusterKeyCodec::idOfStandby).collect(Collectors.toSet());
+    // A plain read first, so that copies that must stay cost no commit and no fsync.
+    boolean anyFree =
+        !ids.isEmpty()
+            && !database.transaction(transaction -> withOneCopy(transaction, ids)).containsAll(ids);
+    if (anyFree) {
+      session.commitDurably(
+          member,
+          (transaction, _, _) -> {
+            Set<HookId> needed = withOneCopy(transaction, ids);
+            LocalCopyUpdate update = updates.create(member);
+            page.forEach(
+                (seq, value) -> {
+                  HookId id = ClusterKeyCodec.idOfStandby(value);
+                  if (!needed.contains(id)) {
+                    update.deleteIndexRow(ClusterKeyCodec.standby(seq));
+                    update.reviseCopy(
+                        id,
+                        seq,
+                        (_, local) ->
+                            local.state() == Delivery.State.STANDBY
+                                ? Delivery.State.TRANSFERRED
+                                : local.state());
+                  }
+                });
+            return update;
+          });
+    }
+    boolean more = anyFree && standbyCursor != 0;
+    nextStandbyCheck = System.nanoTime() + (more ? 0 : STANDBY_INTERVAL_NANOS);
+    return more;
+  }
+
+  /** The hooks with an open delivery that no live member has fsynced. */
+  private static Set<HookId> withOneCopy(Transaction transaction, Set<HookId> ids)
+      throws SQLException {
+    return Set.copyOf(
+        transaction.query(
+            """
+        SELECT hook_id FROM hw_delivery d LEFT JOIN hw_member m ON m.number = d.owner
+        WHERE hook_id = ANY (?) AND sink <> ?
+          AND (state >= 2 OR (m.incarnation IS NOT NULL AND m.durable_position >= d.position)) IS NOT TRUE""",
+            row -> Transaction.hookId(row, "hook_id"),
+            ids.toArray(HookId[]::new),
+            SinkPath.ARCHIVE));
+  }
+}

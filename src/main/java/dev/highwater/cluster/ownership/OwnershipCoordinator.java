@@ -1,0 +1,157 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.ClusterDeliveryGate;
+import dev.highwater.cluster.member.LocalWrite;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.member.ReplicatedState;
+import dev.highwater.store.StoreException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the deliveries in the store equal to those that this member owns in the database.
+ *
+ * <p>One thread, {@code highwater-ownership}, repeats {@link #step}; the startup thread runs it
+ * before that. A step first learns what changed (tombstones and shared state, reconciliation,
+ * notices), then lifts any hold on dispatch, and only then takes new work. Any thread may read the
+ * counts.
+ */
+public final class OwnershipCoordinator {
+  private static final long HANDOVER_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /**
+   * An idle store records this often that it is up to date, so that tombstones never outlive it.
+   */
+  private static final long CONTACT_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
+
+  private record Poll(boolean hasNotices, List<OpenDeliveryQueue> claimable) {}
+
+  private final MemberSession session;
+  private final StoreReconciler.Factory reconciling;
+  private final ClusterDeliveryGate gate;
+  private final Supplier<List<ReplicatedState>> states;
+  private final OutboxFlusher outbox;
+  private final DeliveryHandover handover;
+  private final LocalCopyReleaser releaser;
+  private final DeliveryClaimer claimer;
+
+  private volatile @Nullable Membership caughtUpAs;
+  private ClusterDeliveryGate.@Nullable Hold caughtUpFor;
+  private @Nullable StoreReconciler reconciler;
+  private long nextHandover = System.nanoTime();
+  private long nextContact = System.nanoTime();
+
+  OwnershipCoordinator(
+      StoreReconciler.Factory reconciling,
+      ClusterDeliveryGate gate,
+      Supplier<List<ReplicatedState>> states,
+      OutboxFlusher outbox,
+      DeliveryHandover handover,
+      LocalCopyReleaser releaser,
+      DeliveryClaimer claimer) {
+    this.session = reconciling.session();
+    this.reconciling = reconciling;
+    this.gate = gate;
+    this.states = states;
+    this.outbox = outbox;
+    this.handover = handover;
+    this.releaser = releaser;
+    this.claimer = claimer;
+  }
+
+  /** Whether the node has caught up since it last joined, and holds back no older deliveries. */
+  public boolean isReconciled() {
+    Membership member = session.current();
+    return session.isReconciled()
+        && gate.currentHold() == null
+        && (member == null || member.equals(caughtUpAs));
+  }
+
+  /** How many deliveries this process has claimed from revoked members. */
+  public long claimed() {
+    return claimer.takenOver();
+  }
+
+  public LocalClusterBacklog backlog() throws StoreException {
+    return new LocalClusterBacklog(
+        releaser.standbyCopies(), reconciling.uploader().unreplicatedHooks(), outbox.waiting());
+  }
+
+  /** Returns whether more work is ready. */
+  boolean step() throws StoreException {
+    ClusterDeliveryGate.Hold hold = gate.currentHold();
+    Membership member = catchUp(hold);
+    if (!session.isReconciled()) {
+      if (reconciler == null || !reconciler.member().equals(member)) {
+        reconciler = new StoreReconciler(reconciling, member);
+      }
+      reconciler.step();
+      return true;
+    }
+    boolean more = reconciling.uploader().uploadUnreplicated(member);
+    if (hold != null || System.nanoTime() - nextHandover >= 0) {
+      boolean changed = handover.step(member);
+      nextHandover = System.nanoTime() + (changed ? 0 : HANDOVER_INTERVAL_NANOS);
+      more |= changed;
+    }
+    Poll poll = reconciling.database().transaction(transaction -> poll(transaction, member));
+    if (poll.hasNotices() && releaser.applyNotices(member)) {
+      more = true;
+    } else {
+      handover.noticesApplied();
+      if (hold != null) {
+        gate.lift(hold);
+      }
+    }
+    if (!handover.isLeaving() && gate.currentHold() == null) {
+      more |= claimer.claim(member, poll.claimable());
+    }
+    recordContact(member);
+    return releaser.releaseStandby(member) || more;
+  }
+
+  private Membership catchUp(ClusterDeliveryGate.@Nullable Hold hold) throws StoreException {
+    Membership member = session.require();
+    if (!member.equals(caughtUpAs) || (hold != null && !hold.equals(caughtUpFor))) {
+      // After a pause, only a transaction shows whether this is still a member.
+      member = session.heartbeat();
+      for (ReplicatedState state : states.get()) {
+        state.catchUp(member);
+      }
+      caughtUpAs = member;
+      caughtUpFor = hold;
+    }
+    return member;
+  }
+
+  private Poll poll(Transaction transaction, Membership member) throws SQLException {
+    List<OpenDeliveryQueue> queues = new ArrayList<>(OpenDeliveryQueue.claimable(transaction));
+    if (!queues.isEmpty()) {
+      Set<String> barred = new HashSet<>(gate.blockedSinks());
+      barred.addAll(
+          transaction.query(
+              "SELECT sink FROM hw_lease WHERE member <> ? AND sink = ANY (?)",
+              row -> row.getString(1),
+              member.number(),
+              queues.stream().map(OpenDeliveryQueue::sink).toArray(String[]::new)));
+      queues.removeIf(queue -> queue.isPending() && barred.contains(queue.sink()));
+    }
+    return new Poll(
+        transaction.exists("SELECT FROM hw_notice WHERE member = ?", member.number()), queues);
+  }
+
+  private void recordContact(Membership member) throws StoreException {
+    if (System.nanoTime() - nextContact >= 0) {
+      session.commitDurably(member, (_, _, _) -> LocalWrite.NOTHING);
+      nextContact = System.nanoTime() + CONTACT_INTERVAL_NANOS;
+    }
+  }
+}

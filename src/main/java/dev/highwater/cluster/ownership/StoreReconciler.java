@@ -1,0 +1,300 @@
+package dev.highwater.cluster.ownership;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.LocalWrite;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.rows.DedupeKeyTable;
+import dev.highwater.cluster.rows.LocalCopyUpdate;
+import dev.highwater.cluster.rows.LocalHookReader;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.DedupeValue;
+import dev.highwater.store.codec.HookKeyCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the whole store with the database, one batch per step: it uploads dedupe keys, uploads
+ * or checks each hook, and gives up deliveries that the database credits to this member but the
+ * store lacks. Progress through the hooks is kept in the member row. Owned by the ownership thread.
+ */
+final class StoreReconciler {
+  private static final Logger log = LoggerFactory.getLogger(StoreReconciler.class);
+  private static final int MAX_ROWS = DeliveryClaimer.MAX_ROWS;
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  record Factory(
+      MemberSession session,
+      Database database,
+      Store store,
+      WriteQueueStatusReader queue,
+      HookUploader uploader,
+      LocalCopyUpdate.Factory updates) {}
+
+  private record OwnedRow(
+      HookId hookId, int state, String sink, long seq, long position, long redeliveredAt) {}
+
+  private final Factory parts;
+  private final Membership member;
+  private final boolean uploads;
+  private final long lastSeq;
+  private final long lastPosition;
+
+  private byte @Nullable [] nextKey;
+  private long comparedSeq;
+  private OwnedRow checkedRow = new OwnedRow(new HookId(0, 0), -1, "", 0, 0, 0);
+  private long keys;
+  private long hooks;
+  private long loggedAt = System.nanoTime();
+
+  StoreReconciler(Factory parts, Membership member) throws StoreException {
+    this.parts = parts;
+    this.member = member;
+    this.uploads = member.mustUpload() && !member.olderThanTombstones();
+    this.lastSeq = parts.queue().marks().durableSeq();
+    this.lastPosition = parts.session().durablePosition();
+    this.comparedSeq =
+        parts
+            .database()
+            .transaction(
+                transaction ->
+                    transaction
+                        .first(
+                            "SELECT reconcile_seq FROM hw_member WHERE id = ?",
+                            row -> row.getLong(1),
+                            member.id())
+                        .orElse(0L));
+    this.nextKey = uploads && comparedSeq == 0 ? HookKeyCodec.first(HookKeyCodec.DEDUPE) : null;
+    if (member.mustUpload() && !uploads) {
+      log.warn(
+          "This store is older than the cluster's record of erasures; it uploads only hooks that were never replicated");
+    }
+  }
+
+  Membership member() {
+    return member;
+  }
+
+  void step() throws StoreException {
+    if (nextKey != null) {
+      uploadKeys(nextKey);
+    } else if (comparedSeq < lastSeq) {
+      compareHooks();
+    } else if (!releaseMissing()) {
+      parts.session().finishReconciling(member);
+      log.info("Reconciled {} hooks and {} dedupe keys with the cluster's database", hooks, keys);
+      return;
+    }
+    if (System.nanoTime() - loggedAt > LOG_INTERVAL_NANOS) {
+      loggedAt = System.nanoTime();
+      log.info(
+          "Reconciling with the cluster's database: {} dedupe keys and {} hooks so far, at seq {} of {}",
+          keys,
+          hooks,
+          comparedSeq,
+          lastSeq);
+    }
+  }
+
+  private void uploadKeys(byte[] from) throws StoreException {
+    List<DedupeKeyTable.KeyClaim> claims = new ArrayList<>();
+    long now = parts.queue().stamp();
+    byte[] next = null;
+    try (StoreLease lease = parts.store().lease();
+        var rows =
+            lease.scan(
+                ColumnFamily.INDEX,
+                from,
+                HookKeyCodec.after(HookKeyCodec.DEDUPE),
+                Direction.FORWARD)) {
+      for (int read = 0; read < 4 * MAX_ROWS && rows.next(); read++) {
+        next = HookKeyCodec.justAfter(rows.key());
+        DedupeValue value = DedupeValue.inWindow(rows.value(), now);
+        if (value != null && value.seq() <= lastSeq) {
+          claims.add(new DedupeKeyTable.KeyClaim(rows.key(), value.id(), value.expiresAt() - now));
+        }
+      }
+    }
+    if (!claims.isEmpty()) {
+      parts
+          .session()
+          .commitDurably(
+              member,
+              (transaction, _, _) -> {
+                DedupeKeyTable.claimAll(transaction, claims);
+                return LocalWrite.NOTHING;
+              });
+    }
+    keys += claims.size();
+    nextKey = next;
+  }
+
+  private void compareHooks() throws StoreException {
+    List<Hook> batch = new ArrayList<>();
+    long reached = uploads ? readAll(batch) : readUnfinished(batch);
+    parts
+        .session()
+        .commitDurably(
+            member,
+            (transaction, _, position) -> {
+              // The previous batch is durable by now.
+              transaction.update(
+                  "UPDATE hw_member SET reconcile_seq = ? WHERE number = ?",
+                  comparedSeq,
+                  member.number());
+              if (uploads) {
+                parts.uploader().upload(transaction, member, position, batch);
+              }
+              LocalCopyUpdate update = parts.updates().create(member);
+              LocalCopyReleaser.compare(transaction, member, batch, update);
+              return update;
+            })
+        .notifyDispatch();
+    hooks += batch.size();
+    comparedSeq = reached;
+  }
+
+  /** Returns the seq up to which it has read. */
+  private long readAll(List<Hook> batch) throws StoreException {
+    long bytes = 0;
+    try (StoreLease lease = parts.store().lease();
+        var rows =
+            new CorruptionTolerantHookCursor(
+                lease, comparedSeq + 1, lastSeq + 1, Direction.FORWARD)) {
+      while (rows.next()) {
+        long seq = HookKeyCodec.seqOfHook(rows.key());
+        bytes += add(batch, LocalHookReader.decode(seq, rows.value()));
+        if (batch.size() == MAX_ROWS || bytes >= DeliveryClaimer.MAX_BYTES) {
+          return seq;
+        }
+      }
+    }
+    return lastSeq;
+  }
+
+  /** Skips delivered hooks, usually most of the store, without reading their bodies. */
+  private long readUnfinished(List<Hook> batch) throws StoreException {
+    long bytes = 0;
+    try (StoreLease lease = parts.store().lease();
+        var rows =
+            lease.scan(
+                ColumnFamily.DELIVERIES,
+                HookKeyCodec.delivery(comparedSeq + 1, 0),
+                HookKeyCodec.delivery(lastSeq + 1, 0),
+                Direction.FORWARD)) {
+      long previous = 0;
+      for (int read = 0; rows.next(); read++) {
+        long seq = HookKeyCodec.seqOfDelivery(rows.key());
+        if (seq != previous
+            && (read >= 100 * MAX_ROWS
+                || batch.size() == MAX_ROWS
+                || bytes >= DeliveryClaimer.MAX_BYTES)) {
+          return previous;
+        }
+        previous = seq;
+        if (!LocalHookReader.delivery(rows.key(), rows.value()).isFinished()
+            && (batch.isEmpty() || batch.getLast().seq() != seq)) {
+          bytes += add(batch, LocalHookReader.hook(lease, seq));
+        }
+      }
+    }
+    return lastSeq;
+  }
+
+  private static int add(List<Hook> batch, @Nullable Hook hook) {
+    if (hook == null) {
+      return 0;
+    }
+    batch.add(hook);
+    return hook.content().body().length;
+  }
+
+  /** Returns whether there is more to check. */
+  private boolean releaseMissing() throws StoreException {
+    List<OwnedRow> page =
+        parts
+            .database()
+            .transaction(
+                transaction ->
+                    transaction.query(
+                        """
+        SELECT hook_id, state, sink, seq, position, redelivered_at FROM hw_delivery
+        WHERE state < 2 AND owner = ? AND (state, sink, seq) > (?::smallint, ?::text, ?::bigint)
+        ORDER BY state, sink, seq LIMIT ?""",
+                        row ->
+                            new OwnedRow(
+                                Transaction.hookId(row, "hook_id"),
+                                row.getInt(2),
+                                row.getString(3),
+                                row.getLong(4),
+                                row.getLong(5),
+                                row.getLong(6)),
+                        member.number(),
+                        checkedRow.state(),
+                        checkedRow.sink(),
+                        checkedRow.seq(),
+                        4 * MAX_ROWS));
+    List<OwnedRow> missing = new ArrayList<>();
+    for (OwnedRow row : page) {
+      if (row.position() <= lastPosition
+          && !row.sink().equals(SinkPath.ARCHIVE)
+          && !isStored(row)) {
+        missing.add(row);
+      }
+    }
+    if (!missing.isEmpty()) {
+      parts
+          .session()
+          .commitDurably(
+              member,
+              (transaction, _, _) -> {
+                transaction.update(
+                    """
+            UPDATE hw_delivery d SET owner = 0 FROM unnest(?::uuid[], ?::text[]) AS n (hook_id, sink)
+            WHERE d.hook_id = n.hook_id AND d.sink = n.sink AND d.owner = ?""",
+                    missing.stream().map(OwnedRow::hookId).toArray(HookId[]::new),
+                    missing.stream().map(OwnedRow::sink).toArray(String[]::new),
+                    member.number());
+                return LocalWrite.NOTHING;
+              });
+    }
+    if (page.size() < 4 * MAX_ROWS) {
+      return false;
+    }
+    checkedRow = page.getLast();
+    return true;
+  }
+
+  /** A delivered row counts: its outcome is in the outbox. */
+  private boolean isStored(OwnedRow row) throws StoreException {
+    try (StoreLease lease = parts.store().lease()) {
+      for (long seq : HookCopyIndex.seqsOf(lease, row.hookId())) {
+        for (Delivery local : LocalHookReader.deliveries(lease, seq)) {
+          if (local.state() != Delivery.State.STANDBY
+              && local.state() != Delivery.State.TRANSFERRED
+              && local.redeliveredAt() >= row.redeliveredAt()
+              && parts.updates().names().pathOf(lease, local.sinkId()).equals(row.sink())) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+}

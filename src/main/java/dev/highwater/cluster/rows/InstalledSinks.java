@@ -1,0 +1,31 @@
+package dev.highwater.cluster.rows;
+
+import dev.highwater.retention.UnarchivedHookGuard;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
+import java.util.Optional;
+
+/** Says which {@link SinkPath}s this node can serve. Thread-safe. */
+public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archive) {
+  public boolean contains(String path) {
+    return path.equals(SinkPath.ARCHIVE) ? hasArchive() : find(path).isPresent();
+  }
+
+  public boolean isOrdered(String path) {
+    return !path.equals(SinkPath.ARCHIVE)
+        && find(path).filter(SinkDefinition::isOrdered).isPresent();
+  }
+
+  public boolean hasArchive() {
+    return archive.archivedUpTo() != Long.MAX_VALUE;
+  }
+
+  private Optional<SinkDefinition> find(String path) {
+    Source source = sources.find(SinkPath.sourceOf(path));
+    String name = SinkPath.nameOf(path);
+    return source == null
+        ? Optional.empty()
+        : source.sinks().stream().filter(sink -> sink.name().equals(name)).findFirst();
+  }
+}
