@@ -1,0 +1,209 @@
+package dev.highwater.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.operator.TestApiClient;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.admission.DrainGate;
+import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.store.StoreLease;
+import java.io.Closeable;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/** The two-copy response and cluster-wide dedupe, with each race forced. */
+class ReplicatedWritePathTest extends TwoNodeFixture {
+  private static final String INSERT = "INSERT INTO hw_hook";
+  private static final String WITH_BODY =
+      "hw_hook WHERE position(convert_to(?, 'UTF8') IN content) > 0";
+
+  @Test
+  void anAcknowledgedHookIsInTheDatabaseAndInTheStore() throws Exception {
+    String id = a.send("shop", "two\0copies");
+
+    assertThat(database.number("SELECT count(*) FROM hw_hook WHERE id = ?::uuid", id)).isOne();
+    assertThat(stores(a, id)).isTrue();
+    assertThat(consumer.awaitDelivery(id).body()).isEqualTo("two\0copies");
+  }
+
+  @Test
+  void theSameKeyAtTwoNodesGivesOneHook() {
+    var sent =
+        IntStream.range(0, 100)
+            .mapToObj(
+                i ->
+                    inBackground(
+                        () -> (i % 2 == 0 ? a : b).send("shop", "racing", "x-id", "race-" + i / 4)))
+            .toList();
+
+    List<String> ids = sent.stream().map(CompletableFuture::join).toList();
+
+    IntStream.range(0, 100).forEach(i -> assertThat(ids.get(i)).isEqualTo(ids.get(i / 4 * 4)));
+    assertThat(database.number("SELECT count(*) FROM " + WITH_BODY, "racing")).isEqualTo(25);
+  }
+
+  @Test
+  void anExpiredKeyIsTakenAgain() {
+    String first = a.send("shop", "expiring", "x-id", "expiring");
+    database.execute("UPDATE hw_dedupe_key SET expires_at = 1 WHERE hook_id = ?::uuid", first);
+
+    assertThat(b.send("shop", "expiring", "x-id", "expiring")).isNotEqualTo(first);
+  }
+
+  @Test
+  void aDuplicateFsyncsAnOriginalThatIsOnlyCommitted() throws Exception {
+    CompletableFuture<String> original;
+    String duplicate;
+    try (var _ = blockWriter(a)) {
+      original = inBackground(() -> a.send("shop", "only committed", "x-id", "unsynced"));
+      awaitCount(1, WITH_BODY, "only committed");
+
+      duplicate = b.send("shop", "retry", "x-id", "unsynced");
+
+      assertThat(original).isNotDone();
+      assertThat(stores(b, duplicate)).isTrue();
+    }
+    assertThat(original.join()).isEqualTo(duplicate);
+  }
+
+  @Test
+  void aFenceAfterTheCommitGives504AndTheHookIsImportedAgain() throws Exception {
+    CompletableFuture<TestApiClient.ApiResponse> response;
+    try (var _ = blockWriter(a)) {
+      response = inBackground(() -> a.post("shop", "fenced", "x-id", "fenced"));
+      awaitCount(1, WITH_BODY, "fenced");
+      ReflectionTestUtils.invokeMethod(a.context().getBean("fence"), "latch", "injected");
+    }
+
+    assertThat(response.join().is(504).body()).contains("outcome_unknown");
+    String id = b.send("shop", "fenced", "x-id", "fenced");
+    consumer.awaitDelivery(id);
+    assertThat(deliveredAs("fenced")).containsExactly(id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aConnectionCutAtTheCommitStoresTheHookOnce(boolean committed) throws Exception {
+    String body = "cut " + committed;
+    var fault = committed ? a.proxy().cutAfterCommit(INSERT) : a.proxy().cutBeforeCommit(INSERT);
+
+    String id = a.send("shop", body);
+
+    fault.awaitTriggered();
+    assertThat(stores(a, id)).isTrue();
+    assertThat(database.strings("SELECT id FROM " + WITH_BODY, body)).containsExactly(id);
+    consumer.awaitDelivery(id);
+  }
+
+  @Test
+  void aCommitThatArrivesAfterTheRepeatChangesNothing() {
+    String id;
+    try (var delayed = a.proxy().holdCommit(INSERT)) {
+      var response = inBackground(() -> a.post("shop", "delayed", "x-id", "delayed"));
+      delayed.awaitTriggered();
+      assertThat(response.join().status()).isIn(201, 504);
+      id = b.send("shop", "delayed", "x-id", "delayed");
+    }
+
+    consumer.awaitDelivery(id);
+    assertThat(database.strings("SELECT id FROM " + WITH_BODY, "delayed")).containsExactly(id);
+  }
+
+  @Test
+  void aKeyHeldByAFrozenTransactionDelaysOnlyItsOwnHook() throws Exception {
+    String first = b.send("shop", "held", "x-id", "held");
+    CompletableFuture<String> contended;
+    try (Connection frozen = database.connect()) {
+      frozen.setAutoCommit(false);
+      frozen
+          .createStatement()
+          .execute("UPDATE hw_dedupe_key SET key = key WHERE hook_id = '" + first + "'");
+      long position = a.bean(MemberSession.class).position();
+      contended = inBackground(() -> a.send("shop", "held", "x-id", "held"));
+      await().until(() -> a.bean(MemberSession.class).position() >= position + 2);
+
+      a.send("shop", "free", "x-id", "free");
+
+      assertThat(contended).isNotDone();
+    }
+    assertThat(contended.join()).isEqualTo(first);
+  }
+
+  @Test
+  void aHookRefusedBeforeItsTransactionLeavesNoKey() {
+    DrainGate gate = a.bean(DrainGate.class);
+    gate.close(0, Duration.ZERO);
+    a.post("shop", "refused", "x-id", "refused").is(503);
+    gate.open();
+
+    assertThat(consumer.awaitDelivery(b.send("shop", "accepted", "x-id", "refused")).body())
+        .isEqualTo("accepted");
+  }
+
+  @Test
+  void withoutTheDatabaseDeliveriesGoOnAndNewHooksGet503() {
+    consumer.respondWith("shop", 500);
+    String waiting = a.send("shop", "waiting");
+    disconnect(a);
+
+    assertThat(a.post("shop", "in the outage").is(503).body()).contains("database_unavailable");
+    consumer.respondWith("shop", 204);
+    consumer.awaitDelivery(waiting);
+    a.api().get("/actuator/health/readiness").is(200);
+    a.api().get("/actuator/health/liveness").is(200);
+
+    reconnect(a);
+    assertThat(database.number("SELECT count(*) FROM " + WITH_BODY, "in the outage")).isZero();
+  }
+
+  @Test
+  void hooksAcceptedInAnOutageSurviveRevocationAndAKeyConflict() throws Exception {
+    consumer.respondWith("impatient", 500);
+    disconnect(a);
+    String local = a.send("impatient", "conflict", "x-id", "conflict");
+    String alone = a.send("impatient", "alone", "x-id", "alone");
+    assertThat(a.send("impatient", "conflict", "x-id", "conflict")).isEqualTo(local);
+    assertThat(backlog(a).unreplicated()).isEqualTo(2);
+    String other = b.send("impatient", "conflict", "x-id", "conflict");
+    revoke("a");
+
+    reconnect(a);
+
+    awaitOwner(local, "a");
+    awaitOwner(other, "b");
+    assertThat(b.send("impatient", "alone", "x-id", "alone")).isEqualTo(alone);
+  }
+
+  /** Keeps the node from applying anything until the result is closed. */
+  private static Closeable blockWriter(TestNode node) {
+    var blocked = new CompletableFuture<Boolean>();
+    var released = new CompletableFuture<Boolean>();
+    var _ =
+        node.bean(WriterService.class)
+            .submit(
+                new WriteCommand() {
+                  @Override
+                  public long bytes() {
+                    return 0;
+                  }
+
+                  @Override
+                  public List<WriteCommand.Change> decide(StoreLease view, long at) {
+                    blocked.complete(true);
+                    released.join();
+                    return List.of();
+                  }
+                });
+    blocked.join();
+    return () -> released.complete(true);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.highwater.cluster;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.ownership.LocalClusterBacklog;
+import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.hook.HookId;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+
+/** Two nodes for one test class. Tests revoke members themselves, so none waits for a takeover. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class TwoNodeFixture {
+  final TestCluster cluster = new TestCluster("highwater.cluster.takeover-after=10m");
+  final TestNode a = cluster.a();
+  final TestNode b = cluster.b();
+  final TestDatabase database = cluster.database();
+  final TestConsumer consumer = cluster.consumer();
+
+  @BeforeAll
+  void startNodes() {
+    a.set(cluster.source("only-a"));
+    for (TestNode node : List.of(a, b)) {
+      node.set(cluster.source("impatient"))
+          .set(
+              "highwater.sources.impatient.on-outage=local",
+              "highwater.sources.impatient.dedupe.header=x-id")
+          .start();
+    }
+  }
+
+  @AfterEach
+  void everythingIsDeliveredAndNothingIsLeft() {
+    List.of("shop", "ordered", "impatient", "only-a")
+        .forEach(path -> consumer.respondWith(path, 204));
+    reconnect(a);
+    reconnect(b);
+    awaitCount(0, "hw_delivery WHERE state = 0");
+    for (TestNode node : List.of(a, b)) {
+      await().until(() -> backlog(node), new LocalClusterBacklog(0, 0, 0)::equals);
+      await().until(() -> stats(node).pending(), pending -> pending == 0);
+    }
+  }
+
+  @AfterAll
+  void stopNodes() {
+    cluster.close();
+  }
+
+  static void disconnect(TestNode node) {
+    node.proxy().cut();
+    await().until(() -> node.bean(MemberSession.class).lastFailure() != null);
+  }
+
+  static void reconnect(TestNode node) {
+    node.proxy().restore();
+    await()
+        .ignoreExceptions()
+        .until(
+            () ->
+                node.bean(MemberSession.class).heartbeat() != null
+                    && node.bean(OwnershipCoordinator.class).isReconciled());
+  }
+
+  static LocalClusterBacklog backlog(TestNode node) throws StoreException {
+    return node.bean(OwnershipCoordinator.class).backlog();
+  }
+
+  static DispatchStats stats(TestNode node) {
+    return node.bean(Dispatcher.class).stats();
+  }
+
+  static boolean stores(TestNode node, String id) throws StoreException {
+    try (StoreLease lease = node.bean(Store.class).lease()) {
+      return !HookCopyIndex.seqsOf(lease, HookId.parse(id)).isEmpty();
+    }
+  }
+
+  void revoke(String name) {
+    database.execute(
+        """
+        WITH m AS (UPDATE hw_member SET incarnation = NULL, revoked_at = hw_now(), revoked_by = 'test'
+          WHERE name = ? AND incarnation IS NOT NULL RETURNING number)
+        DELETE FROM hw_lease WHERE member IN (SELECT number FROM m)""",
+        name);
+  }
+
+  void awaitCount(long rows, String from, Object... parameters) {
+    await(from)
+        .ignoreExceptions()
+        .until(
+            () -> database.number("SELECT count(*) FROM " + from, parameters),
+            count -> count == rows);
+  }
+
+  void awaitOwner(String id, String name) {
+    awaitCount(
+        1,
+        "hw_delivery d JOIN hw_member m ON m.number = owner WHERE hook_id = ?::uuid AND name = ? AND durable_position >= d.position",
+        id,
+        name);
+  }
+
+  /** The ids under which that body has reached the consumer. */
+  List<String> deliveredAs(String body) {
+    return consumer.deliveries().stream()
+        .filter(delivery -> delivery.body().equals(body))
+        .map(TestConsumer.Received::hookId)
+        .distinct()
+        .toList();
+  }
+
+  static <T> CompletableFuture<T> inBackground(Supplier<T> call) {
+    return CompletableFuture.supplyAsync(call, Thread::startVirtualThread);
+  }
+}
