@@ -19,8 +19,8 @@ class EncryptionConfigurationTest {
   private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
   private static Keyring keyring(HighwaterProperties.WalMode wal, String... keys) {
-    return new EncryptionConfiguration()
-        .keyring(new EncryptionProperties(List.of(keys)), new HighwaterProperties("data", wal));
+    return EncryptionConfiguration.keyring(
+        new EncryptionProperties(List.of(keys)), new HighwaterProperties("data", wal));
   }
 
   @Test

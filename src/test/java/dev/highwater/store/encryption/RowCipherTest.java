@@ -41,7 +41,7 @@ class RowCipherTest {
             Headers.of("Authorization", "secret", "X-Last", "secret"),
             body.getBytes(UTF_8),
             5,
-            VerificationStatus.values()[0],
+            VerificationStatus.VERIFIED,
             "::1",
             dedupe),
         new int[] {6, 7});
