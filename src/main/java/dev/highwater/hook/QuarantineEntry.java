@@ -22,6 +22,12 @@ public record QuarantineEntry(Hook request, String reason, long bytes) {
     return request.seq();
   }
 
+  /** The same entry at another position, as in another store. */
+  public QuarantineEntry withSeq(long seq) {
+    return new QuarantineEntry(
+        new Hook(seq, request.at(), request.content(), request.sinkIds()), reason, bytes);
+  }
+
   /** Omits headers and body, which can hold secrets. */
   @Override
   public String toString() {

@@ -11,6 +11,7 @@ import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DedupeValue;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookKeyCodec;
@@ -82,7 +83,11 @@ final class EraseWriteCommand implements WriteCommand {
 
   private static void eraseIndexRows(StoreLease view, List<Change> changes, IndexKeysToErase hook)
       throws StoreException {
-    for (byte[] key : hook.keys(HookKeyCodec.BY_SOURCE)) {
+    List<byte[]> keys = new ArrayList<>(hook.keys(HookKeyCodec.BY_SOURCE));
+    keys.addAll(hook.keys(ClusterKeyCodec.COPY));
+    keys.add(ClusterKeyCodec.standby(hook.seq()));
+    keys.add(ClusterKeyCodec.unreplicated(hook.seq()));
+    for (byte[] key : keys) {
       if (view.get(ColumnFamily.INDEX, key) != null) {
         changes.add(new Change(ColumnFamily.INDEX, key, null));
       }
@@ -131,7 +136,8 @@ final class EraseWriteCommand implements WriteCommand {
         changes.add(new Change(ColumnFamily.DELIVERIES, cursor.key(), null));
         Delivery delivery = deliveryIn(seq, sink, cursor.value());
         if (delivery != null
-            && delivery.state() != Delivery.State.DELIVERED
+            && (delivery.state() == Delivery.State.PENDING
+                || delivery.state() == Delivery.State.DEAD)
             && !located.contains(sink)) {
           long at = delivery.due();
           boolean dead = delivery.state() == Delivery.State.DEAD;

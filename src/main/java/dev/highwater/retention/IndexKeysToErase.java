@@ -8,6 +8,7 @@ import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DedupeValue;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -27,7 +28,7 @@ final class IndexKeysToErase {
   private static final int MAX_ROWS_PER_LEASE = 20_000;
 
   private static final byte[] NAME_KINDS = {
-    HookKeyCodec.BY_ID, HookKeyCodec.BY_SOURCE, HookKeyCodec.DEDUPE
+    HookKeyCodec.BY_ID, HookKeyCodec.BY_SOURCE, HookKeyCodec.DEDUPE, ClusterKeyCodec.COPY
   };
   private static final byte[] POSITION_KINDS = {HookKeyCodec.DUE, HookKeyCodec.DEAD};
 
@@ -52,6 +53,7 @@ final class IndexKeysToErase {
     references.bodyBytes = content.body().length;
     references.keys.add(HookKeyCodec.byId(content.id()));
     references.keys.add(HookKeyCodec.bySource(content.source(), hook.seq()));
+    references.keys.add(ClusterKeyCodec.copy(content.id(), hook.seq()));
     DedupeKey key = content.dedupe();
     if (key != null) {
       references.keys.add(HookKeyCodec.dedupe(content.source(), key.bytes()));
@@ -133,6 +135,7 @@ final class IndexKeysToErase {
       return switch (key[0]) {
         case HookKeyCodec.BY_ID -> HookKeyCodec.numberOf(value);
         case HookKeyCodec.BY_SOURCE -> HookKeyCodec.sourceRowOf(key).seq();
+        case ClusterKeyCodec.COPY -> ClusterKeyCodec.numberOf(key);
         case HookKeyCodec.DEDUPE -> {
           DedupeValue original = DedupeValue.decodeOrNull(value);
           yield original == null ? 0 : original.seq();

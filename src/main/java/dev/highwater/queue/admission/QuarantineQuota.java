@@ -151,6 +151,11 @@ public final class QuarantineQuota {
     full.clear();
   }
 
+  /** Whether a reservation has yet to be settled. */
+  public synchronized boolean hasEntriesInFlight() {
+    return totalInFlight.rows() > 0;
+  }
+
   /** The number of sources that hit the quota since space was last freed. */
   public synchronized int fullSources() {
     return full.size();

@@ -186,6 +186,11 @@ public final class HookKeyCodec {
     return ofSource(BY_SOURCE, source).i64(seq).toBytes();
   }
 
+  /** The common start of a tenant's {@link #bySource} keys. */
+  public static byte[] byTenant(String tenant) {
+    return new ByteWriter(64).u8(BY_SOURCE).shortText(tenant).toBytes();
+  }
+
   /** A decoded {@link #bySource} key. */
   public record SourceRow(SourceRef source, long seq) {}
 

@@ -12,7 +12,15 @@ public final class QuarantineKeyCodec {
   /** The kind of the rows in the index. */
   public static final byte QUARANTINE = 'q';
 
+  /** The kind of the {@link #replicated} rows. */
+  public static final byte REPLICATED = 'z';
+
   private QuarantineKeyCodec() {}
+
+  /** The index row, without a value, of an entry that a cluster's database has or once had. */
+  public static byte[] replicated(HookId id) {
+    return HookKeyCodec.ofId(REPLICATED, id);
+  }
 
   /** The key of an entry. It sorts by the arrival time in the id. */
   public static byte[] entry(HookId id) {

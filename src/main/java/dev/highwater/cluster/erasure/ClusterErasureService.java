@@ -1,0 +1,143 @@
+package dev.highwater.cluster.erasure;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.hook.HookId;
+import dev.highwater.retention.EraseOutcome;
+import dev.highwater.retention.ErasureService;
+import dev.highwater.retention.ProviderEventId;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.TombstoneCodec.ErasedEvent;
+import dev.highwater.store.codec.TombstoneCodec.ErasedHook;
+import dev.highwater.store.codec.TombstoneCodec.ErasedTenant;
+import dev.highwater.store.codec.TombstoneCodec.Subject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Erases hooks in the whole cluster. One transaction deletes them and adds their tombstones, which
+ * each node then applies. The erasure of a tenant or event ends with a tombstone of its own, for
+ * hooks that only a node has. Thread-safe.
+ */
+final class ClusterErasureService implements ErasureService {
+  private static final int MAX_BYTES_PER_CALL = 16 * 1024 * 1024;
+
+  private final MemberSession session;
+  private final DatabaseHookEraser hooks;
+  private final LocalCopyEraser copies;
+  private final TombstoneSynchronizer tombstones;
+
+  /**
+   * The hooks of one call.
+   *
+   * @param last whether the database has no others to erase
+   */
+  private record Batch(Collection<HookId> ids, boolean last) {}
+
+  private record Committed(int hooks, long number, boolean last) {}
+
+  ClusterErasureService(
+      MemberSession session,
+      DatabaseHookEraser hooks,
+      LocalCopyEraser copies,
+      TombstoneSynchronizer tombstones) {
+    this.session = session;
+    this.hooks = hooks;
+    this.copies = copies;
+    this.tombstones = tombstones;
+  }
+
+  @Override
+  public EraseOutcome eraseById(HookId id) throws StoreException {
+    return erase(
+        null,
+        transaction -> {
+          // An unknown id gets a tombstone too, since a cut-off node may have the hook.
+          boolean quarantined =
+              transaction.exists(
+                  """
+          SELECT FROM hw_quarantine q
+          WHERE id = ? AND released_as IS NULL AND NOT EXISTS (SELECT FROM hw_hook WHERE id = q.id)""",
+                  id);
+          return new Batch(quarantined ? List.of() : List.of(id), true);
+        });
+  }
+
+  @Override
+  public EraseOutcome eraseBySeq(long seq) throws StoreException {
+    return erase(
+        null,
+        transaction ->
+            new Batch(
+                transaction.query(
+                    "SELECT id FROM hw_hook WHERE seq = ?", DatabaseHookEraser::id, seq),
+                true));
+  }
+
+  @Override
+  public EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException {
+    session.require();
+    Set<HookId> ids = new HashSet<>(hooks.find(event));
+    ids.addAll(copies.findEvent(event, Long.MAX_VALUE));
+    return erase(
+        new ErasedEvent(event.source(), event.bytes(), event.scoped()),
+        _ -> new Batch(ids, ids.size() < TombstoneTable.PAGE_SIZE));
+  }
+
+  /** Erased rows are gone, so every batch starts at the tenant's first hook. */
+  @Override
+  public EraseOutcome eraseTenant(String tenant, long from) throws StoreException {
+    return erase(
+        new ErasedTenant(tenant),
+        transaction -> {
+          var rows =
+              transaction.query(
+                  "SELECT id, body_bytes FROM hw_hook WHERE tenant = ? ORDER BY source, seq LIMIT ?",
+                  row -> Map.entry(DatabaseHookEraser.id(row), row.getInt("body_bytes")),
+                  tenant,
+                  TombstoneTable.PAGE_SIZE + 1);
+          List<HookId> ids = new ArrayList<>();
+          long bytes = 0;
+          for (var row : rows) {
+            if (ids.size() == TombstoneTable.PAGE_SIZE || bytes > MAX_BYTES_PER_CALL) {
+              return new Batch(ids, false);
+            }
+            ids.add(row.getKey());
+            bytes += row.getValue();
+          }
+          return new Batch(ids, true);
+        });
+  }
+
+  private EraseOutcome erase(@Nullable Subject rest, Database.Work<Batch> selection)
+      throws StoreException {
+    session.require();
+    Committed committed =
+        hooks.exclusively(
+            transaction -> {
+              Batch batch = selection.run(transaction);
+              Set<HookId> erased = new HashSet<>(copies.copiesOf(batch.ids()).values());
+              erased.addAll(hooks.delete(transaction, batch.ids()));
+              List<Subject> subjects =
+                  new ArrayList<>(batch.ids().stream().map(ErasedHook::new).toList());
+              if (rest != null && batch.last()) {
+                subjects.add(rest);
+              }
+              return new Committed(
+                  erased.size(),
+                  subjects.isEmpty() ? 0 : TombstoneTable.append(transaction, subjects),
+                  batch.last());
+            });
+    tombstones.applyCommitted();
+    return committed.last()
+        ? new EraseOutcome.Done(
+            committed.hooks(), OptionalLong.empty(), tombstones.awaitMembers(committed.number()))
+        : new EraseOutcome.Done(committed.hooks(), OptionalLong.of(committed.number()));
+  }
+}

@@ -1,0 +1,161 @@
+package dev.highwater.cluster.erasure;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.rows.DedupeKeyTable;
+import dev.highwater.cluster.rows.HookRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.retention.ProviderEventId;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.UnreadableValueException;
+import dev.highwater.store.encryption.MissingKeyException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and deletes hooks in the database, with their deliveries and dedupe keys. Thread-safe. */
+final class DatabaseHookEraser {
+  private static final int MAX_ATTEMPTS = 3;
+
+  /** 8 MB of the key table. */
+  private static final int PAGES_PER_SCAN = 1_000;
+
+  private final Database database;
+  private final HookTable hooks;
+
+  DatabaseHookEraser(Database database, HookTable hooks) {
+    this.database = database;
+    this.hooks = hooks;
+  }
+
+  /** Runs a transaction that no upload overlaps. Retries, since it can deadlock with outcomes. */
+  <T> T exclusively(Database.Work<T> work) throws StoreException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return database.transaction(
+            transaction -> {
+              TombstoneTable.holdOffUploads(transaction);
+              return work.run(transaction);
+            });
+      } catch (DatabaseException e) {
+        if (!e.isContention() || e.isOutcomeUnknown() || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Deletes hooks and returns those that existed. The caller adds the tombstones. */
+  List<HookId> delete(Transaction transaction, Collection<HookId> ids) throws SQLException {
+    Object all = ids.toArray(HookId[]::new);
+    List<UUID> digests = new ArrayList<>();
+    // One body at a time, and before any row is locked.
+    for (HookId id :
+        transaction.query(
+            "SELECT id FROM hw_hook WHERE id = ANY (?)", DatabaseHookEraser::id, all)) {
+      Hook.Content hook = readOrNull(transaction, id);
+      if (hook != null && hook.dedupe() != null) {
+        digests.add(DedupeKeyTable.digest(hook.source(), hook.dedupe().bytes()));
+      }
+    }
+    transaction.update(
+        "DELETE FROM hw_dedupe_key WHERE digest = ANY (?) AND hook_id = ANY (?)",
+        digests.toArray(UUID[]::new),
+        all);
+    List<HookId> deleted =
+        transaction.query(
+            "DELETE FROM hw_hook WHERE id = ANY (?) RETURNING id", DatabaseHookEraser::id, all);
+    transaction.update("DELETE FROM hw_delivery WHERE hook_id = ANY (?)", all);
+    return deleted;
+  }
+
+  /** An unreadable hook must be erasable. Its dedupe key then stays until it expires. */
+  private Hook.@Nullable Content readOrNull(Transaction transaction, HookId id)
+      throws SQLException {
+    try {
+      HookRow row = hooks.read(transaction, List.of(id)).get(id);
+      return row == null ? null : row.content();
+    } catch (UnreadableValueException | MissingKeyException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Those that the database lacks. A hook that it has was committed after any erasure of its tenant
+   * or event, whatever the clocks say.
+   */
+  static List<HookId> absentAmong(Transaction transaction, List<HookId> ids) throws SQLException {
+    return transaction.query(
+        "SELECT id FROM unnest(?::uuid[]) n (id) WHERE NOT EXISTS (SELECT FROM hw_hook WHERE id = n.id)",
+        DatabaseHookEraser::id,
+        (Object) ids.toArray(HookId[]::new));
+  }
+
+  /** Finds an event's hooks, stopping after about a page of them. */
+  Set<HookId> find(ProviderEventId event) throws StoreException {
+    Set<HookId> found =
+        new HashSet<>(
+            database.transaction(
+                transaction ->
+                    transaction.query(
+                        "SELECT hook_id AS id FROM hw_dedupe_key WHERE digest = ?",
+                        DatabaseHookEraser::id,
+                        DedupeKeyTable.digest(event.source(), event.bytes()))));
+    if (!found.isEmpty() && !event.scoped()) {
+      return found;
+    }
+    // Longer keys take a table scan, because an index for them would slow intake.
+    long pages =
+        database.transaction(
+            transaction ->
+                transaction
+                    .first(
+                        "SELECT pg_relation_size('hw_dedupe_key') / current_setting('block_size')::int",
+                        row -> row.getLong(1))
+                    .orElseThrow());
+    for (long page = 0;
+        page < pages && found.size() < TombstoneTable.PAGE_SIZE;
+        page += PAGES_PER_SCAN) {
+      for (HookId id : scanKeys(event, page)) {
+        if (found.size() < TombstoneTable.PAGE_SIZE
+            && database.transaction(
+                transaction ->
+                    Optional.ofNullable(readOrNull(transaction, id))
+                        .filter(event::matches)
+                        .isPresent())) {
+          found.add(id);
+        }
+      }
+    }
+    return found;
+  }
+
+  private List<HookId> scanKeys(ProviderEventId event, long page) throws StoreException {
+    return database.transaction(
+        transaction ->
+            transaction.query(
+                """
+        SELECT hook_id AS id FROM hw_dedupe_key
+        WHERE ctid >= ?::tid AND ctid < ?::tid AND position(? IN key) > 0
+          AND EXISTS (SELECT FROM unnest(?::bytea[]) p WHERE substr(key, 1, length(p)) = p)""",
+                DatabaseHookEraser::id,
+                "(" + page + ",0)",
+                "(" + (page + PAGES_PER_SCAN) + ",0)",
+                event.bytes(),
+                event.rowPrefixes().toArray(byte[][]::new)));
+  }
+
+  static HookId id(ResultSet row) throws SQLException {
+    return Transaction.hookId(row, "id");
+  }
+}

@@ -1,0 +1,134 @@
+package dev.highwater.cluster.erasure;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.hook.HookId;
+import dev.highwater.store.codec.TombstoneCodec;
+import dev.highwater.store.codec.TombstoneCodec.LogPosition;
+import dev.highwater.store.codec.TombstoneCodec.Subject;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads and appends to the database's log of tombstones.
+ *
+ * <p>There are two locks, taken in this order: erasures exclude uploads, and appends exclude each
+ * other. Intake of verified hooks takes neither.
+ */
+public final class TombstoneTable {
+  static final int PAGE_SIZE = 256;
+
+  private TombstoneTable() {}
+
+  /** A tombstone in the log; {@code restored} if the database had lost it. */
+  record Row(long number, Tombstone tombstone, boolean restored) {}
+
+  static void holdOffUploads(Transaction transaction) throws SQLException {
+    transaction.update("SELECT pg_advisory_xact_lock('hw_tombstone'::regclass::int, 0)");
+  }
+
+  /** No hook is erased until the commit. */
+  public static void holdOffErasures(Transaction transaction) throws SQLException {
+    transaction.update("SELECT pg_advisory_xact_lock_shared('hw_tombstone'::regclass::int, 0)");
+  }
+
+  /** No other transaction appends until the commit. */
+  public static void lockLog(Transaction transaction) throws SQLException {
+    transaction.update("SELECT pg_advisory_xact_lock('hw_tombstone'::regclass::int, 1)");
+  }
+
+  /** Adds tombstones, deletes the quarantine entries they name, and returns the last number. */
+  public static long append(Transaction transaction, List<? extends Subject> subjects)
+      throws SQLException {
+    long now = transaction.first("SELECT hw_now()", row -> row.getLong(1)).orElseThrow();
+    insert(
+        transaction, subjects.stream().map(subject -> new Tombstone(subject, now)).toList(), false);
+    return position(transaction, 0).anchor();
+  }
+
+  static void insert(Transaction transaction, List<Tombstone> tombstones, boolean restored)
+      throws SQLException {
+    lockLog(transaction);
+    transaction.update(
+        """
+        WITH removed AS (DELETE FROM hw_quarantine WHERE id = ANY (?))
+        INSERT INTO hw_tombstone (restored, subject, created_at)
+        SELECT ?, * FROM unnest(?::bytea[], ?::bigint[]) ON CONFLICT DO NOTHING""",
+        tombstones.stream()
+            .flatMap(tombstone -> tombstone.quarantineId().stream())
+            .toArray(HookId[]::new),
+        restored,
+        tombstones.stream().map(Tombstone::key).toArray(byte[][]::new),
+        tombstones.stream().mapToLong(Tombstone::createdAt).toArray());
+  }
+
+  /** The time of the latest tombstone of each subject that has one, by key. */
+  static Map<ByteBuffer, Long> find(Transaction transaction, Stream<Subject> subjects)
+      throws SQLException {
+    return transaction
+        .query(
+            "SELECT subject, max(created_at) FROM hw_tombstone WHERE subject = ANY (?) GROUP BY 1",
+            row -> Map.entry(ByteBuffer.wrap(row.getBytes(1)), row.getLong(2)),
+            (Object) subjects.map(TombstoneCodec::key).toArray(byte[][]::new))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  static List<Row> after(Transaction transaction, long number) throws SQLException {
+    return transaction.query(
+        "SELECT number, subject, created_at, restored FROM hw_tombstone WHERE number > ? ORDER BY number LIMIT ?",
+        row ->
+            new Row(
+                row.getLong("number"),
+                new Tombstone(
+                    TombstoneCodec.subjectOf(row.getBytes("subject")), row.getLong("created_at")),
+                row.getBoolean("restored")),
+        number,
+        PAGE_SIZE);
+  }
+
+  /** A position that is anchored at the newest row. */
+  static LogPosition position(Transaction transaction, long applied) throws SQLException {
+    return transaction
+        .first(
+            "SELECT number, token FROM hw_tombstone ORDER BY number DESC LIMIT 1",
+            row -> new LogPosition(applied, row.getLong(1), row.getObject(2, UUID.class)))
+        .orElse(LogPosition.START);
+  }
+
+  static boolean hasAnchor(Transaction transaction, LogPosition position) throws SQLException {
+    return position.anchor() == 0
+        || transaction.exists(
+            "SELECT FROM hw_tombstone WHERE number = ? AND token = ?",
+            position.anchor(),
+            position.token());
+  }
+
+  static long expiredBefore(Transaction transaction) throws SQLException {
+    return transaction
+        .first("SELECT tombstones_since FROM hw_cluster", row -> row.getLong(1))
+        .orElseThrow();
+  }
+
+  /** Deletes a page of expired rows, except the anchor. Returns whether more may remain. */
+  static boolean expire(Transaction transaction) throws SQLException {
+    transaction.update(
+        """
+        UPDATE hw_cluster SET tombstones_since = hw_tombstone_horizon()
+        WHERE tombstones_since < hw_tombstone_horizon()""");
+    int deleted =
+        transaction.update(
+            """
+        DELETE FROM hw_tombstone WHERE number = ANY (ARRAY(
+          SELECT number FROM hw_tombstone
+          WHERE created_at < ? AND number <> (SELECT max(number) FROM hw_tombstone)
+          ORDER BY created_at LIMIT ? FOR UPDATE SKIP LOCKED))""",
+            expiredBefore(transaction),
+            PAGE_SIZE);
+    return deleted == PAGE_SIZE;
+  }
+}

@@ -1,0 +1,136 @@
+package dev.highwater.cluster.quarantine;
+
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.encryption.DatabaseCipher;
+import dev.highwater.cluster.erasure.LocalCopyEraser;
+import dev.highwater.cluster.erasure.TombstoneSynchronizer;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.cluster.rows.HookRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.LocalSinkNames;
+import dev.highwater.quarantine.QuarantineService;
+import dev.highwater.queue.QueueObserver;
+import dev.highwater.queue.QueueProperties;
+import dev.highwater.queue.UnsyncedWriter;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.retention.archive.ArchiveProperties;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreLease;
+import java.time.Duration;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+
+/** Wires the cluster's quarantine. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class ClusterQuarantineConfiguration {
+  @Bean
+  QuarantineTable quarantineTable(DatabaseCipher cipher) {
+    return new QuarantineTable(cipher);
+  }
+
+  @Bean
+  QuarantineCommitTracker quarantineCommitTracker(Database database) {
+    return new QuarantineCommitTracker(database);
+  }
+
+  @Bean
+  LocalQuarantineStore localQuarantineStore(
+      Store store, WriterService writer, UnsyncedWriter unsynced, WriteQueueStatusReader queue) {
+    return new LocalQuarantineStore(store, writer, unsynced, queue);
+  }
+
+  @Bean
+  QuarantineUploader quarantineUploader(
+      QuarantineCommitTracker commits,
+      QuarantineTable table,
+      LocalQuarantineStore local,
+      QuarantineService entries,
+      LocalCopyEraser eraser) {
+    return new QuarantineUploader(commits, table, local, entries, eraser);
+  }
+
+  @Bean
+  QuarantineMirror quarantineMirror(
+      Database database,
+      QuarantineCommitTracker commits,
+      QuarantineTable table,
+      QuarantineUploader uploader,
+      LocalQuarantineStore local,
+      QuarantineService entries,
+      QuarantineQuota quota,
+      WriteQueueStatusReader queue,
+      TombstoneSynchronizer tombstones) {
+    return new QuarantineMirror(
+        database, commits, table, uploader, local, entries, quota, queue, tombstones);
+  }
+
+  @Bean
+  PollingTask quarantineMirrorTask(MemberSession session, QuarantineMirror mirror) {
+    return new PollingTask(
+        "quarantine-mirror", Duration.ofMillis(500), () -> mirror.step(session.require()));
+  }
+
+  @Bean
+  QuarantineReplicator quarantineReplicator(
+      MemberSession session,
+      QuarantineCommitTracker commits,
+      QuarantineTable table,
+      LocalQuarantineStore local,
+      QuarantineUploader uploader,
+      WriterService writer,
+      QuarantineQuota quota,
+      SourceDirectory sources,
+      QueueProperties settings,
+      ObjectProvider<QueueObserver> observer) {
+    return new QuarantineReplicator(
+        session,
+        commits,
+        table,
+        local,
+        uploader,
+        new QuarantineReplicator.Admission(
+            writer,
+            quota,
+            sources,
+            settings.commitDeadline(),
+            observer.getIfAvailable(() -> QueueObserver.NONE)));
+  }
+
+  @Bean
+  PollingTask quarantineReplicatorTask(QuarantineReplicator replicator) {
+    return replicator.task();
+  }
+
+  @Bean
+  @Primary
+  ClusterQuarantineService clusterQuarantineService(
+      Database database,
+      QuarantineTable table,
+      QuarantineService local,
+      TombstoneSynchronizer tombstones,
+      Store store,
+      LocalSinkNames names,
+      HookTable hooks,
+      ArchiveProperties archive) {
+    return new ClusterQuarantineService(
+        database,
+        table,
+        local,
+        tombstones,
+        (transaction, hook) -> {
+          HookRow row;
+          try (StoreLease lease = store.lease()) {
+            row = names.rowOf(lease, hook.content(), hook.sinkIds());
+          }
+          return hooks.insertUnowned(transaction, row, hook.replay(), archive.to() != null);
+        });
+  }
+}

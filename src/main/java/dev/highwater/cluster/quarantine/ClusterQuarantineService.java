@@ -1,0 +1,228 @@
+package dev.highwater.cluster.quarantine;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.erasure.TombstoneSynchronizer;
+import dev.highwater.cluster.erasure.TombstoneTable;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.IntakeResult;
+import dev.highwater.hook.QuarantineEntry;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantineOperations;
+import dev.highwater.quarantine.QuarantinePage;
+import dev.highwater.quarantine.QuarantinePurgeOutcome;
+import dev.highwater.quarantine.QuarantineReleaseOutcome;
+import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
+import dev.highwater.quarantine.QuarantineService;
+import dev.highwater.quarantine.QuarantineService.Requirement;
+import dev.highwater.quarantine.ReleaseEligibility;
+import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import dev.highwater.store.codec.TombstoneCodec;
+import dev.highwater.store.codec.TombstoneCodec.RemovedEntry;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists, releases and purges the cluster's quarantine entries in the database. Nodes follow through
+ * tombstones. Seqs are those of the database. Thread-safe; calls block.
+ */
+public final class ClusterQuarantineService implements QuarantineOperations {
+  private static final String BY_ID = "released_as IS NULL AND id = ?";
+  private static final String BY_SOURCE = "released_as IS NULL AND tenant = ? AND source = ?";
+  private static final String IN_RANGE =
+      BY_SOURCE + " AND received_at BETWEEN ? AND ? AND seq BETWEEN ? AND ?";
+
+  private final Database database;
+  private final QuarantineTable table;
+  private final QuarantineService local;
+  private final TombstoneSynchronizer tombstones;
+  private final HookInserter hooks;
+
+  /** Inserts a released hook, subject to deduplication. */
+  @FunctionalInterface
+  interface HookInserter {
+    IntakeResult.Accepted insert(Transaction transaction, WriteCommand.IncomingHook hook)
+        throws SQLException, StoreException;
+  }
+
+  ClusterQuarantineService(
+      Database database,
+      QuarantineTable table,
+      QuarantineService local,
+      TombstoneSynchronizer tombstones,
+      HookInserter hooks) {
+    this.database = database;
+    this.table = table;
+    this.local = local;
+    this.tombstones = tombstones;
+    this.hooks = hooks;
+  }
+
+  @Override
+  public QuarantinePage list(
+      @Nullable String tenant, @Nullable String source, long below, int limit)
+      throws StoreException {
+    if ((tenant != null && !SourceRef.isName(tenant))
+        || (source != null && !SourceRef.isName(source))) {
+      return new QuarantinePage(List.of(), OptionalLong.empty());
+    }
+    String filter =
+        tenant != null && source != null
+            ? BY_SOURCE
+            : "released_as IS NULL AND tenant = coalesce(?, tenant) AND source = coalesce(?, source)";
+    List<QuarantineRow> rows =
+        database.transaction(
+            transaction ->
+                QuarantineTable.rows(
+                    transaction,
+                    filter + " AND seq < ? ORDER BY seq DESC LIMIT ?",
+                    tenant,
+                    source,
+                    below,
+                    limit));
+    return new QuarantinePage(
+        rows, rows.size() == limit ? OptionalLong.of(rows.getLast().seq()) : OptionalLong.empty());
+  }
+
+  /** The seq of the newest entry, or 0. */
+  public long lastSeq() throws StoreException {
+    return database.transaction(QuarantineTable::lastSeq);
+  }
+
+  /** Counts a source's entries that arrived in a time range. All bounds are inclusive. */
+  public long count(SourceRef source, long from, long to, long lastSeq) throws StoreException {
+    return database.transaction(
+        transaction ->
+            transaction
+                .first(
+                    "SELECT count(*) FROM hw_quarantine WHERE " + IN_RANGE,
+                    row -> row.getLong(1),
+                    source.tenant(),
+                    source.name(),
+                    from,
+                    to,
+                    0,
+                    lastSeq)
+                .orElseThrow());
+  }
+
+  /** Lists the entries that {@link #count} counts, oldest first. */
+  public List<QuarantineRow> oldest(
+      SourceRef source, long from, long to, long firstSeq, long lastSeq, int limit)
+      throws StoreException {
+    return database.transaction(
+        transaction ->
+            QuarantineTable.rows(
+                transaction,
+                IN_RANGE + " ORDER BY seq LIMIT ?",
+                source.tenant(),
+                source.name(),
+                from,
+                to,
+                firstSeq,
+                lastSeq,
+                limit));
+  }
+
+  @Override
+  public @Nullable QuarantineEntry read(HookId id) throws StoreException {
+    return database
+        .<Optional<QuarantineEntry>>transaction(
+            transaction ->
+                QuarantineTable.rows(transaction, BY_ID, id).isEmpty()
+                    ? Optional.empty()
+                    : table.read(transaction, id))
+        .orElse(null);
+  }
+
+  /**
+   * See {@link QuarantineService#checkEligibility}. May block, so call it outside a transaction.
+   */
+  public ReleaseEligibility checkEligibility(
+      HookId id, Requirement requirement, @Nullable HookId replay) throws StoreException {
+    return local.checkEntry(read(id), requirement, replay);
+  }
+
+  @Override
+  public CompletableFuture<QuarantineReleaseOutcome> release(HookId id, Requirement requirement)
+      throws StoreException {
+    return CompletableFuture.completedFuture(
+        switch (checkEligibility(id, requirement, null)) {
+          case ReleaseEligibility.Ineligible(var reason) -> reason;
+          case ReleaseEligibility.Eligible(var release) ->
+              database.transaction(transaction -> release(transaction, release));
+        });
+  }
+
+  /** Releases an eligible entry as part of the caller's transaction. */
+  public QuarantineReleaseOutcome release(
+      Transaction transaction, QuarantineReleaseWriteCommand release)
+      throws SQLException, StoreException {
+    HookId id = release.row().id();
+    TombstoneTable.holdOffErasures(transaction);
+    TombstoneTable.lockLog(transaction);
+    if (QuarantineTable.rows(transaction, BY_ID, id).isEmpty()) {
+      return new QuarantineReleaseOutcome.NotFound();
+    }
+    IntakeResult.Accepted hook = hooks.insert(transaction, release.incoming());
+    transaction.update("UPDATE hw_quarantine SET released_as = ? WHERE id = ?", hook.id(), id);
+    return hook instanceof IntakeResult.Duplicate
+        ? new QuarantineReleaseOutcome.Duplicate(hook.id())
+        : new QuarantineReleaseOutcome.Released(id);
+  }
+
+  @Override
+  public CompletableFuture<QuarantinePurgeOutcome> purge(HookId id) throws StoreException {
+    // A corrupt entry may exist only here.
+    QuarantineRow copy = local.find(id);
+    return purgeSelected(
+        transaction ->
+            copy != null
+                    && !transaction.exists("SELECT FROM hw_quarantine WHERE id = ?", id)
+                    && !transaction.exists(
+                        "SELECT FROM hw_tombstone WHERE subject = ?",
+                        (Object) TombstoneCodec.key(new RemovedEntry(id)))
+                ? List.of(copy)
+                : QuarantineTable.rows(transaction, BY_ID, id));
+  }
+
+  @Override
+  public CompletableFuture<QuarantinePurgeOutcome> purge(SourceRef source, long from)
+      throws StoreException {
+    return purgeSelected(
+        transaction ->
+            QuarantineTable.rows(
+                transaction,
+                BY_SOURCE + " AND seq >= ? ORDER BY seq LIMIT ?",
+                source.tenant(),
+                source.name(),
+                from,
+                QuarantineTable.PAGE_SIZE));
+  }
+
+  private CompletableFuture<QuarantinePurgeOutcome> purgeSelected(
+      Database.Work<List<QuarantineRow>> selection) throws StoreException {
+    List<QuarantineRow> rows =
+        database.transaction(
+            transaction -> {
+              TombstoneTable.lockLog(transaction);
+              List<QuarantineRow> selected = selection.run(transaction);
+              QuarantineTable.remove(transaction, selected);
+              return selected;
+            });
+    tombstones.applyCommitted();
+    return CompletableFuture.completedFuture(
+        new QuarantinePurgeOutcome.Purged(
+            rows.size(),
+            rows.stream().mapToLong(QuarantineRow::bytes).sum(),
+            rows.size() == QuarantineTable.PAGE_SIZE
+                ? OptionalLong.of(rows.getLast().seq() + 1)
+                : OptionalLong.empty()));
+  }
+}

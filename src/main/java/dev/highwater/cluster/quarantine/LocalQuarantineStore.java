@@ -1,0 +1,158 @@
+package dev.highwater.cluster.quarantine;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.QuarantineEntry;
+import dev.highwater.queue.UnsyncedWriter;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.command.StaleReadDetector;
+import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreBatch;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.QuarantineCodec;
+import dev.highwater.store.codec.QuarantineKeyCodec;
+import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import dev.highwater.store.codec.TombstoneCodec;
+import dev.highwater.store.codec.TombstoneCodec.ErasedHook;
+import dev.highwater.store.codec.TombstoneCodec.RemovedEntry;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and adds this node's copies of quarantine entries. Thread-safe. */
+final class LocalQuarantineStore {
+  /** Each copy is a write group of its own, and hooks must not queue behind many. */
+  private static final int MAX_WRITES = 8;
+
+  private final Store store;
+  private final WriterService writer;
+  private final UnsyncedWriter unsynced;
+  private final WriteQueueStatusReader queue;
+
+  /**
+   * A durable local entry.
+   *
+   * @param replicated whether the database once had it
+   * @param released whether this node also has it as a hook
+   */
+  record Copy(QuarantineRow row, boolean replicated, boolean released) {}
+
+  LocalQuarantineStore(
+      Store store, WriterService writer, UnsyncedWriter unsynced, WriteQueueStatusReader queue) {
+    this.store = store;
+    this.writer = writer;
+    this.unsynced = unsynced;
+    this.queue = queue;
+  }
+
+  /** Stores copies and waits. Rejects those that exist or have a tombstone. Charges no quota. */
+  List<WriteCommandResult> put(List<QuarantineEntry> entries, boolean replicated) {
+    List<WriteCommandResult> results = new ArrayList<>();
+    for (int from = 0; from < entries.size(); from += MAX_WRITES) {
+      var writes =
+          entries.stream()
+              .skip(from)
+              .limit(MAX_WRITES)
+              .map(entry -> writer.submit(new PutCopy(entry, replicated)))
+              .toList();
+      writes.forEach(write -> results.add(write.join()));
+    }
+    return results;
+  }
+
+  private record PutCopy(QuarantineEntry entry, boolean replicated) implements WriteCommand {
+    /** The caller bounds the bodies. They must not use up the budget of operators' commands. */
+    @Override
+    public long bytes() {
+      return Math.min(entry.bytes(), 1024 * 1024);
+    }
+
+    @Override
+    public List<Change> decide(StoreLease view, long at)
+        throws StoreException, RejectedCommandException {
+      HookId id = entry.id();
+      if (view.get(ColumnFamily.QUARANTINE, QuarantineKeyCodec.entry(id)) != null
+          || view.get(ColumnFamily.DEFAULT, TombstoneCodec.key(new RemovedEntry(id))) != null
+          || view.get(ColumnFamily.DEFAULT, TombstoneCodec.key(new ErasedHook(id))) != null) {
+        throw new RejectedCommandException("the entry is already stored or removed");
+      }
+      // It takes this command's seq.
+      byte[] seq = view.get(ColumnFamily.DEFAULT, MetadataKeyCodec.nextSeq());
+      QuarantineEntry copy = entry.withSeq(seq == null ? 1 : HookKeyCodec.numberOf(seq));
+      List<Change> changes = new ArrayList<>();
+      changes.add(
+          new Change(
+              ColumnFamily.QUARANTINE, QuarantineKeyCodec.entry(id), QuarantineCodec.encode(copy)));
+      changes.add(
+          new Change(
+              ColumnFamily.INDEX,
+              QuarantineKeyCodec.indexRow(QuarantineRow.of(copy)),
+              new byte[0]));
+      if (replicated) {
+        changes.add(new Change(ColumnFamily.INDEX, QuarantineKeyCodec.replicated(id), new byte[0]));
+      }
+      return changes;
+    }
+  }
+
+  private static boolean isReplicated(StoreLease view, HookId id) throws StoreException {
+    return view.get(ColumnFamily.INDEX, QuarantineKeyCodec.replicated(id)) != null;
+  }
+
+  void markReplicated(List<Copy> copies) throws StoreException {
+    var batch = new StoreBatch();
+    copies.stream()
+        .filter(copy -> !copy.replicated())
+        .forEach(
+            copy ->
+                batch.put(
+                    ColumnFamily.INDEX,
+                    QuarantineKeyCodec.replicated(copy.row().id()),
+                    new byte[0]));
+    if (!batch.isEmpty()) {
+      unsynced.write(batch);
+    }
+  }
+
+  /** The next batch of entries, by source and age. */
+  List<Copy> after(@Nullable QuarantineRow previous) throws StoreException {
+    byte[] from =
+        previous == null
+            ? HookKeyCodec.first(QuarantineKeyCodec.QUARANTINE)
+            : HookKeyCodec.justAfter(QuarantineKeyCodec.indexRow(previous));
+    var epoch = new StaleReadDetector(queue);
+    List<Copy> copies = new ArrayList<>();
+    long bytes = 0;
+    try (StoreLease lease = store.lease();
+        var rows =
+            lease.scan(
+                ColumnFamily.INDEX,
+                from,
+                HookKeyCodec.after(QuarantineKeyCodec.QUARANTINE),
+                Direction.FORWARD)) {
+      while (copies.size() < QuarantineTable.PAGE_SIZE
+          && bytes < QuarantineTable.BATCH_BYTES
+          && rows.next()) {
+        QuarantineRow row = QuarantineKeyCodec.indexRowOf(rows.key());
+        if (row.seq() <= epoch.durableSeq()) {
+          boolean released =
+              HookCopyIndex.seqsOf(lease, row.id()).stream()
+                  .anyMatch(seq -> seq <= epoch.durableSeq());
+          copies.add(new Copy(row, isReplicated(lease, row.id()), released));
+          bytes += row.bytes();
+        }
+      }
+    }
+    epoch.requireValid();
+    return copies;
+  }
+}

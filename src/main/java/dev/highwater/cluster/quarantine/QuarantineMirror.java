@@ -1,0 +1,246 @@
+package dev.highwater.cluster.quarantine;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.erasure.TombstoneSynchronizer;
+import dev.highwater.cluster.erasure.TombstoneTable;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.member.ReplicatedState;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.QuarantineEntry;
+import dev.highwater.quarantine.QuarantineService;
+import dev.highwater.queue.WriteQueueStatus;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a copy of every quarantine entry on this node. The quota keeps the quarantine small, and
+ * with a copy everywhere nothing has to be taken over and each node can apply the quota alone.
+ *
+ * <p><b>Threads.</b> The polling task and a join take turns under this object's lock, which guards
+ * all fields that are not volatile.
+ */
+public final class QuarantineMirror implements ReplicatedState {
+  private static final Logger log = LoggerFactory.getLogger(QuarantineMirror.class);
+
+  private final Database database;
+  private final QuarantineCommitTracker commits;
+  private final QuarantineTable table;
+  private final QuarantineUploader uploader;
+  private final LocalQuarantineStore local;
+  private final QuarantineService entries;
+  private final QuarantineQuota quota;
+  private final WriteQueueStatusReader queue;
+  private final TombstoneSynchronizer tombstones;
+
+  /** All entries up to here are fsynced, unless the database has had more {@link #losses}. */
+  private long copiedSeq;
+
+  private long losses;
+  private long releaseCursor;
+  private @Nullable Membership caughtUp;
+
+  /** The last seq that a drain waits for, or -1 until the node has stopped accepting entries. */
+  private long handOverSeq = -1;
+
+  private volatile long awaitingPeer = Long.MAX_VALUE;
+
+  private record Download(List<QuarantineEntry> entries, long lastSeq) {}
+
+  QuarantineMirror(
+      Database database,
+      QuarantineCommitTracker commits,
+      QuarantineTable table,
+      QuarantineUploader uploader,
+      LocalQuarantineStore local,
+      QuarantineService entries,
+      QuarantineQuota quota,
+      WriteQueueStatusReader queue,
+      TombstoneSynchronizer tombstones) {
+    this.database = database;
+    this.commits = commits;
+    this.table = table;
+    this.uploader = uploader;
+    this.local = local;
+    this.entries = entries;
+    this.quota = quota;
+    this.queue = queue;
+    this.tombstones = tombstones;
+  }
+
+  /**
+   * The entries here that no other accepting member is known to have. Falls only during a drain.
+   */
+  public long notHandedOver() {
+    return Math.min(quota.usage().rows(), uploader.isPending() ? Long.MAX_VALUE : awaitingPeer);
+  }
+
+  @Override
+  public synchronized void catchUp(Membership member) throws StoreException {
+    if (member.firstJoin() || member.olderThanTombstones()) {
+      uploader.request();
+      while (uploader.isPending()) {
+        uploader.step(member, member.olderThanTombstones());
+      }
+    }
+    caughtUp = member;
+  }
+
+  /** Completes the mirror for a return to {@code wal: local}. Download the hooks first. */
+  public synchronized void downloadAll(Membership member) throws StoreException {
+    boolean more;
+    do {
+      more = download(member);
+    } while (more);
+    // Removes the released entries whose hooks are here now.
+    releaseCursor = 0;
+    do {
+      more = database.transaction(transaction -> removeReleased(transaction, true));
+    } while (more);
+    tombstones.catchUp(member);
+  }
+
+  /** Does a bounded amount of work and returns whether more is ready. */
+  synchronized boolean step(Membership member) throws StoreException {
+    if (!member.equals(caughtUp)) {
+      return false;
+    }
+    if (uploader.isPending()) {
+      handOverSeq = -1;
+      awaitingPeer = Long.MAX_VALUE;
+      tombstones.catchUp(member);
+      uploader.step(member, false);
+      return true;
+    }
+    boolean changed =
+        database.transaction(
+            transaction -> {
+              countAwaitingPeer(transaction, member);
+              return commits.isBehind(transaction, member)
+                  || QuarantineTable.lastSeq(transaction) > copiedSeq;
+            });
+    boolean released =
+        quota.usage().rows() > 0
+            && database.transaction(transaction -> removeReleased(transaction, false));
+    return ((changed || losses != commits.losses()) && download(member)) || released;
+  }
+
+  /** Copies one batch and publishes that. Returns whether there was one. */
+  private boolean download(Membership member) throws StoreException {
+    Download batch = commits.transaction(member, this::fetch);
+    List<WriteCommandResult> results = local.put(batch.entries(), true);
+    for (int i = 0; i < results.size(); i++) {
+      if (results.get(i) instanceof WriteCommandResult.Done) {
+        quota.add(batch.entries().get(i).source(), 1, batch.entries().get(i).bytes());
+      }
+    }
+    if (results.stream().anyMatch(WriteCommandResult.Refused.class::isInstance)) {
+      throw new StoreUnavailableException("the store cannot write quarantine entries");
+    }
+    commits.transaction(
+        member,
+        transaction ->
+            transaction.update(
+                "UPDATE hw_quarantine_mirror SET copied_seq = ? WHERE member = ?",
+                losses == commits.losses() ? batch.lastSeq() : 0,
+                member.id()));
+    boolean advanced = batch.lastSeq() > copiedSeq;
+    copiedSeq = batch.lastSeq();
+    return advanced;
+  }
+
+  private Download fetch(Transaction transaction) throws SQLException, StoreException {
+    if (losses != commits.losses()) {
+      // Seqs may have been drawn again.
+      losses = commits.losses();
+      copiedSeq = 0;
+    }
+    List<QuarantineEntry> missing = new ArrayList<>();
+    long last = copiedSeq;
+    long bytes = 0;
+    for (QuarantineRow row :
+        QuarantineTable.rows(
+            transaction, "seq > ? ORDER BY seq LIMIT ?", copiedSeq, QuarantineTable.PAGE_SIZE)) {
+      if (bytes >= QuarantineTable.BATCH_BYTES) {
+        break;
+      }
+      if (entries.find(row.id()) == null) {
+        try {
+          table.read(transaction, row.id()).ifPresent(missing::add);
+        } catch (UnreadableValueException e) {
+          log.error("Quarantine entry {} is corrupt in the database and was not copied", row.id());
+        }
+      }
+      bytes += row.bytes();
+      last = row.seq();
+    }
+    return new Download(missing, last);
+  }
+
+  /**
+   * A released entry is its hook's second copy until a node has fsynced the hook. Checks one page
+   * and returns whether another follows.
+   *
+   * @param downloaded whether this node is known to have all hooks
+   */
+  private boolean removeReleased(Transaction transaction, boolean downloaded) throws SQLException {
+    List<QuarantineRow> page =
+        QuarantineTable.rows(
+            transaction,
+            "released_as IS NOT NULL AND seq > ? ORDER BY seq LIMIT ?",
+            releaseCursor,
+            QuarantineTable.PAGE_SIZE);
+    if (!page.isEmpty()) {
+      TombstoneTable.lockLog(transaction);
+      QuarantineTable.remove(
+          transaction,
+          downloaded
+              ? page
+              : QuarantineTable.rows(
+                  transaction,
+                  """
+          id = ANY (?) AND coalesce((
+            SELECT bool_or(m.number IS NOT NULL) FROM hw_delivery d LEFT JOIN hw_member m
+              ON m.number = d.owner AND m.incarnation IS NOT NULL AND d.position <= m.durable_position
+            WHERE d.hook_id = q.released_as AND d.state < 2), true)""",
+                  (Object) page.stream().map(QuarantineRow::id).toArray(HookId[]::new)));
+    }
+    releaseCursor = page.size() == QuarantineTable.PAGE_SIZE ? page.getLast().seq() : 0;
+    return releaseCursor != 0;
+  }
+
+  private void countAwaitingPeer(Transaction transaction, Membership member) throws SQLException {
+    WriteQueueStatus.Drain drain = queue.status().drain();
+    if (drain == null || drain.taking() || quota.hasEntriesInFlight()) {
+      handOverSeq = -1;
+      awaitingPeer = Long.MAX_VALUE;
+      return;
+    }
+    if (handOverSeq < 0) {
+      // Later entries were accepted elsewhere, and a stream of them must not prolong the drain.
+      handOverSeq = QuarantineTable.lastSeq(transaction);
+    }
+    awaitingPeer =
+        transaction
+            .first(
+                """
+        SELECT count(*) FROM (SELECT FROM hw_quarantine WHERE seq <= ? AND seq > (
+          SELECT coalesce(max(copied_seq), 0) FROM hw_quarantine_mirror JOIN hw_member ON id = member
+          WHERE member <> ? AND incarnation IS NOT NULL AND accepts_work) LIMIT 100000) waiting""",
+                row -> row.getLong(1),
+                handOverSeq,
+                member.id())
+            .orElseThrow();
+  }
+}

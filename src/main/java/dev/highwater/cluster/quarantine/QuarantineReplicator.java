@@ -1,0 +1,239 @@
+package dev.highwater.cluster.quarantine;
+
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.intake.QuarantineIntake;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
+import dev.highwater.hook.QuarantineEntry;
+import dev.highwater.queue.QueueObserver;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.admission.IntakeLimiter;
+import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.QuarantineCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores unverified requests: admits them, commits them in groups, fsyncs them and responds. It
+ * shares no thread, connection or database lock with verified hooks.
+ *
+ * <p><b>Threads.</b> Request threads admit and queue, bounded by the quota's in-flight limit. The
+ * task's thread does the rest.
+ *
+ * <p>An entry that was committed but not fsynced gets 504, and the mirror copies it later.
+ */
+final class QuarantineReplicator implements QuarantineIntake, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(QuarantineReplicator.class);
+  private static final int MAX_GROUP = 32;
+  private static final int MAX_ATTEMPTS = 2;
+
+  private final MemberSession session;
+  private final QuarantineCommitTracker commits;
+  private final QuarantineTable table;
+  private final LocalQuarantineStore local;
+  private final QuarantineUploader uploader;
+  private final Admission admission;
+  private final ConcurrentLinkedQueue<Request> waiting = new ConcurrentLinkedQueue<>();
+  private final PollingTask task = new PollingTask("quarantine", Duration.ofSeconds(1), this::step);
+  private volatile boolean closed;
+
+  /** What decides about a request and counts refusals. */
+  record Admission(
+      WriterService writer,
+      QuarantineQuota quota,
+      SourceDirectory sources,
+      Duration deadline,
+      QueueObserver observer) {}
+
+  private record Request(
+      QuarantineEntry entry,
+      IntakeLimiter.Permit permit,
+      long queuedAt,
+      CompletableFuture<IntakeResult> result) {}
+
+  private enum Commit {
+    DONE,
+    FAILED,
+    UNKNOWN
+  }
+
+  QuarantineReplicator(
+      MemberSession session,
+      QuarantineCommitTracker commits,
+      QuarantineTable table,
+      LocalQuarantineStore local,
+      QuarantineUploader uploader,
+      Admission admission) {
+    this.session = session;
+    this.commits = commits;
+    this.table = table;
+    this.local = local;
+    this.uploader = uploader;
+    this.admission = admission;
+  }
+
+  PollingTask task() {
+    return task;
+  }
+
+  @Override
+  public CompletableFuture<IntakeResult> quarantine(
+      Hook.Content content, String reason, IntakeLimiter.Permit permit) {
+    var entry =
+        new QuarantineEntry(
+            new Hook(0, content.receivedAt(), content, new int[0]),
+            reason,
+            QuarantineCodec.sizeOf(content));
+    IngestErrorCode refusal = admit(entry);
+    if (refusal != null) {
+      permit.close();
+      return CompletableFuture.completedFuture(refused(refusal));
+    }
+    var request = new Request(entry, permit, System.nanoTime(), new CompletableFuture<>());
+    waiting.add(request);
+    if (closed) {
+      close();
+    }
+    task.wake();
+    return request.result();
+  }
+
+  /** Reserves the quota, or returns the refusal. */
+  private @Nullable IngestErrorCode admit(QuarantineEntry entry) {
+    try {
+      var _ = QuarantineCodec.encode(entry);
+    } catch (IllegalArgumentException e) {
+      log.error("Rejected {}: cannot encode it for quarantine", entry, e);
+      return IngestErrorCode.INTERNAL;
+    }
+    return admission.quota().reserve(entry.source(), entry.bytes());
+  }
+
+  private boolean step() {
+    List<Request> group = new ArrayList<>();
+    long bytes = 0;
+    while (group.size() < MAX_GROUP && bytes < QuarantineTable.BATCH_BYTES) {
+      Request request = waiting.poll();
+      if (request == null) {
+        break;
+      }
+      IntakeResult.Refused refusal = admission.writer().refusal();
+      boolean late = System.nanoTime() - request.queuedAt() > admission.deadline().toNanos();
+      if (refusal != null) {
+        refuse(request, refusal.code());
+      } else if (late && session.current() != null) {
+        refuse(request, IngestErrorCode.OVERLOAD);
+      } else {
+        group.add(request);
+        bytes += request.entry().bytes();
+      }
+    }
+    if (group.isEmpty()) {
+      return false;
+    }
+    try {
+      long losses = commits.losses();
+      store(group, commit(group));
+      if (losses != commits.losses()) {
+        // The pass that this loss started may not have seen the group.
+        uploader.request();
+      }
+    } finally {
+      group.stream()
+          .filter(request -> !request.result().isDone())
+          .forEach(request -> refuse(request, IngestErrorCode.OUTCOME_UNKNOWN));
+    }
+    return true;
+  }
+
+  /** Inserting is idempotent, so a second attempt settles an unknown first one. */
+  private Commit commit(List<Request> group) {
+    Commit outcome = Commit.FAILED;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      try {
+        return commits.transaction(
+            session.require(),
+            transaction -> {
+              table.insert(transaction, group.stream().map(Request::entry).toList());
+              return Commit.DONE;
+            });
+      } catch (StoreException e) {
+        log.debug("Committing quarantine entries failed: {}", e.getMessage());
+        if (e instanceof DatabaseException failure && failure.isOutcomeUnknown()) {
+          outcome = Commit.UNKNOWN;
+        }
+      }
+    }
+    return outcome;
+  }
+
+  private void store(List<Request> group, Commit commit) {
+    List<Request> kept = new ArrayList<>();
+    for (Request request : group) {
+      Source source = admission.sources().find(request.entry().source());
+      if (commit == Commit.DONE || (source != null && source.storesLocallyOnOutage())) {
+        kept.add(request);
+      } else {
+        refuse(
+            request,
+            commit == Commit.FAILED
+                ? IngestErrorCode.DATABASE_UNAVAILABLE
+                : IngestErrorCode.OUTCOME_UNKNOWN);
+      }
+    }
+    List<WriteCommandResult> results =
+        local.put(kept.stream().map(Request::entry).toList(), commit == Commit.DONE);
+    if (commit != Commit.DONE && !kept.isEmpty()) {
+      uploader.request();
+    }
+    for (int i = 0; i < kept.size(); i++) {
+      Request request = kept.get(i);
+      if (results.get(i) instanceof WriteCommandResult.Refused(var refusal)) {
+        refuse(request, commit == Commit.FAILED ? refusal.code() : IngestErrorCode.OUTCOME_UNKNOWN);
+      } else {
+        // If the mirror was first, it has charged the quota.
+        complete(
+            request,
+            new IntakeResult.Quarantined(request.entry().id()),
+            results.get(i) instanceof WriteCommandResult.Done);
+      }
+    }
+  }
+
+  private IntakeResult refused(IngestErrorCode code) {
+    admission.observer().refused(code);
+    return new IntakeResult.Refused(code);
+  }
+
+  private void refuse(Request request, IngestErrorCode code) {
+    complete(request, refused(code), false);
+  }
+
+  private void complete(Request request, IntakeResult result, boolean charged) {
+    request.permit().close();
+    admission.quota().settled(request.entry().source(), request.entry().bytes(), charged);
+    request.result().complete(result);
+  }
+
+  /** Refuses what is still queued. */
+  @Override
+  public void close() {
+    closed = true;
+    for (Request request = waiting.poll(); request != null; request = waiting.poll()) {
+      refuse(request, IngestErrorCode.DRAINING);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.highwater.cluster.retention;
+
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.retention.RetentionProperties;
+import java.time.Duration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires retention in the database. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class DatabaseRetentionConfiguration {
+  @Bean
+  PollingTask databaseRetentionTask(
+      Database database, MemberSession session, RetentionProperties settings) {
+    var sweeper = new DatabaseRetentionSweeper(database, settings);
+    return new PollingTask(
+        "database-retention",
+        Duration.ofSeconds(2),
+        () -> session.current() != null && session.isReconciled() && sweeper.sweep());
+  }
+}
