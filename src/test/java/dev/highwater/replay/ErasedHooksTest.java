@@ -170,6 +170,23 @@ class ErasedHooksTest {
   }
 
   @Test
+  void theFirstPartOfAJoinedKeyMatchesOnlyIfItIsTheEventId() throws StoreException {
+    for (String key :
+        List.of(
+            "\0\0\0\2e1\0\0\0\2v1",
+            "\0\0\0\2e1\0\0\0\3v10",
+            "\0\0\0\3e10\0\0\0\2v1",
+            "e1" + "x".repeat(32))) {
+      WritePathRig.get(rig.path.submit(rig.path.content(SOURCE, "a", key, "POST"), ReplayRig.MAIN));
+    }
+    rig.settle();
+    assertThat(erasure.eraseByEventId(new ProviderEventId(SOURCE, "e1".getBytes(UTF_8), false)))
+        .isEqualTo(new EraseOutcome.Done(0, OptionalLong.empty()));
+    assertThat(erasure.eraseByEventId(new ProviderEventId(SOURCE, "e1".getBytes(UTF_8), true)))
+        .isEqualTo(new EraseOutcome.Done(2, OptionalLong.empty()));
+  }
+
+  @Test
   void erasureByDedupeKeyFreesTheKey() throws StoreException {
     IntakeResult first =
         WritePathRig.get(

@@ -1,8 +1,11 @@
 package dev.highwater.cluster.erasure;
 
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
 import dev.highwater.retention.EraseOutcome;
 import dev.highwater.retention.ErasureService;
 import dev.highwater.retention.ProviderEventId;
@@ -118,22 +121,30 @@ final class ClusterErasureService implements ErasureService {
   private EraseOutcome erase(@Nullable Subject rest, Database.Work<Batch> selection)
       throws StoreException {
     session.require();
-    Committed committed =
-        hooks.exclusively(
-            transaction -> {
-              Batch batch = selection.run(transaction);
-              Set<HookId> erased = new HashSet<>(copies.copiesOf(batch.ids()).values());
-              erased.addAll(hooks.delete(transaction, batch.ids()));
-              List<Subject> subjects =
-                  new ArrayList<>(batch.ids().stream().map(ErasedHook::new).toList());
-              if (rest != null && batch.last()) {
-                subjects.add(rest);
-              }
-              return new Committed(
-                  erased.size(),
-                  subjects.isEmpty() ? 0 : TombstoneTable.append(transaction, subjects),
-                  batch.last());
-            });
+    Committed committed;
+    try {
+      committed =
+          hooks.exclusively(
+              transaction -> {
+                Batch batch = selection.run(transaction);
+                Set<HookId> erased = new HashSet<>(copies.copiesOf(batch.ids()).values());
+                erased.addAll(hooks.delete(transaction, batch.ids()));
+                List<Subject> subjects =
+                    new ArrayList<>(batch.ids().stream().map(ErasedHook::new).toList());
+                if (rest != null && batch.last()) {
+                  subjects.add(rest);
+                }
+                return new Committed(
+                    erased.size(),
+                    subjects.isEmpty() ? 0 : TombstoneTable.append(transaction, subjects),
+                    batch.last());
+              });
+    } catch (DatabaseException e) {
+      if (!e.isOutcomeUnknown()) {
+        throw e;
+      }
+      return new EraseOutcome.Refused(new IntakeResult.Refused(IngestErrorCode.OUTCOME_UNKNOWN));
+    }
     tombstones.applyCommitted();
     return committed.last()
         ? new EraseOutcome.Done(

@@ -1,10 +1,12 @@
 package dev.highwater.cluster.quarantine;
 
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.erasure.TombstoneSynchronizer;
 import dev.highwater.cluster.erasure.TombstoneTable;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.SourceRef;
@@ -155,9 +157,21 @@ public final class ClusterQuarantineService implements QuarantineOperations {
     return CompletableFuture.completedFuture(
         switch (checkEligibility(id, requirement, null)) {
           case ReleaseEligibility.Ineligible(var reason) -> reason;
-          case ReleaseEligibility.Eligible(var release) ->
-              database.transaction(transaction -> release(transaction, release));
+          case ReleaseEligibility.Eligible(var release) -> commit(release);
         });
+  }
+
+  private QuarantineReleaseOutcome commit(QuarantineReleaseWriteCommand release)
+      throws StoreException {
+    try {
+      return database.transaction(transaction -> release(transaction, release));
+    } catch (DatabaseException e) {
+      if (!e.isOutcomeUnknown()) {
+        throw e;
+      }
+      return new QuarantineReleaseOutcome.Refused(
+          new IntakeResult.Refused(IngestErrorCode.OUTCOME_UNKNOWN));
+    }
   }
 
   /** Releases an eligible entry as part of the caller's transaction. */
@@ -208,14 +222,24 @@ public final class ClusterQuarantineService implements QuarantineOperations {
 
   private CompletableFuture<QuarantinePurgeOutcome> purgeSelected(
       Database.Work<List<QuarantineRow>> selection) throws StoreException {
-    List<QuarantineRow> rows =
-        database.transaction(
-            transaction -> {
-              TombstoneTable.lockLog(transaction);
-              List<QuarantineRow> selected = selection.run(transaction);
-              QuarantineTable.remove(transaction, selected);
-              return selected;
-            });
+    List<QuarantineRow> rows;
+    try {
+      rows =
+          database.transaction(
+              transaction -> {
+                TombstoneTable.lockLog(transaction);
+                List<QuarantineRow> selected = selection.run(transaction);
+                QuarantineTable.remove(transaction, selected);
+                return selected;
+              });
+    } catch (DatabaseException e) {
+      if (!e.isOutcomeUnknown()) {
+        throw e;
+      }
+      return CompletableFuture.completedFuture(
+          new QuarantinePurgeOutcome.Refused(
+              new IntakeResult.Refused(IngestErrorCode.OUTCOME_UNKNOWN)));
+    }
     tombstones.applyCommitted();
     return CompletableFuture.completedFuture(
         new QuarantinePurgeOutcome.Purged(

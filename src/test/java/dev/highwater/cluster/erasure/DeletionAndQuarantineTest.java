@@ -1,0 +1,392 @@
+package dev.highwater.cluster.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.TestCluster;
+import dev.highwater.cluster.TestNode;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.quarantine.QuarantineMirror;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantineService;
+import dev.highwater.queue.admission.DrainGate;
+import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.TombstoneCodec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Erasure and quarantine share their tombstones, and so these two nodes. Node a starts alone. */
+class DeletionAndQuarantineTest {
+  private static final String SECRET = "test-secret";
+  private static TestCluster cluster;
+  private static TestNode a;
+  private static TestNode b;
+  private static String quarantinedBeforeJoining;
+
+  @BeforeAll
+  static void start() {
+    cluster =
+        new TestCluster(
+            "highwater.cluster.takeover-after=30s",
+            "highwater.quarantine.max-bytes-per-source=64KB");
+    a = cluster.a();
+    b = cluster.b();
+    for (TestNode node : List.of(a, b)) {
+      for (String source : List.of("github", "stripe", "crowded")) {
+        node.set(cluster.source(source));
+      }
+      for (String setting : cluster.source("acme")) {
+        node.set(setting.replace("highwater.", "highwater.tenants.acme."));
+      }
+      node.set("highwater.tenants.acme.sources.acme.on-outage=local");
+      Stream.of(
+              "github.type=github",
+              "github.secrets[0]=" + SECRET,
+              "github.on-outage=local",
+              "github.on-failure=quarantine",
+              "stripe.type=stripe",
+              "stripe.secrets[0]=" + SECRET,
+              "crowded.type=github",
+              "crowded.secrets[0]=" + SECRET,
+              "crowded.on-failure=quarantine",
+              "shop.on-outage=local")
+          .forEach(setting -> node.set("highwater.sources." + setting));
+    }
+    b.set("highwater.sources.github.secrets[1]=only-at-b");
+    List.of("github", "shop", "acme")
+        .forEach(source -> cluster.consumer().respondWith(source, 503));
+    quarantinedBeforeJoining = a.set("highwater.wal=local").start().send("guarded", "early");
+    a.set("highwater.wal=dual").restart();
+    b.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  @BeforeEach
+  void connect() {
+    reconnect(a);
+    reconnect(b);
+  }
+
+  @Test
+  void erasesEverywhereAndFreesTheDedupeKey() throws Exception {
+    String id = a.send("shop", "{}", "x-id", "by-id");
+    // Each claim stores one more copy.
+    for (int claims = 1; claims <= 2; claims++) {
+      int expected = claims + 1;
+      cluster.database().execute("UPDATE hw_delivery SET owner = 0 WHERE hook_id = ?::uuid", id);
+      await().until(() -> copies(a, id) + copies(b, id) >= expected);
+    }
+
+    assertThat(erase(b, "/" + id).path("hooks").asInt()).isOne();
+
+    awaitErased(id);
+    a.api().delete("/api/v1/hooks/" + id).is(404);
+    String again = b.send("shop", "{}", "x-id", "by-id");
+    assertThat(again).isNotEqualTo(id);
+    erase(
+        a,
+        "?seq=" + cluster.database().number("SELECT seq FROM hw_hook WHERE id = ?::uuid", again));
+    awaitErased(again);
+  }
+
+  @Test
+  void erasesByEventIdWhereTheKeyHoldsMore() throws Exception {
+    List<String> erased =
+        List.of(github(a, "e1", "one", SECRET), github(a, "e1", "two", SECRET), stripe("evt_1"));
+    List<String> kept =
+        List.of(
+            github(a, "e10", "one", SECRET),
+            stripe("evt_10"),
+            a.send("shop", "{}", "x-id", "p" + "0".repeat(32)));
+
+    assertThat(erase(b, "?tenant=default&source=github&key=e1").path("hooks").asInt()).isEqualTo(2);
+    assertThat(erase(b, "?tenant=default&source=stripe&key=evt_1").path("hooks").asInt()).isOne();
+    assertThat(erase(a, "?tenant=default&source=shop&key=p").path("hooks").asInt()).isZero();
+
+    erased.forEach(DeletionAndQuarantineTest::awaitErased);
+    for (String id : kept) {
+      assertThat(copies(a, id)).isPositive();
+      erase(a, "/" + id);
+    }
+  }
+
+  @Test
+  void anErasureReachesHooksThatACutOffNodeHasNotUploaded() throws Exception {
+    String replicated = b.send("acme/acme", "{}");
+    cutOff(b);
+    List<String> erased =
+        List.of(replicated, b.send("acme/acme", "{}"), github(b, "cut", "{}", SECRET));
+
+    var byKey = new FutureTask<>(() -> erase(a, "?tenant=default&source=github&key=cut"));
+    Thread.startVirtualThread(byKey);
+    assertThat(erase(a, "?tenant=acme").path("unconfirmedMembers")).hasToString("[\"b\"]");
+    assertThat(byKey.get().path("unconfirmedMembers")).hasToString("[\"b\"]");
+    String later = b.send("acme/acme", "{}");
+    reconnect(b);
+
+    erased.forEach(DeletionAndQuarantineTest::awaitErased);
+    await().until(() -> rows("hw_hook", later) == 1);
+    erase(a, "/" + later);
+  }
+
+  @Test
+  void erasesATenantInBatchesEvenIfItsHooksAreCorrupt() {
+    cluster
+        .database()
+        .execute(
+            """
+        INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
+        SELECT gen_random_uuid(), hw_now(), 0, 0, 1, 'many', 's', '{}', 'x' FROM generate_series(1, 260)""");
+    JsonNode first = erase(a, "?tenant=many");
+    JsonNode second = erase(b, "?tenant=many&cursor=" + first.path("next").asString());
+    assertThat(first.path("hooks").asInt()).isEqualTo(256);
+    assertThat(second.path("hooks").asInt()).isEqualTo(4);
+    assertThat(second.has("next")).isFalse();
+  }
+
+  @Test
+  void deletionsOutlastAnEmptiedDatabaseThatAStaleNodeFillsFirst() throws Exception {
+    String erased = b.send("shop", "{}");
+    String purged = b.send("guarded", "purged");
+    String released = b.send("guarded", "released");
+    await().until(() -> holds(a, released));
+    cutOff(b);
+    String kept = a.send("guarded", "kept");
+    release(a, released, true);
+    a.api().delete("/api/v1/quarantine/" + purged).is(200);
+    erase(a, "/" + erased);
+    await().until(() -> !holds(a, released));
+    cutOff(a);
+
+    cluster.database().empty();
+    reconnect(b);
+    await().until(() -> rows("hw_hook", erased) == 1 && rows("hw_quarantine", purged) == 1);
+    reconnect(a);
+
+    awaitErased(erased);
+    awaitRemoved(purged);
+    awaitRemoved(released);
+    await().until(() -> holds(b, kept));
+  }
+
+  @Test
+  void aLostQuarantineCommitIsNoticedWithoutANewEpoch() {
+    String id = a.send("guarded", "lost");
+    await().until(() -> holds(b, id));
+    cluster
+        .database()
+        .execute(
+            "WITH lost AS (DELETE FROM hw_quarantine WHERE id = ?::uuid) UPDATE hw_quarantine_mirror SET version = 0",
+            id);
+    await().until(() -> rows("hw_quarantine", id) == 1);
+  }
+
+  @Test
+  void oldTombstonesExpireInTheDatabaseAndOnTheNode() throws Exception {
+    byte[] old = TombstoneCodec.key(new TombstoneCodec.ErasedTenant("old"));
+    cluster
+        .database()
+        .execute(
+            "INSERT INTO hw_tombstone (created_at, restored, subject) VALUES (1, false, ?)",
+            (Object) old);
+    erase(a, "?tenant=recent");
+    assertThat(hasTombstone("old")).isTrue();
+    cluster.database().execute("UPDATE hw_cluster SET tombstones_since = tombstones_since + 1");
+
+    await().until(() -> !a.bean(TombstoneSynchronizer.class).expire());
+
+    assertThat(hasTombstone("old")).isFalse();
+    assertThat(hasTombstone("recent")).isTrue();
+    assertThat(cluster.database().number("SELECT min(created_at) FROM hw_tombstone"))
+        .isGreaterThan(1);
+  }
+
+  @Test
+  void anEntryFromBeforeJoiningIsReadAndReleasedAtAnotherNode() {
+    String id = quarantinedBeforeJoining;
+    await().until(() -> holds(b, id) && rows("hw_quarantine", id) == 1);
+    assertThat(b.api().get("/api/v1/quarantine").is(200).body()).contains(id);
+    assertThat(b.api().get("/api/v1/quarantine?tenant=%00").is(200).body()).doesNotContain(id);
+    assertThat(b.api().get("/api/v1/quarantine/" + id + "/body").body()).isEqualTo("early");
+    b.api().delete("/api/v1/hooks/" + id).is(404);
+    b.api().post("/api/v1/quarantine/" + id + "/release", null).is(409);
+
+    release(b, id, true);
+
+    a.api().post("/api/v1/quarantine/" + id + "/release?unverified=true", null).is(404);
+    assertThat(cluster.consumer().awaitDelivery(id).body()).isEqualTo("early");
+    awaitRemoved(id);
+  }
+
+  @Test
+  void aReleaseIsDeduplicatedAcrossNodes() throws Exception {
+    String entry = github(a, "twice", "{}", "only-at-b");
+    String original = github(a, "twice", "{}", SECRET);
+    assertThat(release(b, entry, false).path("id").asString()).isEqualTo(original);
+    awaitRemoved(entry);
+    erase(a, "/" + original);
+  }
+
+  @Test
+  void theQuotaCoversEntriesThatOtherNodesAccepted() {
+    String body = "x".repeat(40_000);
+    String id = a.send("crowded", body);
+    var quota = b.bean(QuarantineQuota.class);
+    await().until(() -> quota.usage(SourceRef.of("crowded")).rows() == 1);
+    assertThat(b.post("crowded", body).body()).contains(IngestErrorCode.QUARANTINE_FULL.code());
+
+    b.api().delete("/api/v1/quarantine?tenant=default&source=crowded").is(200);
+
+    awaitRemoved(id);
+    b.send("crowded", body);
+  }
+
+  @Test
+  void anOutageRefusesEntriesUnlessTheSourceStoresLocally() {
+    cutOff(a);
+    a.post("guarded", "refused").problem(503, "database_unavailable");
+    String id = a.send("github", "unsigned");
+    reconnect(a);
+    await().until(() -> holds(b, id));
+  }
+
+  @Test
+  void anUnknownCommitIsRepeatedOrReported() throws Exception {
+    try (var fault = a.proxy().cutAfterCommit("INSERT INTO hw_quarantine (")) {
+      String id = a.send("guarded", "repeated");
+      fault.awaitTriggered();
+      assertThat(holds(a, id)).isTrue();
+    }
+    try (var fault = a.proxy().holdCommit("INSERT INTO hw_quarantine (")) {
+      var response = new FutureTask<>(() -> a.post("guarded", "unknown"));
+      Thread.startVirtualThread(response);
+      fault.awaitTriggered();
+      b.send("ordered", "verified hooks do not wait");
+      cutOff(a);
+      response.get().problem(504, "outcome_unknown");
+    }
+  }
+
+  @Test
+  void aDrainWaitsUntilAPeerHasTheEntries() throws Exception {
+    cutOff(b);
+    String id = a.send("guarded", "handed over");
+    QuarantineMirror mirror = a.bean(QuarantineMirror.class);
+    a.bean(DrainGate.class).close(0, Duration.ZERO);
+    try {
+      await().during(Duration.ofMillis(700)).until(() -> mirror.notHandedOver() > 0);
+      reconnect(b);
+      await().until(() -> mirror.notHandedOver() == 0);
+      assertThat(holds(b, id)).isTrue();
+    } finally {
+      a.bean(DrainGate.class).open();
+    }
+  }
+
+  private static void cutOff(TestNode node) {
+    node.proxy().cut();
+    assertThatThrownBy(node.bean(MemberSession.class)::heartbeat)
+        .isInstanceOf(StoreException.class);
+  }
+
+  private static void reconnect(TestNode node) {
+    node.proxy().restore();
+    MemberSession session = node.bean(MemberSession.class);
+    await()
+        .ignoreExceptions()
+        .until(
+            () ->
+                session.heartbeat().equals(session.current())
+                    && session.isReconciled()
+                    && node.api().get("/api/v1/quarantine").status() == 200);
+  }
+
+  private static JsonNode erase(TestNode node, String selection) {
+    return node.api().delete("/api/v1/hooks" + selection).is(200).json();
+  }
+
+  private static JsonNode release(TestNode node, String id, boolean unverified) {
+    return node.api()
+        .post("/api/v1/quarantine/" + id + "/release?unverified=" + unverified, null)
+        .is(200)
+        .json();
+  }
+
+  private static void awaitErased(String id) {
+    await().until(() -> copies(a, id) + copies(b, id) + rows("hw_hook", id) == 0);
+    assertThat(
+            cluster.database().strings("SELECT sink FROM hw_delivery WHERE hook_id = ?::uuid", id))
+        .isEmpty();
+  }
+
+  private static void awaitRemoved(String id) {
+    await().until(() -> !holds(a, id) && !holds(b, id) && rows("hw_quarantine", id) == 0);
+  }
+
+  private static long rows(String table, String id) {
+    return cluster.database().number("SELECT count(*) FROM " + table + " WHERE id = ?::uuid", id);
+  }
+
+  private static int copies(TestNode node, String id) throws StoreException {
+    return node.bean(LocalCopyEraser.class).copiesOf(List.of(HookId.parse(id))).size();
+  }
+
+  private static boolean holds(TestNode node, String id) throws StoreException {
+    return node.bean(QuarantineService.class).read(HookId.parse(id)) != null;
+  }
+
+  private static boolean hasTombstone(String tenant) throws StoreException {
+    try (StoreLease lease = a.bean(Store.class).lease()) {
+      return lease.get(
+              ColumnFamily.DEFAULT, TombstoneCodec.key(new TombstoneCodec.ErasedTenant(tenant)))
+          != null;
+    }
+  }
+
+  private static String github(TestNode node, String event, String body, String secret)
+      throws Exception {
+    return node.send(
+        "github",
+        body,
+        "X-GitHub-Delivery",
+        event,
+        "X-Hub-Signature-256",
+        "sha256=" + hmac(secret, body));
+  }
+
+  private static String stripe(String event) throws Exception {
+    String body = "{\"id\":\"" + event + "\",\"api_version\":\"2024-06-20\"}";
+    long now = Instant.now().getEpochSecond();
+    return a.send(
+        "stripe", body, "Stripe-Signature", "t=" + now + ",v1=" + hmac(SECRET, now + "." + body));
+  }
+
+  private static String hmac(String secret, String text) throws Exception {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(secret.getBytes(UTF_8), "HmacSHA256"));
+    return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
+  }
+}
