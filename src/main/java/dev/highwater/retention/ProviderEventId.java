@@ -25,7 +25,7 @@ import java.util.List;
  *     part may be shared by many events and must not match
  */
 public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
-  private static final int HASH_BYTES = 32;
+  private static final int HASH_PART_BYTES = Integer.BYTES + 32;
 
   /** The ids that match a hook. */
   public static List<ProviderEventId> allOf(Hook.Content hook) {
@@ -34,18 +34,18 @@ public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
     }
     byte[] key = hook.dedupe().bytes();
     List<ProviderEventId> ids = new ArrayList<>();
-    int end = key.length - HASH_BYTES;
-    boolean hashed =
-        end > 0 && HexFormat.of().formatHex(key, end, key.length).equals(Sha256.of(hook.body()));
-    for (byte[] id : hashed ? List.of(key, Arrays.copyOf(key, end)) : List.of(key)) {
-      ids.add(new ProviderEventId(hook.source(), id, false));
+    ids.add(new ProviderEventId(hook.source(), key, false));
+    ids.add(new ProviderEventId(hook.source(), key, true));
+    // Each part of a joined key starts with its length.
+    int length = key.length > Integer.BYTES ? ByteBuffer.wrap(key).getInt() : 0;
+    if (length > 0 && length < key.length - Integer.BYTES) {
+      int end = Integer.BYTES + length;
+      byte[] id = Arrays.copyOfRange(key, Integer.BYTES, end);
       ids.add(new ProviderEventId(hook.source(), id, true));
-    }
-    int first = key.length > Integer.BYTES ? ByteBuffer.wrap(key).getInt() : 0;
-    if (first > 0 && first < key.length - Integer.BYTES) {
-      ids.add(
-          new ProviderEventId(
-              hook.source(), Arrays.copyOfRange(key, Integer.BYTES, Integer.BYTES + first), true));
+      if (key.length - end == HASH_PART_BYTES
+          && HexFormat.of().formatHex(key).endsWith(Sha256.of(hook.body()))) {
+        ids.add(new ProviderEventId(hook.source(), id, false));
+      }
     }
     return ids;
   }
@@ -59,14 +59,14 @@ public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
   /** The starts of the dedupe rows with longer keys. Check their hooks with {@link #matches}. */
   public List<byte[]> rowPrefixes() {
     List<byte[]> prefixes = new ArrayList<>();
-    if (bytes.length + HASH_BYTES <= DedupeKey.MAX_BYTES) {
-      prefixes.add(rowPrefix(bytes, HASH_BYTES));
-    }
+
     byte[] part =
         ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes).array();
     // Rows sort by the key's length first, and the scope may have any.
-    for (int rest = 1; scoped && part.length + rest <= DedupeKey.MAX_BYTES; rest++) {
-      prefixes.add(rowPrefix(part, rest));
+    for (int rest = 1; part.length + rest <= DedupeKey.MAX_BYTES; rest++) {
+      if (scoped || rest == HASH_PART_BYTES) {
+        prefixes.add(rowPrefix(part, rest));
+      }
     }
     return prefixes;
   }

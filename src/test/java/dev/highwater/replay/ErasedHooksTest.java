@@ -176,14 +176,14 @@ class ErasedHooksTest {
             "\0\0\0\2e1\0\0\0\2v1",
             "\0\0\0\2e1\0\0\0\3v10",
             "\0\0\0\3e10\0\0\0\2v1",
-            "e1" + "x".repeat(32))) {
+            "\0\0\0\2e1\0\0\0\40" + "x".repeat(32))) {
       WritePathRig.get(rig.path.submit(rig.path.content(SOURCE, "a", key, "POST"), ReplayRig.MAIN));
     }
     rig.settle();
     assertThat(erasure.eraseByEventId(new ProviderEventId(SOURCE, "e1".getBytes(UTF_8), false)))
         .isEqualTo(new EraseOutcome.Done(0, OptionalLong.empty()));
     assertThat(erasure.eraseByEventId(new ProviderEventId(SOURCE, "e1".getBytes(UTF_8), true)))
-        .isEqualTo(new EraseOutcome.Done(2, OptionalLong.empty()));
+        .isEqualTo(new EraseOutcome.Done(3, OptionalLong.empty()));
   }
 
   @Test

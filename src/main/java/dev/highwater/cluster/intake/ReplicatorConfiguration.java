@@ -50,7 +50,7 @@ class ReplicatorConfiguration {
       Store store,
       WriteQueueStatusReader queue,
       BacklogLimit backlog,
-      ObjectProvider<QuarantineIntake> quarantine,
+      QuarantineIntake quarantine,
       QueueProperties settings,
       ObjectProvider<QueueObserver> observer,
       DrainGate gate) {
@@ -62,7 +62,7 @@ class ReplicatorConfiguration {
             store,
             queue,
             backlog,
-            quarantine.getIfAvailable(() -> writer::quarantine),
+            quarantine,
             capped(settings),
             observer.getIfAvailable(() -> QueueObserver.NONE));
     writer.markUnreplicatedHooks();

@@ -1,19 +1,12 @@
 package dev.highwater.cluster.rows;
 
 import dev.highwater.cluster.ConditionalOnCluster;
-import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.encryption.DatabaseCipher;
 import dev.highwater.dispatch.Dispatcher;
-import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookId;
 import dev.highwater.queue.DurableMarks;
 import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.retention.UnarchivedHookGuard;
 import dev.highwater.source.SourceDirectory;
-import dev.highwater.store.StoreLease;
-import java.util.List;
-import java.util.Set;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -39,26 +32,9 @@ class ClusterRowsConfiguration {
   @Bean
   LocalCopyUpdate.Factory localCopyUpdates(
       LocalSinkNames names,
-      ObjectProvider<ErasureFilter> tombstones,
+      ErasureFilter tombstones,
       ErasureDispatchLock outcomeLock,
       Dispatcher dispatcher) {
-    return new LocalCopyUpdate.Factory(
-        names,
-        tombstones.getIfAvailable(
-            () ->
-                new ErasureFilter() {
-                  @Override
-                  public boolean isErased(StoreLease view, Hook.Content hook) {
-                    return false;
-                  }
-
-                  @Override
-                  public Set<HookId> erasedAmong(
-                      Transaction transaction, List<Hook.Content> hooks) {
-                    return Set.of();
-                  }
-                }),
-        outcomeLock,
-        dispatcher);
+    return new LocalCopyUpdate.Factory(names, tombstones, outcomeLock, dispatcher);
   }
 }

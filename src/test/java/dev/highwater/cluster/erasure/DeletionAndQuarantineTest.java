@@ -229,7 +229,7 @@ class DeletionAndQuarantineTest {
     String id = quarantinedBeforeJoining;
     await().until(() -> holds(b, id) && rows("hw_quarantine", id) == 1);
     assertThat(b.api().get("/api/v1/quarantine").is(200).body()).contains(id);
-    assertThat(b.api().get("/api/v1/quarantine?tenant=%00").is(200).body()).doesNotContain(id);
+    assertThat(b.api().get("/api/v1/quarantine?tenant=acme").is(200).body()).doesNotContain(id);
     assertThat(b.api().get("/api/v1/quarantine/" + id + "/body").body()).isEqualTo("early");
     b.api().delete("/api/v1/hooks/" + id).is(404);
     b.api().post("/api/v1/quarantine/" + id + "/release", null).is(409);
