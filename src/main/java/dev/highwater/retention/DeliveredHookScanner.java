@@ -8,6 +8,7 @@ import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.RetentionIndexValue;
@@ -125,6 +126,7 @@ final class DeliveredHookScanner {
     byte[] last = floor;
     try (StoreLease lease = store.lease();
         Cursor cursor = scanFrom(lease, floor)) {
+      boolean member = lease.get(ColumnFamily.DEFAULT, ClusterKeyCodec.member()) != null;
       while (found < maxRows && cursor.next() && isBefore(cursor.key(), counted)) {
         byte[] key = cursor.key();
         HookKeyCodec.DeliveredKey read = keyOf(key);
@@ -134,12 +136,18 @@ final class DeliveredHookScanner {
         if (read != null && read.seq() > archivedUpTo) {
           break;
         }
+        if (read != null
+            && member
+            && lease.get(ColumnFamily.INDEX, ClusterKeyCodec.unreplicated(read.seq())) != null) {
+          // The cluster's database lacks this hook. A later sweep continues here.
+          break;
+        }
         last = key;
         found++;
         foundBytes += bytesIn(cursor.value());
         if (read != null
             && !hooks.contains(read.seq())
-            && addHook(lease, removals, read, cursor.value())) {
+            && addHook(lease, removals, read, cursor.value(), member)) {
           hooks.add(read.seq());
         }
         removals.add(new Change(ColumnFamily.INDEX, key, null));
@@ -187,7 +195,11 @@ final class DeliveredHookScanner {
    * row. Returns whether it did.
    */
   private static boolean addHook(
-      StoreLease lease, List<Change> removals, HookKeyCodec.DeliveredKey row, byte[] value)
+      StoreLease lease,
+      List<Change> removals,
+      HookKeyCodec.DeliveredKey row,
+      byte[] value,
+      boolean member)
       throws StoreException {
     long seq = row.seq();
     List<Change> deliveries = new ArrayList<>();
@@ -217,6 +229,10 @@ final class DeliveredHookScanner {
     removals.add(new Change(ColumnFamily.HOOKS, HookKeyCodec.hook(seq), null));
     removals.add(
         new Change(ColumnFamily.INDEX, HookKeyCodec.bySource(summary.source(), seq), null));
+    if (member) {
+      // Not looked up, because an import may add it after this scan.
+      removals.add(new Change(ColumnFamily.INDEX, ClusterKeyCodec.copy(summary.id(), seq), null));
+    }
     byte[] byId = HookKeyCodec.byId(summary.id());
     if (Arrays.equals(lease.get(ColumnFamily.INDEX, byId), HookKeyCodec.number(seq))) {
       // Otherwise the hook was erased, and the id may point to a copy restored from the archive.

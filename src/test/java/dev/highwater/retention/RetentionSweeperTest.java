@@ -16,18 +16,22 @@ import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.queue.command.StaleReadDetector;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.queue.rows.HookRows;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.RetentionIndexValue;
+import dev.highwater.store.verify.StoreVerifier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -222,6 +226,48 @@ class RetentionSweeperTest {
     assertThat(erasure.eraseById(hook.content().id()))
         .isEqualTo(new EraseOutcome.Done(1, OptionalLong.empty()));
     assertThat(rig.rows(ColumnFamily.HOOKS)).isZero();
+  }
+
+  @Test
+  void keepsAStandbyCopyAndDeletesATransferredOne() throws Exception {
+    get(rig.submit(rig.content(WritePathRig.SOURCE, "a", null, "POST"), SINK, OTHER_SINK));
+    Hook hook = only();
+    writeAsMember(ClusterKeyCodec.copy(hook.content().id(), hook.seq()), new byte[0]);
+    writeAsMember(HookKeyCodec.byId(hook.content().id()), null);
+    put(hook, OTHER_SINK, Delivery.State.STANDBY);
+    delivered(hook, SINK);
+    sweepUntilDone(RETENTION_PERIOD.multipliedBy(2));
+    assertThat(rig.bodies()).containsExactly("a");
+    assertThat(new StoreVerifier(rig.store, _ -> {}).run().faults()).isEmpty();
+
+    put(hook, OTHER_SINK, Delivery.State.TRANSFERRED);
+    delivered(hook, SINK);
+    sweepUntilDone(RETENTION_PERIOD.multipliedBy(2));
+    assertThat(rig.bodies()).isEmpty();
+    assertThat(rig.rows(ColumnFamily.INDEX)).isZero();
+  }
+
+  @Test
+  void keepsAnUnreplicatedHookUntilItIsUploaded() throws Exception {
+    get(rig.submit("a"));
+    Hook hook = only();
+    writeAsMember(ClusterKeyCodec.unreplicated(hook.seq()), new byte[0]);
+    delivered(hook, SINK);
+    sweepUntilDone(RETENTION_PERIOD.multipliedBy(2));
+    assertThat(rig.bodies()).containsExactly("a");
+
+    writeAsMember(ClusterKeyCodec.unreplicated(hook.seq()), null);
+    sweepUntilDone(Duration.ZERO);
+    assertThat(rig.bodies()).isEmpty();
+  }
+
+  private void writeAsMember(byte[] indexKey, byte @Nullable [] value) throws StoreException {
+    try (StoreLease lease = rig.store.lease()) {
+      var batch = new StoreBatch();
+      batch.put(ColumnFamily.DEFAULT, ClusterKeyCodec.member(), new byte[1]);
+      HookRows.apply(batch, new WriteCommand.Change(ColumnFamily.INDEX, indexKey, value));
+      lease.write(batch);
+    }
   }
 
   @Test

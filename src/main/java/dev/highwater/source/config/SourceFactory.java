@@ -303,7 +303,7 @@ final class SourceFactory {
   private static DedupeRule ruleOf(ProviderSignatureSchemes signing, Duration window) {
     return signing.type().equals(CustomSchemeParser.TYPE)
         ? new DedupeKeyExtractor(signing::keyOf, window, signing.variants().getFirst().key())
-        : new DedupeKeyExtractor(signing::keyOf, window);
+        : new DedupeKeyExtractor(signing, window);
   }
 
   private static long maxBody(String key, Provider provider, @Nullable DataSize size) {

@@ -8,6 +8,7 @@ import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
@@ -87,7 +88,8 @@ public final class StoreVerifier {
     findings.count(Kind.HOOKS, 1);
     findings.count(Kind.BODY_BYTES, hook.content().body().length);
     byte[] found = lease.get(ColumnFamily.INDEX, HookKeyCodec.byId(hook.content().id()));
-    if (found == null || HookKeyCodec.numberOf(found) != seq) {
+    if ((found == null || HookKeyCodec.numberOf(found) != seq)
+        && lease.get(ColumnFamily.INDEX, ClusterKeyCodec.copy(hook.content().id(), seq)) == null) {
       findings.fault(hook + " is not found by its id");
     }
     if (lease.get(ColumnFamily.INDEX, HookKeyCodec.bySource(hook.content().source(), seq))
