@@ -1,4 +1,8 @@
 # The settings of both nodes in compose.cluster.yml and run-cluster.
+spring:
+  profiles:
+    # Allows a source whose only sink is the log.
+    active: demo
 highwater:
   wal: dual
   cluster:

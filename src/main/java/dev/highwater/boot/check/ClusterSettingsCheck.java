@@ -7,7 +7,9 @@ import dev.highwater.boot.HighwaterProperties;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.cluster.encryption.ReadOnlyKeyCheck;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.encryption.Keyring;
 import java.util.Optional;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -16,20 +18,23 @@ import org.springframework.core.env.Environment;
 
 /** Checks the settings of {@code wal: dual} for commands that must neither join nor migrate. */
 final class ClusterSettingsCheck {
+  private record Settings(ClusterProperties cluster, Keyring keyring) {}
+
   private ClusterSettingsCheck() {}
 
   /** Does not connect, so that stored data can be verified during a database outage. */
   static void validate(ConfigurableApplicationContext context) {
-    bind(context.getEnvironment()).ifPresent(Database::validate);
+    bind(context.getEnvironment()).ifPresent(settings -> Database.validate(settings.cluster()));
   }
 
-  /** Also logs in, and checks the server, the privileges and the schema version. */
+  /** Also logs in, and checks the server, the privileges, the schema version and the key. */
   static void validateWithDatabase(Environment environment) {
     bind(environment)
         .ifPresent(
-            cluster -> {
-              try (var database = new Database(cluster)) {
+            settings -> {
+              try (var database = new Database(settings.cluster())) {
                 new SchemaMigrator(database).check();
+                ReadOnlyKeyCheck.run(database, settings.keyring());
               } catch (StoreException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);
               }
@@ -37,16 +42,17 @@ final class ClusterSettingsCheck {
   }
 
   /** Empty with {@code wal: local}. */
-  private static Optional<ClusterProperties> bind(Environment environment) {
+  private static Optional<Settings> bind(Environment environment) {
     var binder =
         Binder.get(environment, BindingConfiguration.bindHandler(environment, BindHandler.DEFAULT));
     HighwaterProperties highwater = binder.bindOrCreate("highwater", HighwaterProperties.class);
     if (highwater.wal() == HighwaterProperties.WalMode.LOCAL) {
       return Optional.empty();
     }
-    var _ =
+    Keyring keyring =
         EncryptionConfiguration.keyring(
             binder.bindOrCreate("highwater.encryption", EncryptionProperties.class), highwater);
-    return Optional.of(binder.bindOrCreate("highwater.cluster", ClusterProperties.class));
+    return Optional.of(
+        new Settings(binder.bindOrCreate("highwater.cluster", ClusterProperties.class), keyring));
   }
 }

@@ -64,7 +64,7 @@ final class ArchiveObligationFinisher implements PollingTask.Step {
     return database.transaction(
         transaction ->
             archive.location() == null
-                ? release(transaction, member) || discardUnwanted(transaction)
+                ? discardUnwanted(transaction)
                 : finishArchived(transaction, member, archive.upTo()));
   }
 
@@ -106,11 +106,6 @@ final class ArchiveObligationFinisher implements PollingTask.Step {
             > 0;
   }
 
-  /** Leaves what this member owed before its archive was turned off to those that have one. */
-  private static boolean release(Transaction transaction, Membership member) throws SQLException {
-    return updateOldest(transaction, member.number(), "owner = 0");
-  }
-
   /** Without any archive, open obligations would keep their hooks in the database forever. */
   private boolean discardUnwanted(Transaction transaction) throws SQLException {
     // A live member that has not registered yet may have one.
@@ -136,18 +131,12 @@ final class ArchiveObligationFinisher implements PollingTask.Step {
       loggedDiscarding = true;
       log.warn("No node has highwater.archive.to any more; hooks no longer wait to be archived");
     }
-    return updateOldest(transaction, owner.get(), "state = 2, due = hw_now()");
-  }
-
-  private static boolean updateOldest(Transaction transaction, int owner, String assignments)
-      throws SQLException {
     return transaction.update(
             """
-            UPDATE hw_delivery SET %s WHERE ctid = ANY (ARRAY(
+            UPDATE hw_delivery SET state = 2, due = hw_now() WHERE ctid = ANY (ARRAY(
               SELECT ctid FROM hw_delivery WHERE owner = ? AND state = 0 AND sink = ?
-              ORDER BY seq LIMIT ? FOR UPDATE SKIP LOCKED))"""
-                .formatted(assignments),
-            owner,
+              ORDER BY seq LIMIT ? FOR UPDATE SKIP LOCKED))""",
+            owner.get(),
             SinkPath.ARCHIVE,
             BATCH_SIZE)
         > 0;

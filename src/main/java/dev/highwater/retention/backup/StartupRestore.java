@@ -209,7 +209,7 @@ final class StartupRestore implements BeforeStoreOpenTask {
       directory.adopt(backup.durableSeq(), next.firstNumber());
       log.warn(
           "Restored backup {} from {}: hooks acknowledged after {} are lost, and "
-              + "deliveries made since then may be repeated",
+              + "deliveries made since then may be repeated, unless a cluster has recorded them",
           backup.name(),
           objects,
           backup.madeAt());

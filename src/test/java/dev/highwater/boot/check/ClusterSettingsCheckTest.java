@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.Highwater;
 import dev.highwater.cluster.TestCluster;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,17 @@ class ClusterSettingsCheckTest {
       assertThatThrownBy(cluster.a()::start).rootCause().hasMessageContaining("cannot connect to");
       assertThat(cluster.a().dataDirectory()).doesNotExist();
     }
+  }
+
+  @Test
+  void checkRefusesAKeyThatIsNotTheDatabases() {
+    String[] arguments =
+        Stream.of(TestCluster.shared().a().arguments())
+            .map(setting -> setting.replace(TestCluster.ENCRYPTION_KEY, "A".repeat(43) + "="))
+            .toArray(String[]::new);
+
+    assertThatThrownBy(() -> CheckSettingsCommand.startTrialNode(Highwater.class, arguments))
+        .hasMessageContainingAll("the database", "highwater.encryption.keys");
   }
 
   @Test
