@@ -20,7 +20,7 @@ public final class DatabaseCipher {
   /** Null until a join has checked the key, and after one has found it wrong. */
   private volatile @Nullable EncryptionKey current;
 
-  DatabaseCipher(Keyring keyring) {
+  public DatabaseCipher(Keyring keyring) {
     this.keyring = keyring;
   }
 

@@ -23,7 +23,7 @@ public final class HookTable {
 
   private final DatabaseCipher cipher;
 
-  HookTable(DatabaseCipher cipher) {
+  public HookTable(DatabaseCipher cipher) {
     this.cipher = cipher;
   }
 
