@@ -25,9 +25,19 @@ record Backend(Child child, String url, String note) implements AutoCloseable {
 
   /** PostgreSQL with its settings as they come: fsync and synchronous_commit are on. */
   static Backend postgres(Path home, int latency) throws IOException, SkippedException {
+    try {
+      return ownPostgres(home, latency);
+    } catch (SkippedException e) {
+      System.out.println(e.getMessage());
+      return running(latency);
+    }
+  }
+
+  /** The same, but never falls back to a server that is already running. */
+  static Backend ownPostgres(Path home, int latency) throws IOException, SkippedException {
     Path programs = postgresPrograms();
     if (programs == null) {
-      return running(latency);
+      throw new SkippedException("PostgreSQL's programs are not installed");
     }
     boolean root = "root".equals(System.getProperty("user.name"));
     Files.createDirectories(home);
@@ -51,9 +61,8 @@ record Backend(Child child, String url, String note) implements AutoCloseable {
               "-A",
               "trust"));
     } catch (IOException e) {
-      System.out.println(
+      throw new SkippedException(
           "no PostgreSQL of its own here: " + e.getMessage().lines().findFirst().orElse(""));
-      return running(latency);
     }
     var child =
         Child.start(
@@ -112,7 +121,7 @@ record Backend(Child child, String url, String note) implements AutoCloseable {
     return onPath("initdb");
   }
 
-  private static Path onPath(String program) {
+  static Path onPath(String program) {
     for (String folder : System.getenv("PATH").split(":")) {
       if (Files.isExecutable(Path.of(folder, program))) {
         return Path.of(folder);

@@ -17,6 +17,7 @@ public final class Benchmark {
     switch (options.mode) {
       case MATRIX -> new Matrix(options).run();
       case SCALE -> new Scale(options).run();
+      case CLUSTER -> System.exit(new ClusterBenchmark(options).run() ? 0 : 1);
       case OVERLOAD -> new Overload(options).run();
     }
   }

@@ -108,6 +108,11 @@ final class Child implements AutoCloseable {
     }
   }
 
+  /** Sends SIGKILL and waits for the exit. */
+  void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
   boolean isAlive() {
     return process.isAlive();
   }

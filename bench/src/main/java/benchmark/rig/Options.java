@@ -13,6 +13,7 @@ final class Options {
   enum Mode {
     MATRIX,
     SCALE,
+    CLUSTER,
     OVERLOAD
   }
 
@@ -29,6 +30,11 @@ final class Options {
   double rate;
   long scale = 1_000_000;
   boolean wrk;
+  Set<ClusterRow> clusterRows = Set.of();
+  List<Integer> backlogs = List.of(100_000, 1_000_000);
+  int takeoverAfter = 30;
+  String jar = System.getProperty("bench.jar");
+  String baselineJar;
 
   static Options parse(String[] args) {
     var options = new Options();
@@ -50,6 +56,9 @@ final class Options {
         }
       }
     }
+    if (options.mode != Mode.CLUSTER && List.of(args).contains("--jar")) {
+      throw new IllegalArgumentException("--jar needs --cluster");
+    }
     return options;
   }
 
@@ -70,12 +79,28 @@ final class Options {
       case "--rounds" -> rounds = Integer.parseInt(value);
       case "--share" -> share = Double.parseDouble(value);
       case "--rate" -> rate = Double.parseDouble(value);
+      case "--cluster" -> {
+        mode = Mode.CLUSTER;
+        clusterRows = ClusterRow.parse(value);
+      }
+      case "--backlogs" -> backlogs = numbers(value).stream().distinct().sorted().toList();
+      case "--takeover-after" -> takeoverAfter = Integer.parseInt(value);
+      case "--jar" -> jar = existingFile(value);
+      case "--baseline-jar" -> baselineJar = existingFile(value);
       case "--scale" -> {
         mode = Mode.SCALE;
         scale = Long.parseLong(value.replace("_", ""));
       }
       default -> throw new IllegalArgumentException(name + " is not an option");
     }
+  }
+
+  private static String existingFile(String name) {
+    Path file = Path.of(System.getProperty("bench.cwd", "")).resolve(name).toAbsolutePath();
+    if (!file.toFile().isFile()) {
+      throw new IllegalArgumentException(file + " is not a file");
+    }
+    return file.toString();
   }
 
   private static List<Integer> numbers(String text) {

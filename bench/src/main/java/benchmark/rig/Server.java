@@ -65,7 +65,7 @@ final class Server implements AutoCloseable {
     };
   }
 
-  private static Server mvc(Path home, Backend backend, String... settings) throws IOException {
+  static Server mvc(Path home, Backend backend, String... settings) throws IOException {
     return reference(home, "benchmark.server.MvcServer", backend, List.of(settings));
   }
 
@@ -140,6 +140,14 @@ final class Server implements AutoCloseable {
     var child = Child.start(home, environment, command);
     var server = new Server(child, port, operatorPort, Backend.NONE, "");
     child.await("readiness", () -> server.get("/readyz").contains("UP"));
+    return server;
+  }
+
+  /** Stops Highwater gracefully and starts it on the same ports and store. */
+  Server restart(Path home, List<String> command) throws IOException {
+    child.close();
+    var server = new Server(Child.start(home, Map.of(), command), port, operatorPort, backend, note);
+    server.child.await("readiness", () -> server.get("/readyz").contains("UP"));
     return server;
   }
 
