@@ -37,7 +37,7 @@ groups:
       - alert: HighwaterRefusesHooks
         # Every outcome that is a 503.
         expr: |-
-          sum by (instance, outcome) (rate(highwater_intake_requests_total{job="highwater",outcome=~"internal_error|source_unusable|overload|store_unavailable|backlog_full|quarantine_full|dead_letters_full|provider_unavailable|claim_unavailable|draining"}[5m]))
+          sum by (instance, outcome) (rate(highwater_intake_requests_total{job="highwater",outcome=~"internal_error|source_unusable|overload|store_unavailable|backlog_full|quarantine_full|dead_letters_full|provider_unavailable|claim_unavailable|database_unavailable|draining"}[5m]))
             > 0
         for: 5m
         labels:
@@ -121,3 +121,50 @@ groups:
         annotations:
           summary: 'Prometheus cannot scrape {{ with $labels.instance }}{{ . }}{{ else }}Highwater{{ end }}'
           runbook: docs/alerts.md#highwaterdown
+      - alert: HighwaterDatabaseUnreachable
+        expr: highwater_cluster_connected{job="highwater"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} is not connected to the cluster database'
+          runbook: docs/alerts.md#highwaterdatabaseunreachable
+      - alert: HighwaterSingleCopyHooks
+        expr: max(highwater_cluster_single_copy_hooks{job="highwater"}) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $value }} hooks have only one copy'
+          runbook: docs/alerts.md#highwatersinglecopyhooks
+      - alert: HighwaterMemberTakenOver
+        expr: sum(increase(highwater_cluster_takeovers_total{job="highwater"}[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A cluster member went silent and was taken over'
+          runbook: docs/alerts.md#highwatermembertakenover
+      - alert: HighwaterReplicationLag
+        expr: highwater_cluster_outbox_batches{job="highwater"} > 1000
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} is behind with uploading delivery outcomes'
+          runbook: docs/alerts.md#highwaterreplicationlag
+      - alert: HighwaterNoSynchronousStandby
+        expr: max(highwater_cluster_synchronous_standby{job="highwater"}) == 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The cluster database has no synchronous standby'
+          runbook: docs/alerts.md#highwaternosynchronousstandby
+      - alert: HighwaterSinksMissing
+        expr: max(highwater_cluster_missing_sinks{job="highwater"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A cluster member lacks sinks and cannot take over their deliveries'
+          runbook: docs/alerts.md#highwatersinksmissing

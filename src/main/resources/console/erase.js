@@ -18,6 +18,8 @@ export function eraseButton({ id, seq }) {
   return button(
     'Erase',
     async () => {
+      /** @type {string[]} */
+      let unconfirmed = [];
       const confirmed = await ask({
         title: 'Permanently erase this hook?',
         text: 'Pending deliveries are cancelled. The next clean-up removes its body and headers from the files of this node; its id and size remain for a while. Copies held by consumers, backups and the archive are not affected.',
@@ -25,7 +27,11 @@ export function eraseButton({ id, seq }) {
         danger: true,
         tells: false,
         mustAnswer: false,
-        act: () => (id ? remove(path('hooks', id)) : remove('hooks', { seq })),
+        act: async () => {
+          const result = await (id ? remove(path('hooks', id)) : remove('hooks', { seq }));
+          unconfirmed = result?.unconfirmed ?? [];
+          return result;
+        },
       });
       if (!confirmed) {
         return;
@@ -36,7 +42,7 @@ export function eraseButton({ id, seq }) {
         // Reloads the list with its filter.
         dispatchEvent(new Event('hashchange'));
       }
-      say('Hook erased.');
+      say(unconfirmed.length > 0 ? `Hook erased. Not yet confirmed by ${unconfirmed.join(', ')}.` : 'Hook erased.');
     },
     options,
   );

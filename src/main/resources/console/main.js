@@ -6,6 +6,7 @@ import { h, swap } from './dom.js';
 import { compact, count, span } from './format.js';
 import { begin, node, watch } from './node.js';
 import { audit } from './page-audit.js';
+import { cluster } from './page-cluster.js';
 import { deadLetters } from './page-dead-letters.js';
 import { hook } from './page-hook.js';
 import { hooks } from './page-hooks.js';
@@ -34,13 +35,14 @@ const pages = [
   ['sources/new', newSource, 'New source', 'admin'],
   ['sources/:tenant/:source', source, 'Source'],
   ['sinks', sinks, 'Sinks'],
+  ['cluster', cluster, 'Cluster'],
   ['limits', limits, 'Limits'],
   ['audit', audit, 'Audit'],
 ];
 
 const navigation = [
   ['', 'hooks', 'dead-letters', 'replays', 'quarantine'],
-  ['sources', 'sinks', 'limits', 'audit'],
+  ['sources', 'sinks', 'cluster', 'limits', 'audit'],
 ];
 
 const main = h('main', { id: 'main', class: 'main' });
@@ -56,7 +58,7 @@ function link(name) {
   const [, , label] = pages.find(([pattern]) => pattern === name);
   return h(
     'a',
-    { href: `#/${name}`, 'data-page': name },
+    { href: `#/${name}`, 'data-page': name, hidden: name === 'cluster' },
     label,
     name === 'dead-letters' && letters,
   );
@@ -190,6 +192,7 @@ function showNode() {
   const waiting = node.samples.at(-1)?.deadLetters ?? 0;
   letters.textContent = waiting ? compact(waiting) : '';
   letters.title = waiting ? count(waiting, 'dead letter', 'dead letters') : '';
+  document.querySelector('[data-page=cluster]').hidden = !node.about?.member;
   showPerson();
 }
 

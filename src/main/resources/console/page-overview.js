@@ -2,6 +2,7 @@
 
 import { get, post, remove } from './api.js';
 import { chart, highest } from './chart.js';
+import { clusterFindings } from './cluster-findings.js';
 import { ask, say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { count, measure, number, time } from './format.js';
@@ -22,27 +23,34 @@ export async function overview(view, { signal }) {
   let sinks = [];
   let drain = null;
   let held = null;
+  let ofCluster = [];
 
   function draw() {
     if (node.queue) {
-      swap(top, verdict(findings(node.queue, sinks, drain, held)));
+      swap(top, verdict(findings(node.queue, sinks, drain, held, ofCluster)));
       swap(drainPlace, !node.queue.drainingSince && drainButton());
       swap(queuePlace, queueFacts(node.queue));
     }
   }
 
   async function refresh() {
-    const [troubled, all, latest, remains, pen] = await Promise.all([
+    const [troubled, all, latest, remains, pen, cluster] = await Promise.all([
       get('sinks', { troubled: true, limit: 200 }, signal),
       get('sinks', { limit: 50 }, signal),
       get('hooks', { limit: 6 }, signal).catch((problem) => ({ problem })),
       node.queue?.drainingSince ? get('drain', {}, signal).catch(() => null) : null,
       get('quarantine', { limit: 1 }, signal).catch(() => null),
+      node.about?.member ? get('cluster', {}, signal) : null,
     ]);
     const known = new Map([...troubled.items, ...all.items].map((sink) => [sinkName(sink), sink]));
     sinks = [...known.values()];
     drain = remains;
     held = pen?.items[0];
+    ofCluster = (cluster ? clusterFindings(cluster) : []).map((finding) => ({
+      ...finding,
+      href: '#/cluster',
+      action: 'Show cluster',
+    }));
     draw();
     swap(sinkPlace, sinkTable(sinks, Boolean(all.next)));
     if (!isUsed(hookPlace)) {
@@ -128,7 +136,7 @@ function drainButton() {
 async function beginDrain() {
   const sure = await ask({
     title: 'Drain this node?',
-    text: 'Use this before removing a node. It stops accepting hooks, even after a restart, and delivers its backlog. You can cancel at any time.',
+    text: `Use this before removing a node. It stops accepting hooks, even after a restart, and ${node.about?.member ? 'hands over' : 'delivers'} its backlog. You can cancel at any time.`,
     action: 'Drain',
     act: () => post('drain'),
   });

@@ -57,8 +57,8 @@ export const sentence = (text) => end(text.charAt(0).toUpperCase() + text.slice(
  * page on which it is. "drain" is what is left on a node that is being drained, "held" the request that
  * went into quarantine last.
  */
-export function findings(queue, sinks, drain, held) {
-  return [ofQueue(queue, drain), ...sinks.map(ofSink), ofLetters(sinks), ofHeld(held)]
+export function findings(queue, sinks, drain, held, ofCluster) {
+  return [...ofCluster, ofQueue(queue, drain), ...sinks.map(ofSink), ofLetters(sinks), ofHeld(held)]
     .filter(Boolean)
     .sort((one, other) => weight(one) - weight(other));
 }

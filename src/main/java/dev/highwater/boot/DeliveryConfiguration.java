@@ -1,11 +1,14 @@
 package dev.highwater.boot;
 
+import dev.highwater.cluster.status.RemoteSinkBacklogs;
+import dev.highwater.cluster.status.SinkBacklog;
 import dev.highwater.dispatch.AttemptObserver;
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchWritePathAccess;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkPauseService;
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.claim.ClaimUrlFactory;
 import dev.highwater.operator.drain.DrainInspector;
@@ -47,6 +50,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -59,6 +63,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Wires the configured sources, the sink factories and the dispatcher. */
 @Configuration(proxyBeanMethods = false)
@@ -191,10 +196,22 @@ class DeliveryConfiguration {
 
   @Bean
   BacklogLimit backlogLimit(
-      ObjectProvider<Dispatcher> dispatcher, DispatchProperties properties, Store store) {
+      ObjectProvider<Dispatcher> dispatcher,
+      ObjectProvider<RemoteSinkBacklogs> remoteBacklogs,
+      DispatchProperties properties,
+      Store store) {
     // Resolved lazily, because the dispatcher depends on the writer.
+    SingletonSupplier<Function<SinkStats, SinkBacklog>> remote =
+        SingletonSupplier.of(
+            () -> {
+              RemoteSinkBacklogs cluster = remoteBacklogs.getIfAvailable();
+              return cluster == null ? sink -> SinkBacklog.EMPTY : cluster::of;
+            });
     return new SinkBacklogLimit(
-        source -> dispatcher.getObject().stats().sinksOf(source), properties, store::headroomBytes);
+        source -> dispatcher.getObject().stats().sinksOf(source),
+        sink -> remote.obtain().apply(sink),
+        properties,
+        store::headroomBytes);
   }
 
   @Bean

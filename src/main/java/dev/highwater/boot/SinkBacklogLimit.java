@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.cluster.status.SinkBacklog;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IngestErrorCode;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * in rows or bytes. Hooks still in the write path are not counted, so the backlog can overshoot by
  * the queue's capacity, and dead letters by the backlog.
  *
+ * <p>In a cluster the limits cover all members and unowned deliveries, because the backlog of an
+ * ordered sink is not where its hooks arrive.
+ *
  * <p>When the disk is nearly full, a source is also rejected if one of its sinks holds at least as
  * much as remains free. The largest backlogs are thus rejected first, and the last free space goes
  * to sources with healthy sinks (tenant isolation).
@@ -24,19 +28,23 @@ final class SinkBacklogLimit implements BacklogLimit {
   private static final long ROW_OVERHEAD_BYTES = 1024;
 
   private final Function<SourceRef, List<SinkStats>> stats;
+  private final Function<SinkStats, SinkBacklog> remoteBacklog;
   private final DispatchProperties bounds;
   private final LongSupplier freeBytes;
 
   /**
    * @param stats statistics of a source's current sinks; called for every hook
+   * @param remoteBacklog the part of a sink's backlog that is elsewhere in the cluster
    * @param freeBytes free bytes until all intake stops; effectively unlimited unless the disk is
    *     nearly full
    */
   SinkBacklogLimit(
       Function<SourceRef, List<SinkStats>> stats,
+      Function<SinkStats, SinkBacklog> remoteBacklog,
       DispatchProperties bounds,
       LongSupplier freeBytes) {
     this.stats = stats;
+    this.remoteBacklog = remoteBacklog;
     this.bounds = bounds;
     this.freeBytes = freeBytes;
   }
@@ -44,12 +52,14 @@ final class SinkBacklogLimit implements BacklogLimit {
   @Override
   public @Nullable IngestErrorCode refusal(SourceRef source) {
     for (SinkStats sink : stats.apply(source)) {
-      if (sink.pending() >= bounds.maxBacklog()
-          || sink.pendingBytes() >= bounds.maxBacklogBytes().toBytes()) {
+      SinkBacklog remote = remoteBacklog.apply(sink);
+      if (sink.pending() + remote.pending() >= bounds.maxBacklog()
+          || sink.pendingBytes() + remote.pendingBytes() >= bounds.maxBacklogBytes().toBytes()) {
         return IngestErrorCode.BACKLOG_FULL;
       }
-      if (sink.deadLetters() >= bounds.maxDeadLetters()
-          || sink.deadLetterBytes() >= bounds.maxDeadLetterBytes().toBytes()) {
+      if (sink.deadLetters() + remote.deadLetters() >= bounds.maxDeadLetters()
+          || sink.deadLetterBytes() + remote.deadLetterBytes()
+              >= bounds.maxDeadLetterBytes().toBytes()) {
         return IngestErrorCode.DEAD_LETTERS_FULL;
       }
       long waiting = onDisk(sink.pending(), sink.pendingBytes());

@@ -58,8 +58,11 @@ final class StatusCommand implements Callable<Integer> {
     }
     out.println("Hooks being received or written: " + queue.path("waitingRecords").asLong());
     out.println();
+    if (node.get("/api/v1/node").has("member")) {
+      new ClusterStatusPrinter(out, clock.instant()).print(node.get("/api/v1/cluster"));
+    }
     List<JsonNode> sinks = sinks();
-    printTable(out, sinks.stream().map(this::row).toList());
+    TextTable.print(out, COLUMNS, sinks.stream().map(this::row).toList());
     printReplayHints(out, sinks);
     return accepting ? 0 : 1;
   }
@@ -127,23 +130,5 @@ final class StatusCommand implements Callable<Integer> {
     return since.isEmpty()
         ? "-"
         : DurationFormatter.format(Duration.between(Instant.parse(since), clock.instant()));
-  }
-
-  private static void printTable(PrintWriter out, List<List<String>> rows) {
-    List<List<String>> all = new ArrayList<>(rows);
-    all.addFirst(COLUMNS);
-    int[] widths = new int[COLUMNS.size()];
-    for (List<String> row : all) {
-      for (int i = 0; i < widths.length; i++) {
-        widths[i] = Math.max(widths[i], row.get(i).length());
-      }
-    }
-    for (List<String> row : all) {
-      var line = new StringBuilder();
-      for (int i = 0; i < widths.length; i++) {
-        line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
-      }
-      out.println(line.toString().stripTrailing());
-    }
   }
 }

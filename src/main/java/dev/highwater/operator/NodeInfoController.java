@@ -1,8 +1,10 @@
 package dev.highwater.operator;
 
+import dev.highwater.cluster.status.ClusterMonitor;
 import dev.highwater.hook.BasePath;
 import dev.highwater.operator.http.OpenApiName;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -12,8 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class NodeInfoController {
   private final Environment environment;
+  private final @Nullable ClusterMonitor cluster;
 
-  NodeInfoController(Environment environment) {
+  NodeInfoController(Environment environment, ObjectProvider<ClusterMonitor> cluster) {
+    this.cluster = cluster.getIfAvailable();
     this.environment = environment;
   }
 
@@ -23,9 +27,11 @@ final class NodeInfoController {
    * @param version the Highwater version; absent when not running from the jar
    * @param publicPort the port that receives hooks; a load balancer may expose another
    * @param basePath the path prefix of the public port; empty by default
+   * @param member the node's label in its cluster; absent with wal: local
    */
   @OpenApiName("Node.Shown")
-  record NodeView(@Nullable String version, int publicPort, String basePath) {}
+  record NodeView(
+      @Nullable String version, int publicPort, String basePath, @Nullable String member) {}
 
   /** Returns the node's version, public port and base path. */
   @OpenApiName("nodeNode")
@@ -35,6 +41,7 @@ final class NodeInfoController {
     return new NodeView(
         NodeInfoController.class.getPackage().getImplementationVersion(),
         environment.getProperty("local.server.port", Integer.class, configured),
-        BasePath.of(environment::getProperty));
+        BasePath.of(environment::getProperty),
+        cluster == null ? null : cluster.status().node());
   }
 }

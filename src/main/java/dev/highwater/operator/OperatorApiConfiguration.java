@@ -31,6 +31,7 @@ import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolv
   ApiSerializationSetup.class,
   AuditController.class,
   CatchUrlsController.class,
+  ClusterController.class,
   ConsoleConfiguration.class,
   DeadLettersController.class,
   DrainController.class,

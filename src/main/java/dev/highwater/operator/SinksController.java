@@ -1,5 +1,8 @@
 package dev.highwater.operator;
 
+import dev.highwater.cluster.status.BreakerProbeBroadcaster;
+import dev.highwater.cluster.status.RemoteSinkBacklogs;
+import dev.highwater.cluster.status.SinkBacklog;
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkPauseService;
@@ -10,12 +13,14 @@ import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -36,8 +41,17 @@ final class SinksController {
   private final Dispatcher dispatcher;
   private final SinkPauseService pauses;
   private final InstantSource wallClock;
+  private final @Nullable RemoteSinkBacklogs remoteBacklogs;
+  private final @Nullable BreakerProbeBroadcaster probes;
 
-  SinksController(Dispatcher dispatcher, SinkPauseService pauses, InstantSource wallClock) {
+  SinksController(
+      Dispatcher dispatcher,
+      SinkPauseService pauses,
+      InstantSource wallClock,
+      ObjectProvider<RemoteSinkBacklogs> remoteBacklogs,
+      ObjectProvider<BreakerProbeBroadcaster> probes) {
+    this.remoteBacklogs = remoteBacklogs.getIfAvailable();
+    this.probes = probes.getIfAvailable();
     this.wallClock = wallClock;
     this.dispatcher = dispatcher;
     this.pauses = pauses;
@@ -73,7 +87,8 @@ final class SinksController {
   }
 
   /**
-   * A sink's state and statistics.
+   * A sink's state and statistics. In a cluster they cover all members and show the worst breaker,
+   * but delivered and failed count this node only.
    *
    * @param paused whether an operator paused it
    * @param pending pending deliveries, including those in flight
@@ -102,30 +117,36 @@ final class SinksController {
       long deadLetters,
       @Nullable Failure lastFailure,
       boolean failing) {
-    static SinkView of(SinkStats stats) {
+    static SinkView of(SinkStats stats, SinkBacklog backlog) {
       return new SinkView(
           stats.source().tenant(),
           stats.source().name(),
           stats.sink(),
           stats.isPaused(),
-          BreakerView.of(stats.breaker()),
-          stats.pending(),
-          stats.pendingBytes(),
-          stats.inFlight(),
-          timeOf(stats.oldestDue()),
+          BreakerView.of(backlog.breaker()),
+          backlog.pending(),
+          backlog.pendingBytes(),
+          backlog.inFlight(),
+          timeOf(backlog.oldestDue()),
           stats.delivered(),
           stats.failed(),
-          stats.deadLetters(),
-          Failure.of(stats.lastFailure()),
-          stats.isFailing());
+          backlog.deadLetters(),
+          Failure.of(backlog.lastFailure()),
+          backlog.failing());
     }
   }
 
+  private SinkBacklog backlogOf(SinkStats stats) {
+    SinkBacklog local = SinkBacklog.of(stats);
+    return remoteBacklogs == null ? local : local.plus(remoteBacklogs.of(stats));
+  }
+
   private boolean needsAttention(SinkStats stats) {
+    SinkBacklog backlog = backlogOf(stats);
     return stats.isPaused()
-        || stats.breaker().state() != BreakerStatus.State.CLOSED
-        || stats.deadLetters() > 0
-        || stats.oldestDue().orElse(Long.MAX_VALUE) < wallClock.millis() - LATE.toMillis();
+        || backlog.breaker().state() != BreakerStatus.State.CLOSED
+        || backlog.deadLetters() > 0
+        || backlog.oldestDue().orElse(Long.MAX_VALUE) < wallClock.millis() - LATE.toMillis();
   }
 
   /**
@@ -149,7 +170,7 @@ final class SinksController {
             .filter(stats -> !troubled || needsAttention(stats))
             .skip(first)
             .limit(pageSize + 1L)
-            .map(SinkView::of)
+            .map(stats -> SinkView.of(stats, backlogOf(stats)))
             .toList();
     boolean more = rows.size() > pageSize;
     return new ApiPage<>(
@@ -178,7 +199,8 @@ final class SinksController {
 
   /**
    * Probes a sink now instead of waiting for its circuit breaker. One delivery is attempted; list
-   * the sinks for the result. Has no effect if the breaker is closed.
+   * the sinks for the result. Has no effect if the breaker is closed. In a cluster, every member
+   * probes.
    */
   @OpenApiName("tryNowSinks")
   @PostMapping("/{tenant}/{source}/{sink}/try")
@@ -191,13 +213,21 @@ final class SinksController {
       throw ApiException.conflict("The sink is paused; resume it first.");
     }
     dispatcher.probeNow(ref, sink);
+    if (probes != null) {
+      try {
+        probes.broadcast(ref, sink);
+      } catch (StoreException e) {
+        throw ApiException.unavailable(
+            "Only this node probes the sink; the others could not be asked: " + e.getMessage());
+      }
+    }
     return view;
   }
 
   private SinkView find(SourceRef source, String sink) {
     return dispatcher.stats().sinksOf(source).stream()
         .filter(stats -> stats.sink().equals(sink))
-        .map(SinkView::of)
+        .map(stats -> SinkView.of(stats, backlogOf(stats)))
         .findFirst()
         .orElseThrow(
             () ->

@@ -22,6 +22,7 @@
       "source::signature",
       "quarantine",
       "dispatch",
+      "cluster::status",
       "retention",
       "retention::archive",
       "replay",

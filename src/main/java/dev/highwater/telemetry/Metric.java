@@ -238,7 +238,60 @@ enum Metric {
       Kind.COUNTER,
       "archive.missed",
       "",
-      "Hooks deleted unarchived because the disk was nearly full");
+      "Hooks deleted unarchived because the disk was nearly full"),
+
+  CLUSTER_CONNECTED(
+      Kind.GAUGE, "cluster.connected", "", "1 while this node is joined and reaches the database"),
+  CLUSTER_RECONCILING(
+      Kind.GAUGE,
+      "cluster.reconciling",
+      "",
+      "1 while this node holds older deliveries until it has compared them with the database"),
+  CLUSTER_MEMBERS(
+      Kind.GAUGE,
+      "cluster.members",
+      "",
+      "Members, including former ones for seven days",
+      MetricLabel.STATE),
+  CLUSTER_TAKEOVERS(Kind.COUNTER, "cluster.takeovers", "", "Silent members that this node revoked"),
+  CLUSTER_CLAIMED(
+      Kind.COUNTER, "cluster.claimed", "", "Deliveries that this node claimed from former members"),
+  CLUSTER_UNOWNED_DELIVERIES(
+      Kind.GAUGE,
+      "cluster.unowned.deliveries",
+      "",
+      "Pending deliveries and dead letters in the cluster that no live member owns"),
+  CLUSTER_SINGLE_COPY_HOOKS(
+      Kind.GAUGE,
+      "cluster.single.copy.hooks",
+      "",
+      "Hooks in the cluster that are only on a node or only in the database"),
+  CLUSTER_UNREPLICATED_HOOKS(
+      Kind.GAUGE,
+      "cluster.unreplicated.hooks",
+      "",
+      "Hooks on this node that the database lacks, up to 100,000"),
+  CLUSTER_OUTBOX_BATCHES(
+      Kind.GAUGE,
+      "cluster.outbox.batches",
+      "",
+      "Replication lag: batches of outcomes that this node has yet to upload"),
+  CLUSTER_UNSYNCED_COMMITS(
+      Kind.GAUGE,
+      "cluster.unsynced.commits",
+      "",
+      "Replication lag: database commits that this node has yet to fsync"),
+  CLUSTER_SYNCHRONOUS_STANDBY(
+      Kind.GAUGE,
+      "cluster.synchronous.standby",
+      "",
+      "1 if the database has a synchronous standby; NaN until it is reached"),
+  CLUSTER_LEASES(Kind.GAUGE, "cluster.leases", "", "Ordered sinks that this node delivers to"),
+  CLUSTER_MISSING_SINKS(
+      Kind.GAUGE,
+      "cluster.missing.sinks",
+      "",
+      "Sinks that a member lacks, summed over members; health names them");
 
   /** The meter type. */
   enum Kind {

@@ -19,7 +19,10 @@ enum MetricLabel {
       "Attempts: `delivered`, `transient` (retryable) or `permanent`. Backups: `made`"
           + " or `failed`"),
   KIND("kind", "`no_space`, `io`, `corruption` or `other`"),
-  STATE("state", "`running` or `paused`");
+  STATE(
+      "state",
+      "Replays: `running` or `paused`. Members: `live`, `silent`, `draining`, `left` or"
+          + " `taken-over`");
 
   private final String key;
   private final String description;

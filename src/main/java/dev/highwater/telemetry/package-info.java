@@ -18,6 +18,8 @@
       "sink",
       "ingest",
       "dispatch",
+      "cluster",
+      "cluster::status",
       "retention",
       "retention::archive",
       "retention::backup",

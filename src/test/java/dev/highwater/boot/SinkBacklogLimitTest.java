@@ -4,6 +4,7 @@ import static dev.highwater.hook.IngestErrorCode.BACKLOG_FULL;
 import static dev.highwater.hook.IngestErrorCode.DEAD_LETTERS_FULL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.cluster.status.SinkBacklog;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.dispatch.SinkStatsFixture;
@@ -20,7 +21,11 @@ class SinkBacklogLimitTest {
   private final List<SinkStats> stats = new ArrayList<>();
   private long freeBytes = Long.MAX_VALUE;
   private final SinkBacklogLimit backlogs =
-      new SinkBacklogLimit(this::sinksOf, bounds(10, 1 << 20, 5, 2 << 20), () -> freeBytes);
+      new SinkBacklogLimit(
+          this::sinksOf,
+          sink -> SinkBacklog.EMPTY,
+          bounds(10, 1 << 20, 5, 2 << 20),
+          () -> freeBytes);
 
   @Test
   void aSinkAtItsRowLimitBlocksOnlyItsSource() {

@@ -74,6 +74,7 @@ class CliRunnerTest {
   }
 
   private void queueIs(boolean accepting) {
+    responses.put("GET /api/v1/node", "{}");
     responses.put(
         "GET /api/v1/queue",
         """

@@ -48,7 +48,9 @@ class MetricsPageTest {
           "backup",
           "Backups (if configured)",
           "archive",
-          "Archive (if configured)");
+          "Archive (if configured)",
+          "cluster",
+          "Cluster (with `wal: dual`)");
 
   @Test
   void thePageMatchesTheMetricDefinitions() throws IOException {

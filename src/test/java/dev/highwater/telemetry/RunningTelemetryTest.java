@@ -158,6 +158,9 @@ class RunningTelemetryTest {
   private static Map<String, String> expected() {
     Map<String, String> types = new TreeMap<>();
     for (Metric metric : Metric.values()) {
+      if (metric.name().startsWith("CLUSTER_")) {
+        continue; // Absent with wal: local.
+      }
       types.put(metric.prometheusName(), metric.kind().type());
       if (metric.kind() != Metric.Kind.COUNTER && metric.kind() != Metric.Kind.GAUGE) {
         types.put(metric.prometheusName() + "_max", "gauge");

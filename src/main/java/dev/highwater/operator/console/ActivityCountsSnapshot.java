@@ -34,7 +34,12 @@ record ActivityCountsSnapshot(Map<Series, Long> counts) {
    *
    * @param sink null for ingest events
    */
-  record Series(EventType type, String tenant, String source, @Nullable String sink) {}
+  record Series(
+      EventType type, @Nullable String tenant, @Nullable String source, @Nullable String sink) {
+    static Series totalOf(EventType type) {
+      return new Series(type, null, null, null);
+    }
+  }
 
   static ActivityCountsSnapshot of(MeterRegistry registry, DispatchStats stats) {
     Map<Series, Long> counts = new HashMap<>();

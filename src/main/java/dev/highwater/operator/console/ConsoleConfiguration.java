@@ -1,9 +1,12 @@
 package dev.highwater.operator.console;
 
+import dev.highwater.cluster.status.ActivityCountExchange;
+import dev.highwater.cluster.status.RemoteSinkBacklogs;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.queue.WriteQueueStatusReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
@@ -25,10 +28,20 @@ public class ConsoleConfiguration {
   ConsoleStatsPoller statsPoller(
       WriteQueueStatusReader queue,
       Dispatcher dispatcher,
+      ObjectProvider<RemoteSinkBacklogs> remoteBacklogs,
+      ObjectProvider<ActivityCountExchange> activity,
       MeterRegistry registry,
       InstantSource clock,
       StatsHistory history,
       EventBroadcaster listeners) {
-    return new ConsoleStatsPoller(queue, dispatcher.stats(), registry, clock, history, listeners);
+    return new ConsoleStatsPoller(
+        queue,
+        dispatcher.stats(),
+        remoteBacklogs.getIfAvailable(),
+        activity.getIfAvailable(),
+        registry,
+        clock,
+        history,
+        listeners);
   }
 }

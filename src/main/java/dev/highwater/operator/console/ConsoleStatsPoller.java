@@ -1,5 +1,8 @@
 package dev.highwater.operator.console;
 
+import dev.highwater.cluster.status.ActivityCountExchange;
+import dev.highwater.cluster.status.RemoteSinkBacklogs;
+import dev.highwater.cluster.status.SinkBacklog;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.queue.WriteQueueStatus;
@@ -8,6 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +30,15 @@ final class ConsoleStatsPoller implements SmartLifecycle {
   /** Shorter than the usual idle timeout of proxies. */
   static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(15);
 
+  /** With more series, peers get this node's events only once per sample. */
+  private static final int MAX_SERIES_SHARED_EVERY_SECOND = 5_000;
+
   private static final Logger log = LoggerFactory.getLogger(ConsoleStatsPoller.class);
 
   private final WriteQueueStatusReader queue;
   private final DispatchStats stats;
+  private final @Nullable RemoteSinkBacklogs remoteBacklogs;
+  private final @Nullable PeerActivity peers;
   private final MeterRegistry registry;
   private final InstantSource clock;
   private final StatsHistory history;
@@ -52,12 +61,16 @@ final class ConsoleStatsPoller implements SmartLifecycle {
   ConsoleStatsPoller(
       WriteQueueStatusReader queue,
       DispatchStats stats,
+      @Nullable RemoteSinkBacklogs remoteBacklogs,
+      @Nullable ActivityCountExchange exchange,
       MeterRegistry registry,
       InstantSource clock,
       StatsHistory history,
       EventBroadcaster broadcaster) {
     this.queue = queue;
     this.stats = stats;
+    this.peers = exchange == null ? null : new PeerActivity(exchange);
+    this.remoteBacklogs = remoteBacklogs;
     this.registry = registry;
     this.clock = clock;
     this.history = history;
@@ -105,17 +118,19 @@ final class ConsoleStatsPoller implements SmartLifecycle {
     seconds++;
     boolean sampling = seconds % StatsHistory.INTERVAL_SECONDS == 0;
     boolean listening = broadcaster.hasSubscribers();
-    if (!sampling && !listening) {
+    boolean sharing = peers != null && previous.counts().size() <= MAX_SERIES_SHARED_EVERY_SECOND;
+    if (!sampling && !listening && !sharing) {
       return;
     }
     ActivityCountsSnapshot now = ActivityCountsSnapshot.of(registry, stats);
     WriteQueueStatus status = queue.status();
+    var shared = peers == null ? null : peers.share(now.since(previous));
     if (sampling) {
       history.add(sample(now, status));
       sampled = now;
     }
     if (listening) {
-      publish(now, status);
+      publish(shared == null ? now.since(previous) : shared, status);
     }
     previous = now;
     fenced = status.marks().fenced();
@@ -123,7 +138,11 @@ final class ConsoleStatsPoller implements SmartLifecycle {
 
   private StatsHistory.Sample sample(ActivityCountsSnapshot now, WriteQueueStatus status) {
     var deltas = now.since(sampled);
+    if (peers != null) {
+      deltas.putAll(peers.takeTotals());
+    }
     AckLatencySampler.Quantiles times = ackTimes.next();
+    SinkBacklog remote = remoteBacklogs == null ? SinkBacklog.EMPTY : remoteBacklogs.total();
     return new StatsHistory.Sample(
         clock.instant().truncatedTo(ChronoUnit.MILLIS),
         ActivityCountsSnapshot.sum(deltas, ActivityCountsSnapshot.EventType.ACCEPTED),
@@ -134,8 +153,8 @@ final class ConsoleStatsPoller implements SmartLifecycle {
         times == null ? null : rounded(times.p50()),
         times == null ? null : rounded(times.p99()),
         status.marks().gap(),
-        stats.pending(),
-        stats.sinks().stream().mapToLong(SinkStats::deadLetters).sum(),
+        stats.pending() + remote.pending(),
+        stats.sinks().stream().mapToLong(SinkStats::deadLetters).sum() + remote.deadLetters(),
         status.accepting());
   }
 
@@ -143,7 +162,7 @@ final class ConsoleStatsPoller implements SmartLifecycle {
     return Math.round(millis * 100) / 100.0;
   }
 
-  private void publish(ActivityCountsSnapshot now, WriteQueueStatus status) {
+  private void publish(Map<ActivityCountsSnapshot.Series, Long> changes, WriteQueueStatus status) {
     var events = new SseEventBatch();
     WriteQueueStatus.FenceReport fence = status.fence();
     if (fence != null && !fenced) {
@@ -151,7 +170,7 @@ final class ConsoleStatsPoller implements SmartLifecycle {
     } else if (fence == null && fenced) {
       events.resumed();
     }
-    events.add(now.since(previous));
+    events.add(changes);
     if (!events.isEmpty()) {
       broadcaster.broadcast(events.toString());
     }

@@ -2,8 +2,9 @@ package dev.highwater.operator.console;
 
 import dev.highwater.operator.http.ApiSerializationSetup;
 import dev.highwater.operator.http.EnumNames;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,18 +37,26 @@ final class SseEventBatch {
   }
 
   void add(Map<ActivityCountsSnapshot.Series, Long> counts) {
+    bounded(counts)
+        .forEach(
+            (series, count) ->
+                add(
+                    EnumNames.of(series.type()),
+                    new Counted(series.tenant(), series.source(), series.sink(), count)));
+  }
+
+  /** Returns the counts, or their totals if there are too many series. */
+  static Map<ActivityCountsSnapshot.Series, Long> bounded(
+      Map<ActivityCountsSnapshot.Series, Long> counts) {
     if (counts.size() <= MAX_SERIES) {
-      counts.forEach(
-          (series, count) ->
-              add(
-                  EnumNames.of(series.type()),
-                  new Counted(series.tenant(), series.source(), series.sink(), count)));
-      return;
+      return counts;
     }
-    Map<ActivityCountsSnapshot.EventType, Long> sums =
-        new EnumMap<>(ActivityCountsSnapshot.EventType.class);
-    counts.forEach((series, count) -> sums.merge(series.type(), count, Long::sum));
-    sums.forEach((type, count) -> add(EnumNames.of(type), new Counted(null, null, null, count)));
+    Map<ActivityCountsSnapshot.Series, Long> totals =
+        new TreeMap<>(Comparator.comparing(ActivityCountsSnapshot.Series::type));
+    counts.forEach(
+        (series, count) ->
+            totals.merge(ActivityCountsSnapshot.Series.totalOf(series.type()), count, Long::sum));
+    return totals;
   }
 
   /** Compact JSON has no line breaks, so an event is always two lines. */

@@ -61,6 +61,7 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
           call(GET, "/api/openapi.json", VIEWER),
           call(GET, "/api/v1/me", METRICS),
           call(GET, "/api/v1/audit", VIEWER),
+          call(GET, "/api/v1/cluster", VIEWER),
           call(GET, "/api/v1/events", VIEWER),
           call(GET, "/api/v1/history", VIEWER),
           call(GET, "/api/v1/node", VIEWER),

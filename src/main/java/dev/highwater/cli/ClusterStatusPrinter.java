@@ -1,0 +1,77 @@
+package dev.highwater.cli;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Prints the cluster's part of {@code status}. */
+final class ClusterStatusPrinter {
+  private static final List<String> COLUMNS =
+      List.of("MEMBER", "STATE", "SEEN", "WAITING", "DEAD", "TO FSYNC", "TO UPLOAD", "LEASES");
+
+  private final PrintWriter out;
+  private final Instant now;
+
+  ClusterStatusPrinter(PrintWriter out, Instant now) {
+    this.out = out;
+    this.now = now;
+  }
+
+  void print(JsonNode cluster) {
+    if (!cluster.path("connected").asBoolean()) {
+      out.println("Not connected to the cluster: only sources with on-outage: local accept hooks,");
+      out.println("and the sinks below show only this node's backlog.");
+    }
+    if (cluster.has("trouble")) {
+      out.println("Cluster figures are out of date: " + cluster.path("trouble").asString());
+    }
+    out.println("Synchronous standby: " + cluster.path("synchronousStandby").asString());
+    out.printf(
+        "Hooks with one copy: %s only on a node, %s only in the database%n",
+        cluster.path("hooksOnlyOnNodes").asLong(), cluster.path("hooksOnlyInDatabase").asLong());
+    out.println("Deliveries without an owner: " + cluster.path("unownedDeliveries").asLong());
+    JsonNode takeover = cluster.path("takeovers").path(0);
+    if (takeover.isObject()) {
+      out.printf(
+          "Last takeover: %s by %s, %s%n",
+          takeover.path("member").asString(),
+          takeover.path("by").asString(),
+          ago(takeover.path("at")));
+    }
+    cluster.path("missingSinks").forEach(this::printMissingSinks);
+    out.println();
+    TextTable.print(out, COLUMNS, cluster.path("members").valueStream().map(this::row).toList());
+    out.println();
+  }
+
+  private void printMissingSinks(JsonNode missing) {
+    List<String> examples = missing.path("examples").valueStream().map(JsonNode::asString).toList();
+    int more = missing.path("count").asInt() - examples.size();
+    out.printf(
+        "Sinks missing at %s: %s%s%n",
+        missing.path("member").asString(),
+        String.join(", ", examples),
+        more > 0 ? " and " + more + " more" : "");
+  }
+
+  private List<String> row(JsonNode member) {
+    return List.of(
+        member.path("name").asString() + (member.path("self").asBoolean() ? " (this node)" : ""),
+        member.path("state").asString()
+            + (member.path("reconciling").asBoolean() ? ", reconciling" : ""),
+        ago(member.path("seenAt")),
+        member.path("pending").asString(),
+        member.path("deadLetters").asString(),
+        member.path("unsyncedCommits").asString(),
+        Long.toString(
+            member.path("outboxBatches").asLong() + member.path("unreplicatedHooks").asLong()),
+        member.path("leases").asString());
+  }
+
+  private String ago(JsonNode time) {
+    Duration age = Duration.between(Instant.parse(time.asString()), now);
+    return DurationFormatter.format(age.isNegative() ? Duration.ZERO : age) + " ago";
+  }
+}

@@ -1,0 +1,82 @@
+package dev.highwater.cluster.status;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.store.StoreException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges recent event counts between members, for {@code tail} and the console. Best effort: a
+ * node that is cut off misses some.
+ *
+ * <p>The console's poller calls {@link #send} and {@link #receive}, and the status thread {@link
+ * #refresh}. They meet in two bounded queues.
+ */
+public final class ActivityCountExchange {
+  private static final int MAX_RECENT_BATCHES = 8;
+  private static final int MAX_QUEUED_COUNTS = 10_000;
+
+  private final MemberReportTable<Report> reports;
+  private final BlockingQueue<Batch> outgoing = new ArrayBlockingQueue<>(MAX_RECENT_BATCHES);
+  private final BlockingQueue<Count> incoming = new ArrayBlockingQueue<>(MAX_QUEUED_COUNTS);
+  private final Deque<Batch> recent = new ArrayDeque<>();
+  private Map<Integer, Report> previous = Map.of();
+
+  /** How often an event occurred. A total has no tenant or source. Stored as JSON. */
+  public record Count(
+      String event,
+      @Nullable String tenant,
+      @Nullable String source,
+      @Nullable String sink,
+      long count) {}
+
+  record Batch(UUID id, List<Count> counts) {}
+
+  /** Repeats the latest batches, because members poll at different moments. */
+  record Report(List<Batch> batches) {}
+
+  ActivityCountExchange(Database database) {
+    this.reports = new MemberReportTable<>(database, "activity", Report.class);
+  }
+
+  /** Queues this node's latest counts, which the caller keeps few. */
+  public void send(List<Count> counts) {
+    if (!counts.isEmpty()) {
+      var _ = outgoing.offer(new Batch(UUID.randomUUID(), counts));
+    }
+  }
+
+  /** Returns what the peers have counted since the previous call. */
+  public List<Count> receive() {
+    List<Count> counts = new ArrayList<>();
+    incoming.drainTo(counts);
+    return counts;
+  }
+
+  void refresh(int self) throws StoreException {
+    outgoing.drainTo(recent);
+    while (recent.size() > MAX_RECENT_BATCHES) {
+      recent.removeFirst();
+    }
+    Map<Integer, Report> latest = reports.exchange(self, new Report(List.copyOf(recent)));
+    latest.forEach(
+        (member, report) -> {
+          // The batches in the first report seen of a member may be of any age.
+          Report seen = previous.getOrDefault(member, report);
+          if (member != self) {
+            report.batches().stream()
+                .filter(batch -> !seen.batches().contains(batch))
+                .flatMap(batch -> batch.counts().stream())
+                .forEach(incoming::offer);
+          }
+        });
+    previous = latest;
+  }
+}

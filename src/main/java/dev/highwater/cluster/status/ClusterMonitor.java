@@ -1,0 +1,167 @@
+package dev.highwater.cluster.status;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.Heartbeat;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.ownership.LocalClusterBacklog;
+import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.cluster.status.ClusterStatus.MissingSinks;
+import dev.highwater.cluster.status.ClusterStatus.Snapshot;
+import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.SinkStats;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.store.StoreException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the cluster's status in memory, so that health, metrics and the API never wait for the
+ * database. The status thread calls {@link #refresh}; any thread may read.
+ */
+public final class ClusterMonitor {
+  /** Sink reports grow with the number of sinks, so they are exchanged less often with many. */
+  private static final int SINKS_PER_SKIPPED_REFRESH = 2_000;
+
+  private final Database database;
+  private final String node;
+  private final MemberSession session;
+  private final Heartbeat heartbeat;
+  private final OwnershipCoordinator ownership;
+  private final WriteQueueStatusReader queue;
+  private final DispatchStats stats;
+  private final InstantSource clock;
+  private final MemberReportTable<NodeReport> reportTable;
+  private final UnownedDeliveryCounter unowned;
+  private final RemoteSinkBacklogs remoteBacklogs;
+  private final MissingSinkDetector missingSinkDetector;
+
+  private Map<Integer, NodeReport> reports = Map.of();
+  private @Nullable UUID self;
+  private int skippedSinkRefreshes;
+
+  private volatile NodeReport local = NodeReport.EMPTY;
+  private volatile Snapshot snapshot = Snapshot.NONE;
+  private volatile List<MissingSinks> missingSinks = List.of();
+  private volatile @Nullable String pollFailure;
+
+  ClusterMonitor(
+      Database database,
+      String node,
+      MemberSession session,
+      Heartbeat heartbeat,
+      OwnershipCoordinator ownership,
+      WriteQueueStatusReader queue,
+      DispatchStats stats,
+      UnownedDeliveryCounter unowned,
+      InstantSource clock) {
+    this.database = database;
+    this.node = node;
+    this.session = session;
+    this.heartbeat = heartbeat;
+    this.ownership = ownership;
+    this.queue = queue;
+    this.stats = stats;
+    this.clock = clock;
+    this.reportTable = new MemberReportTable<>(database, "node", NodeReport.class);
+    this.unowned = unowned;
+    this.remoteBacklogs = new RemoteSinkBacklogs(database, session, stats);
+    this.missingSinkDetector = new MissingSinkDetector(database, node, stats);
+  }
+
+  public ClusterStatus status() {
+    boolean connected = session.current() != null;
+    String trouble =
+        connected
+            ? pollFailure
+            : Objects.requireNonNullElse(session.lastFailure(), "not joined yet");
+    UnownedDeliveryCounter.Counts counts = unowned.counts();
+    return new ClusterStatus(
+        node,
+        connected,
+        trouble,
+        local,
+        snapshot,
+        counts.deliveries(),
+        counts.hooksOnlyInDatabase(),
+        missingSinks);
+  }
+
+  /** This node's commits that are not yet fsynced in its store. */
+  public long unsyncedCommits() {
+    return Math.max(0, session.position() - session.durablePosition());
+  }
+
+  /** Members that this node has revoked since startup. */
+  public long takeovers() {
+    return heartbeat.revocations();
+  }
+
+  /** Deliveries that this node has claimed from former members since startup. */
+  public long claimedDeliveries() {
+    return ownership.claimed();
+  }
+
+  RemoteSinkBacklogs remoteBacklogs() {
+    return remoteBacklogs;
+  }
+
+  void refresh() throws StoreException {
+    List<SinkStats> sinks = stats.sinks();
+    local = localReport(sinks);
+    Membership membership = session.current();
+    try {
+      if (membership != null) {
+        self = membership.id();
+        reports = reportTable.exchange(membership.number(), local);
+      }
+      // Also when not joined: reads still work while commits wait for a missing standby.
+      snapshot = database.transaction(this::readSnapshot);
+      if (membership != null) {
+
+        refreshSinks(membership.number(), sinks.size());
+      }
+      pollFailure = null;
+    } catch (StoreException e) {
+      pollFailure = e.getMessage();
+      throw e;
+    }
+  }
+
+  private NodeReport localReport(List<SinkStats> sinks) throws StoreException {
+    LocalClusterBacklog backlog = ownership.backlog();
+    return new NodeReport(
+        queue.status().drain() != null,
+        !ownership.isReconciled(),
+        sinks.stream().mapToLong(SinkStats::pending).sum(),
+        sinks.stream().mapToLong(SinkStats::deadLetters).sum(),
+        backlog.unreplicated(),
+        backlog.outbox(),
+        backlog.standby());
+  }
+
+  private Snapshot readSnapshot(Transaction transaction) throws SQLException {
+    return new Snapshot(
+        Instant.ofEpochMilli(clock.millis()),
+        ClusterStatusQueries.members(transaction, self, reports),
+        ClusterStatusQueries.takeovers(transaction),
+        ClusterStatusQueries.leases(transaction),
+        ClusterStatusQueries.synchronousStandby(transaction));
+  }
+
+  private void refreshSinks(int member, int sinks) throws StoreException {
+    if (skippedSinkRefreshes++ < sinks / SINKS_PER_SKIPPED_REFRESH) {
+      return;
+    }
+    skippedSinkRefreshes = 0;
+    remoteBacklogs.refresh(member, unowned.counts().bySink());
+    missingSinks = missingSinkDetector.detect(member, unowned.counts().bySink());
+  }
+}

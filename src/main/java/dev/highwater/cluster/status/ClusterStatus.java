@@ -1,0 +1,104 @@
+package dev.highwater.cluster.status;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster as one node last saw it. Every list has at most {@link #MAX_LISTED} entries.
+ *
+ * @param node this node's label
+ * @param trouble why this node is not joined or cannot read the status; null if all is well
+ * @param local this node's own counts, current even during an outage
+ * @param unownedDeliveries pending deliveries and dead letters that no live member owns
+ * @param hooksOnlyInDatabase unfinished hooks that no live member is known to have fsynced
+ */
+public record ClusterStatus(
+    String node,
+    boolean connected,
+    @Nullable String trouble,
+    NodeReport local,
+    Snapshot database,
+    long unownedDeliveries,
+    long hooksOnlyInDatabase,
+    List<MissingSinks> missingSinks) {
+
+  static final int MAX_LISTED = 100;
+
+  /**
+   * The result of one poll of the database.
+   *
+   * @param at null before the first
+   */
+  public record Snapshot(
+      @Nullable Instant at,
+      List<Member> members,
+      List<Takeover> takeovers,
+      List<Lease> leases,
+      StandbyState synchronousStandby) {
+    static final Snapshot NONE =
+        new Snapshot(null, List.of(), List.of(), List.of(), StandbyState.UNKNOWN);
+  }
+
+  /** A member's state, for display only. */
+  public enum MemberState {
+    LIVE,
+    /** No heartbeat for half of its {@code takeover-after}. */
+    SILENT,
+    DRAINING,
+    LEFT,
+    TAKEN_OVER
+  }
+
+  /** Whether the database's commits wait for a standby. */
+  public enum StandbyState {
+    CONNECTED,
+    /** One is configured but not connected, so commits hang. */
+    DISCONNECTED,
+    NONE,
+    /** The database has not been reached yet. */
+    UNKNOWN
+  }
+
+  /**
+   * A current or former member.
+   *
+   * @param unsyncedCommits its transactions that it has not yet reported as fsynced
+   */
+  public record Member(
+      UUID id,
+      String name,
+      boolean self,
+      MemberState state,
+      Instant seenAt,
+      long unsyncedCommits,
+      long leases,
+      NodeReport report) {}
+
+  /** The revocation of a member by a peer. */
+  public record Takeover(String member, String by, Instant at) {}
+
+  /** An ordered sink and the member that delivers to it. */
+  public record Lease(String sink, String member) {}
+
+  /** Sinks that a member lacks although a peer has them or deliveries wait for them. */
+  public record MissingSinks(String member, int count, List<String> examples) {}
+
+  public long count(MemberState state) {
+    return database.members().stream().filter(member -> member.state() == state).count();
+  }
+
+  /** Hooks that the database lacks, as far as members have reported them. */
+  public long hooksOnlyOnNodes() {
+    return local.unreplicated()
+        + database.members().stream()
+            .filter(member -> !member.self())
+            .mapToLong(member -> member.report().unreplicated())
+            .sum();
+  }
+
+  public long singleCopyHooks() {
+    return hooksOnlyOnNodes() + hooksOnlyInDatabase;
+  }
+}

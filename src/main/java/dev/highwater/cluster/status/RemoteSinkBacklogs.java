@@ -1,0 +1,78 @@
+package dev.highwater.cluster.status;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.SinkStats;
+import dev.highwater.store.StoreException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The part of each sink's backlog that is not on this node: at other live members, or unowned in
+ * the database. Empty while this node is not joined, so that stale counts reject no hooks.
+ *
+ * <p>The status thread calls {@link #refresh}. Any thread may read, without blocking.
+ */
+public final class RemoteSinkBacklogs {
+  private static final int MAX_REPORTED_SINKS = 20_000;
+
+  private final MemberSession session;
+  private final DispatchStats stats;
+  private final MemberReportTable<Report> reports;
+  private volatile Map<String, SinkBacklog> bySink = Map.of();
+
+  /** A member's sinks that have a backlog or an open breaker, by path. Stored as JSON. */
+  record Report(Map<String, SinkBacklog> sinks) {}
+
+  RemoteSinkBacklogs(Database database, MemberSession session, DispatchStats stats) {
+    this.session = session;
+    this.stats = stats;
+    this.reports = new MemberReportTable<>(database, "backlog", Report.class);
+  }
+
+  public SinkBacklog of(SinkStats sink) {
+    return current().getOrDefault(SinkPath.of(sink.source(), sink.sink()), SinkBacklog.EMPTY);
+  }
+
+  /** The sum over all sinks, including those that this node lacks. */
+  public SinkBacklog total() {
+    return current().values().stream().reduce(SinkBacklog.EMPTY, SinkBacklog::plus);
+  }
+
+  private Map<String, SinkBacklog> current() {
+    return session.current() == null ? Map.of() : bySink;
+  }
+
+  void refresh(int self, Map<String, SinkBacklog> unowned) throws StoreException {
+    Map<String, SinkBacklog> sums = new HashMap<>(unowned);
+    reports
+        .exchange(self, localReport())
+        .forEach(
+            (member, report) -> {
+              if (member != self) {
+                report
+                    .sinks()
+                    .forEach((path, backlog) -> sums.merge(path, backlog, SinkBacklog::plus));
+              }
+            });
+    bySink = sums;
+  }
+
+  private Report localReport() {
+    return new Report(
+        stats.sinks().stream()
+            .map(sink -> Map.entry(sink, SinkBacklog.of(sink)))
+            .filter(entry -> entry.getValue().worthReporting())
+            .sorted(
+                Map.Entry.comparingByValue(Comparator.comparingLong(SinkBacklog::rows).reversed()))
+            .limit(MAX_REPORTED_SINKS)
+            .collect(
+                Collectors.toMap(
+                    entry -> SinkPath.of(entry.getKey().source(), entry.getKey().sink()),
+                    entry -> entry.getValue().withShortReason())));
+  }
+}

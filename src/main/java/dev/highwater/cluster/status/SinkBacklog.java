@@ -1,0 +1,104 @@
+package dev.highwater.cluster.status;
+
+import dev.highwater.dispatch.BreakerStatus;
+import dev.highwater.dispatch.SinkStats;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sink's backlog and delivery state on one node, or summed over several. Stored as JSON in
+ * reports, so component names must not change. See {@link SinkStats} for their meaning.
+ */
+public record SinkBacklog(
+    long pending,
+    long pendingBytes,
+    long deadLetters,
+    long deadLetterBytes,
+    int inFlight,
+    OptionalLong oldestDue,
+    BreakerStatus breaker,
+    SinkStats.@Nullable Failure lastFailure,
+    boolean failing) {
+
+  public static final SinkBacklog EMPTY = waiting(0, 0, OptionalLong.empty());
+
+  private static final int MAX_REPORTED_REASON = 200;
+
+  /** This node's share. */
+  public static SinkBacklog of(SinkStats sink) {
+    return new SinkBacklog(
+        sink.pending(),
+        sink.pendingBytes(),
+        sink.deadLetters(),
+        sink.deadLetterBytes(),
+        sink.inFlight(),
+        sink.oldestDue(),
+        sink.breaker(),
+        sink.lastFailure(),
+        sink.isFailing());
+  }
+
+  static SinkBacklog waiting(long rows, long bytes, OptionalLong oldestDue) {
+    return new SinkBacklog(rows, bytes, 0, 0, 0, oldestDue, BreakerStatus.NEVER_OPEN, null, false);
+  }
+
+  static SinkBacklog dead(long rows, long bytes) {
+    return new SinkBacklog(
+        0, 0, rows, bytes, 0, OptionalLong.empty(), BreakerStatus.NEVER_OPEN, null, false);
+  }
+
+  /** Adds the counts, and keeps the oldest due time, the worse breaker and the later failure. */
+  public SinkBacklog plus(SinkBacklog other) {
+    return new SinkBacklog(
+        pending + other.pending,
+        pendingBytes + other.pendingBytes,
+        deadLetters + other.deadLetters,
+        deadLetterBytes + other.deadLetterBytes,
+        inFlight + other.inFlight,
+        other.oldestDue.orElse(Long.MAX_VALUE) < oldestDue.orElse(Long.MAX_VALUE)
+            ? other.oldestDue
+            : oldestDue,
+        other.breakerSeverity() > breakerSeverity() ? other.breaker : breaker,
+        other.failedAt() > failedAt() ? other.lastFailure : lastFailure,
+        failing || other.failing);
+  }
+
+  long rows() {
+    return pending + deadLetters;
+  }
+
+  boolean worthReporting() {
+    return rows() > 0 || breaker.state() != BreakerStatus.State.CLOSED;
+  }
+
+  SinkBacklog withShortReason() {
+    if (lastFailure == null || lastFailure.reason().length() <= MAX_REPORTED_REASON) {
+      return this;
+    }
+    var failure =
+        new SinkStats.Failure(
+            lastFailure.at(), lastFailure.reason().substring(0, MAX_REPORTED_REASON));
+    return new SinkBacklog(
+        pending,
+        pendingBytes,
+        deadLetters,
+        deadLetterBytes,
+        inFlight,
+        oldestDue,
+        breaker,
+        failure,
+        failing);
+  }
+
+  private int breakerSeverity() {
+    return switch (breaker.state()) {
+      case CLOSED -> 0;
+      case HALF_OPEN -> 1;
+      case OPEN -> 2;
+    };
+  }
+
+  private long failedAt() {
+    return lastFailure == null ? Long.MIN_VALUE : lastFailure.at();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.highwater.operator.console;
+
+import dev.highwater.cluster.status.ActivityCountExchange;
+import dev.highwater.cluster.status.ActivityCountExchange.Count;
+import dev.highwater.operator.console.ActivityCountsSnapshot.EventType;
+import dev.highwater.operator.console.ActivityCountsSnapshot.Series;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Adds the other members' events to this node's. Confined to the poller's thread. */
+final class PeerActivity {
+  private final ActivityCountExchange exchange;
+  private final Map<Series, Long> totalsSinceSample = new HashMap<>();
+
+  PeerActivity(ActivityCountExchange exchange) {
+    this.exchange = exchange;
+  }
+
+  /** Sends this node's new events to the peers, and returns them together with theirs. */
+  Map<Series, Long> share(Map<Series, Long> local) {
+    List<Count> counts = new ArrayList<>();
+    SseEventBatch.bounded(local)
+        .forEach(
+            (series, count) ->
+                counts.add(
+                    new Count(
+                        series.type().name(),
+                        series.tenant(),
+                        series.source(),
+                        series.sink(),
+                        count)));
+    exchange.send(counts);
+    Map<Series, Long> all = new HashMap<>(local);
+    for (Count peer : exchange.receive()) {
+      // Skips events that only a newer release knows.
+      for (EventType type : EventType.values()) {
+        if (type.name().equals(peer.event())) {
+          all.merge(
+              new Series(type, peer.tenant(), peer.source(), peer.sink()), peer.count(), Long::sum);
+          totalsSinceSample.merge(Series.totalOf(type), peer.count(), Long::sum);
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Returns the peers' totals since the previous call. */
+  Map<Series, Long> takeTotals() {
+    Map<Series, Long> totals = Map.copyOf(totalsSinceSample);
+    totalsSinceSample.clear();
+    return totals;
+  }
+}

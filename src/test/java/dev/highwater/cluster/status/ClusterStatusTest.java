@@ -1,0 +1,169 @@
+package dev.highwater.cluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cli.CliRunner;
+import dev.highwater.cluster.TestCluster;
+import dev.highwater.cluster.TestNode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** What operators see of running nodes. */
+class ClusterStatusTest {
+  @Test
+  void aNodeWithoutTrafficShowsItsPeersBacklogAndProbesItsBreaker() {
+    var cluster = TestCluster.shared();
+    TestNode a = cluster.a();
+    TestNode b = cluster.b();
+    cluster.consumer().respondWith("status-breaker", 503);
+    a.api()
+        .post(
+            "/api/v1/tenants/default/sources/status-breaker",
+            """
+        {"type":"none","sinks":[{"name":"out","type":"http","url":"%s",
+          "retry":{"base":"100ms"},"breaker":{"failures":1,"wait":"1h"}}]}"""
+                .formatted(cluster.consumer().url("status-breaker")))
+        .is(201);
+    String id = a.send("status-breaker", "12345");
+
+    eventually(
+        () -> {
+          JsonNode sink =
+              b.api()
+                  .get("/api/v1/sinks?troubled=true&source=status-breaker")
+                  .json()
+                  .at("/items/0");
+          assertThat(sink.at("/breaker/state").asString("")).isEqualTo("open");
+          assertThat(sink.path("pending").asLong()).isEqualTo(1);
+          assertThat(sink.path("pendingBytes").asLong()).isEqualTo(5);
+          assertThat(sink.at("/lastFailure/why").asString("")).contains("503");
+        });
+
+    cluster.consumer().respondWith("status-breaker", 204);
+    b.api().post("/api/v1/sinks/default/status-breaker/out/try", null).is(202);
+    cluster.consumer().awaitDelivery(id);
+  }
+
+  @Test
+  void eventsOfOneNodeAreStreamedAtTheOther() throws Exception {
+    var cluster = TestCluster.shared();
+    var events =
+        HttpRequest.newBuilder(
+                URI.create("http://localhost:" + cluster.b().operatorPort() + "/api/v1/events"))
+            .build();
+    String source = "status-events";
+    cluster
+        .a()
+        .api()
+        .post(
+            "/api/v1/tenants/default/sources/" + source,
+            "{\"type\":\"none\",\"sinks\":[{\"name\":\"out\",\"type\":\"log\"}]}")
+        .is(201);
+    try (var client = HttpClient.newHttpClient();
+        var lines = client.send(events, HttpResponse.BodyHandlers.ofLines()).body()) {
+      var seen =
+          CompletableFuture.supplyAsync(
+              () -> lines.anyMatch(line -> line.contains(source)), Thread::startVirtualThread);
+      eventually(
+          () -> {
+            cluster.a().send(source, "{}");
+            assertThat(seen).isCompletedWithValue(true);
+          });
+    }
+  }
+
+  @Test
+  void anOutageAndATakeoverAreVisibleOnBothSidesAndBacklogLimitsStillHold() {
+    try (var cluster = new TestCluster("highwater.dispatch.max-backlog=3")) {
+      cluster.consumer().respondWith("extra", 503);
+      cluster.consumer().respondWith("ordered", 503);
+      TestNode a =
+          cluster
+              .a()
+              .set(cluster.source("extra"))
+              .set("highwater.sources.extra.on-outage=local")
+              .start();
+      TestNode b = cluster.b().start();
+      a.send("extra", "{}");
+      // Only one of them holds the lease, and with it the backlog.
+      for (TestNode node : List.of(a, b)) {
+        eventually(() -> node.post("ordered", "{}").problem(503, "backlog_full"));
+      }
+      eventually(
+          () -> {
+            assertThat(status(b))
+                .containsPattern("a +live")
+                .contains(
+                    "b (this node)",
+                    "Sinks missing at b: default/extra/out",
+                    "Synchronous standby: none");
+            assertThat(
+                    b.api().get("/api/v1/cluster").json().path("leases").findValuesAsString("sink"))
+                .containsExactly("default/ordered/out");
+            assertThat(metrics(b))
+                .contains(
+                    "highwater_cluster_single_copy_hooks 0.0",
+                    "highwater_cluster_members{state=\"live\"} 2.0");
+          });
+
+      a.proxy().cut();
+      eventually(() -> assertThat(metrics(a)).contains("highwater_cluster_connected 0.0"));
+      a.send("extra", "{}");
+      eventually(
+          () ->
+              assertThat(a.health("cluster").at("/details/unreplicatedHooks").asLong())
+                  .isEqualTo(1));
+      assertThat(status(a)).contains("Not connected", "1 only on a node");
+      List.of("/readyz", "/livez", "/actuator/health").forEach(path -> a.api().get(path).is(200));
+      assertThat(
+              a.api()
+                  .post("/api/v1/sinks/default/extra/out/try", null)
+                  .problem(503, "store_unavailable"))
+          .contains("Only this node");
+      eventually(
+          () ->
+              assertThat(status(b))
+                  .containsPattern("a +taken-over")
+                  .contains("Last takeover: a by b", ", 1 only in the database"));
+      assertThat(b.health("cluster").at("/details/lastTakeover/member").asString()).isEqualTo("a");
+
+      a.proxy().restore();
+      eventually(
+          () ->
+              assertThat(status(b))
+                  .containsPattern("a +live")
+                  .contains("Last takeover:", ": 0 only on a node, 0 only in the database"));
+    }
+  }
+
+  private static String metrics(TestNode node) {
+    return node.api().get("/actuator/prometheus").body();
+  }
+
+  private static String status(TestNode node) {
+    var out = new StringWriter();
+    var writer = new PrintWriter(out);
+    new CliRunner(Clock.systemUTC())
+        .run(
+            new String[] {"status", "--url=http://localhost:" + node.operatorPort()},
+            writer,
+            writer);
+    return out.toString();
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await().atMost(Duration.ofSeconds(90)).untilAsserted(assertion);
+  }
+}
