@@ -91,18 +91,11 @@ public final class HighwaterProcess implements AutoCloseable {
   /** Starts it and does not wait. */
   public static HighwaterProcess launch(
       Path home, Map<String, String> environment, String... arguments) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     // Not *.log: injected faults use that suffix to target the write-ahead log.
     Path output = Files.createTempFile(home, "output", ".txt");
     var builder =
-        new ProcessBuilder(
-                java,
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xshare:auto",
-                "-jar",
-                System.getProperty("test.jar"))
+        new ProcessBuilder(PreparedJar.command())
             .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
