@@ -120,6 +120,8 @@ final class HookUploader {
   List<Hook.Content> upload(
       Transaction transaction, Membership member, long position, List<Hook> hooks)
       throws SQLException, StoreException {
+    // Members upload in turns, since several may hold the same hook.
+    transaction.update("SELECT pg_advisory_xact_lock('hw_hook'::regclass::integer, 0)");
     List<Hook.Content> contents = hooks.stream().map(Hook::content).toList();
     Set<HookId> erased = updates.tombstones().erasedAmong(transaction, contents);
     long purgedBefore =
