@@ -112,7 +112,8 @@ encryption:
 {{- fail (printf "each pod needs its own config.highwater.%s.to: end it with /${POD_NAME}" $kind) }}
 {{- end }}
 {{- end }}
-wal: dual
+{{- /* The last pod leaves with wal: local and the cluster settings. */}}
+wal: {{ dig "highwater" "wal" "dual" .Values.config }}
 cluster:
   url: {{ $cluster.url | default (printf "file:/etc/highwater/database/%s" $cluster.urlKey) | quote }}
   {{- with $cluster.username }}

@@ -50,6 +50,12 @@ class ChartClusterTest {
   }
 
   @Test
+  void lastPodCanReturnToWalLocalWithTheClusterSettings() {
+    assertThat(settingsOf(render(Map.of("config.highwater.wal", "local"))))
+        .contains("wal: local", "url: jdbc:");
+  }
+
+  @Test
   void keepsTheKeysAfterLeavingTheCluster() {
     assertThat(settingsOf(render(Map.of("cluster.enabled", "false"))))
         .contains("encryption/key")
