@@ -14,7 +14,6 @@ CREATE TABLE hw_state_head (
   singleton boolean PRIMARY KEY DEFAULT true CHECK (singleton),
   change bigint NOT NULL DEFAULT 0
 );
-INSERT INTO hw_state_head DEFAULT VALUES;
 
 CREATE TABLE hw_state (
   -- tenant/source, a tenant, or empty.
@@ -61,9 +60,10 @@ CREATE TABLE hw_audit_count (
   pool integer NOT NULL,
   caller bigint NOT NULL,
   entries integer NOT NULL,
+  oldest bigint,
   PRIMARY KEY (pool, caller)
 );
-CREATE INDEX hw_audit_count_by_size ON hw_audit_count (pool, entries);
+CREATE INDEX hw_audit_count_by_size ON hw_audit_count (pool, entries DESC, oldest);
 
 -- The last entry that a member uploaded, by its number in that member's store.
 CREATE TABLE hw_audit_upload (

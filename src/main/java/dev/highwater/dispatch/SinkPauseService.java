@@ -32,6 +32,13 @@ public final class SinkPauseService {
   private final SinkIds sinkIds;
   private final Dispatcher dispatcher;
   private final ReentrantLock lock = new ReentrantLock(true);
+  private volatile @Nullable Replicator replicator;
+
+  /** Pauses or resumes a sink on every node of a cluster. */
+  @FunctionalInterface
+  public interface Replicator {
+    Outcome setPaused(SourceRef source, String sink, boolean paused);
+  }
 
   /** The result of a pause or resume. */
   public sealed interface Outcome {
@@ -78,7 +85,27 @@ public final class SinkPauseService {
     return change(source, sink, false);
   }
 
+  /** Sends all later changes through a cluster. Call before serving. */
+  public void replicateThrough(Replicator replicator) {
+    this.replicator = replicator;
+  }
+
+  /** Puts a replicated pause or resume into effect once its row is durable. */
+  public void activate(int sinkId, boolean paused) {
+    dispatcher.setPaused(sinkId, paused);
+  }
+
   private Outcome change(SourceRef source, String sink, boolean paused) {
+    Replicator cluster = replicator;
+    if (cluster == null) {
+      return changeLocally(source, sink, paused);
+    }
+    return find(source, sink) == null
+        ? new Outcome.NoSuchSink(source, sink)
+        : cluster.setPaused(source, sink, paused);
+  }
+
+  private Outcome changeLocally(SourceRef source, String sink, boolean paused) {
     lock.lock();
     try {
       SinkStats stats = find(source, sink);

@@ -1,8 +1,8 @@
 package dev.highwater.operator;
 
 import dev.highwater.operator.audit.AuditEntry;
-import dev.highwater.operator.audit.AuditLogStore;
 import dev.highwater.operator.audit.AuditPage;
+import dev.highwater.operator.audit.AuditReader;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.OpenApiName;
@@ -17,9 +17,9 @@ import org.springframework.web.bind.annotation.RestController;
 @OpenApiName("Audit")
 @RestController
 final class AuditController {
-  private final AuditLogStore log;
+  private final AuditReader log;
 
-  AuditController(AuditLogStore log) {
+  AuditController(AuditReader log) {
     this.log = log;
   }
 
@@ -30,6 +30,7 @@ final class AuditController {
    * @param address the caller's network address
    * @param path the request path, with parameters if the request succeeded
    * @param status the HTTP response status
+   * @param node the node that handled the request; only in a cluster
    */
   @OpenApiName("Audit.Entry")
   record AuditEntryView(
@@ -40,11 +41,12 @@ final class AuditController {
       @Nullable String address,
       @Nullable String method,
       @Nullable String path,
-      @Nullable Integer status) {
+      @Nullable Integer status,
+      @Nullable String node) {
     static AuditEntryView of(AuditPage.StoredEntry row) {
       AuditEntry call = row.entry();
       return call == null
-          ? new AuditEntryView(row.number(), null, null, null, null, null, null, null)
+          ? new AuditEntryView(row.number(), null, null, null, null, null, null, null, row.node())
           : new AuditEntryView(
               row.number(),
               ApiTimestamps.of(row.at()),
@@ -53,7 +55,8 @@ final class AuditController {
               call.address(),
               call.method(),
               call.path(),
-              call.status());
+              call.status(),
+              row.node());
     }
   }
 

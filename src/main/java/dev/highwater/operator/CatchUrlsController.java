@@ -7,7 +7,9 @@ import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.http.UnconfirmedMembersHeader;
 import dev.highwater.source.SourceDirectory;
+import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.catchurl.CatchUrlChangeResult;
 import dev.highwater.source.registry.catchurl.CatchUrlService;
 import dev.highwater.source.registry.catchurl.CatchUrlView;
@@ -16,6 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -33,8 +36,14 @@ final class CatchUrlsController {
   private final CatchUrlService urls;
   private final SourceDirectory sources;
   private final String basePath;
+  private final RegistryChangeLock changes;
 
-  CatchUrlsController(CatchUrlService urls, SourceDirectory sources, Environment environment) {
+  CatchUrlsController(
+      CatchUrlService urls,
+      SourceDirectory sources,
+      RegistryChangeLock changes,
+      Environment environment) {
+    this.changes = changes;
     this.urls = urls;
     this.sources = sources;
     this.basePath = BasePath.of(environment::getProperty);
@@ -80,13 +89,16 @@ final class CatchUrlsController {
   @OpenApiName("mintCatchUrls")
   @PostMapping
   @ResponseStatus(HttpStatus.CREATED)
-  RevealedUrl create(
+  ResponseEntity<RevealedUrl> create(
       @PathVariable String tenant,
       @PathVariable String source,
       @RequestBody(required = false) @Nullable CreateRequest request) {
     String label = request == null || request.label() == null ? "" : request.label();
     return switch (urls.create(TenantAndSourceNameParser.parse(tenant, source), label)) {
-      case CatchUrlChangeResult.Created(var id, var token) -> new RevealedUrl(id, pathOf(token));
+      case CatchUrlChangeResult.Created(var id, var token) ->
+          ResponseEntity.status(HttpStatus.CREATED)
+              .headers(UnconfirmedMembersHeader.of(changes.awaitMembers()))
+              .body(new RevealedUrl(id, pathOf(token)));
       case CatchUrlChangeResult.NotFound gone -> throw ConditionalRequests.noSource(tenant, source);
       case CatchUrlChangeResult.Invalid(var problem) -> throw ApiException.invalid(problem + ".");
       case CatchUrlChangeResult.LimitReached(var bound) ->
@@ -121,15 +133,19 @@ final class CatchUrlsController {
   @OpenApiName("revokeCatchUrls")
   @DeleteMapping("/{id}")
   @ResponseStatus(HttpStatus.NO_CONTENT)
-  void revoke(@PathVariable String tenant, @PathVariable String source, @PathVariable long id) {
-    switch (urls.revoke(TenantAndSourceNameParser.parse(tenant, source), id)) {
-      case CatchUrlChangeResult.Revoked revoked -> {}
+  ResponseEntity<Void> revoke(
+      @PathVariable String tenant, @PathVariable String source, @PathVariable long id) {
+    return switch (urls.revoke(TenantAndSourceNameParser.parse(tenant, source), id)) {
+      case CatchUrlChangeResult.Revoked revoked ->
+          ResponseEntity.noContent()
+              .headers(UnconfirmedMembersHeader.of(changes.awaitMembers()))
+              .build();
       case CatchUrlChangeResult.NotFound gone -> throw noUrl(source, id);
       case CatchUrlChangeResult.Refused(var refusal) -> throw ConditionalRequests.refused(refusal);
       case CatchUrlChangeResult.Invalid(var problem) -> throw ApiException.invalid(problem + ".");
       case CatchUrlChangeResult.LimitReached(var bound) -> throw ApiException.conflict(bound + ".");
       case CatchUrlChangeResult.Created minted ->
           throw new IllegalStateException("revoke returned a new catch URL");
-    }
+    };
   }
 }

@@ -3,7 +3,9 @@ package dev.highwater.operator;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.http.UnconfirmedMembersHeader;
 import dev.highwater.source.RateLimit;
+import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.limit.TenantLimitChangeResult;
 import dev.highwater.source.registry.limit.TenantRateLimitOverrides;
 import java.util.OptionalLong;
@@ -25,8 +27,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/tenants/{tenant}/rate-limit")
 final class RateLimitController {
   private final TenantRateLimitOverrides limits;
+  private final RegistryChangeLock changes;
 
-  RateLimitController(TenantRateLimitOverrides limits) {
+  RateLimitController(TenantRateLimitOverrides limits, RegistryChangeLock changes) {
+    this.changes = changes;
     this.limits = limits;
   }
 
@@ -73,7 +77,7 @@ final class RateLimitController {
       @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
       @RequestBody byte[] limit) {
     requireSuccess(limits.put(tenant, limit, expected(ifMatch)), tenant);
-    return get(tenant);
+    return UnconfirmedMembersHeader.addTo(get(tenant), changes.awaitMembers());
   }
 
   /** {@code If-Match} is optional here, because a limit is always replaced as a whole. */
@@ -90,7 +94,9 @@ final class RateLimitController {
       @PathVariable String tenant,
       @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch) {
     requireSuccess(limits.delete(tenant, expected(ifMatch)), tenant);
-    return ResponseEntity.noContent().build();
+    return ResponseEntity.noContent()
+        .headers(UnconfirmedMembersHeader.of(changes.awaitMembers()))
+        .build();
   }
 
   private static void requireSuccess(TenantLimitChangeResult outcome, String tenant) {

@@ -9,9 +9,11 @@ import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.http.UnconfirmedMembersHeader;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
+import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.SourceChangeOutcome;
 import dev.highwater.source.registry.SourcePage;
 import dev.highwater.source.registry.SourceView;
@@ -45,8 +47,11 @@ import org.springframework.web.bind.annotation.RestController;
 final class SourcesController {
   private final StoredSourceService sources;
   private final SourceDirectory directory;
+  private final RegistryChangeLock changes;
 
-  SourcesController(StoredSourceService sources, SourceDirectory directory) {
+  SourcesController(
+      StoredSourceService sources, SourceDirectory directory, RegistryChangeLock changes) {
+    this.changes = changes;
     this.sources = sources;
     this.directory = directory;
   }
@@ -159,7 +164,8 @@ final class SourcesController {
       @PathVariable String tenant, @PathVariable String source, @RequestBody byte[] settings) {
     requireSuccess(
         sources.create(TenantAndSourceNameParser.parse(tenant, source), settings), tenant, source);
-    return respond(HttpStatus.CREATED, tenant, source);
+    return UnconfirmedMembersHeader.addTo(
+        respond(HttpStatus.CREATED, tenant, source), changes.awaitMembers());
   }
 
   /**
@@ -183,7 +189,8 @@ final class SourcesController {
             expected,
             backlog == BacklogPolicy.DEAD_LETTER);
     requireSuccess(outcome, tenant, source);
-    return respond(HttpStatus.OK, tenant, source);
+    return UnconfirmedMembersHeader.addTo(
+        respond(HttpStatus.OK, tenant, source), changes.awaitMembers());
   }
 
   /** What to do with the pending deliveries of a removed sink. */
@@ -206,7 +213,9 @@ final class SourcesController {
             ConditionalRequests.expectedRevision(ifMatch),
             backlog == BacklogPolicy.DEAD_LETTER);
     requireSuccess(outcome, tenant, source);
-    return ResponseEntity.noContent().build();
+    return ResponseEntity.noContent()
+        .headers(UnconfirmedMembersHeader.of(changes.awaitMembers()))
+        .build();
   }
 
   private static void requireSuccess(SourceChangeOutcome outcome, String tenant, String source) {

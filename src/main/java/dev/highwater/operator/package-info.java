@@ -26,7 +26,9 @@
       "retention",
       "retention::archive",
       "replay",
-      "replay::deadletter"
+      "replay::deadletter",
+      "cluster",
+      "cluster::audit"
     })
 package dev.highwater.operator;
 

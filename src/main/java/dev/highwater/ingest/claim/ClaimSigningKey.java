@@ -5,13 +5,17 @@ import dev.highwater.queue.WatermarkSnapshot;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Cursor;
+import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.ClaimSigningKeyValue;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.SharedStateKey;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -20,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The key that signs claim tokens, loaded or created on first use. It is used only once durable and
- * is never replaced, which would invalidate every issued URL.
+ * is never replaced, which would invalidate every issued URL. Keys shared by a cluster verify too,
+ * and the first of them signs on a node without its own.
  *
  * <p>Thread-safe. One lock covers loading and the fsync of a new key; later calls take none. A
  * reader can therefore meet a non-durable key only while the queue is fenced, and then the read
  * fails.
  */
-final class ClaimSigningKey {
+public final class ClaimSigningKey {
   private static final int KEY_BYTES = 32;
 
   private final Store store;
@@ -57,17 +62,18 @@ final class ClaimSigningKey {
    * @throws dev.highwater.store.codec.UnreadableValueException if the key is corrupt
    */
   @Nullable ClaimTokenCodec find() throws StoreException {
-    if (tokens != null || isMissing) {
-      return tokens;
+    ClaimTokenCodec loaded = tokens;
+    if (loaded != null || isMissing) {
+      return loaded;
     }
     lock.lock();
     try {
       if (tokens == null && !isMissing) {
-        byte[] stored = read();
-        if (stored == null) {
+        List<byte[]> keys = read();
+        if (keys.isEmpty()) {
           isMissing = true;
         } else {
-          tokens = new ClaimTokenCodec(ClaimSigningKeyValue.decode(stored).key());
+          tokens = new ClaimTokenCodec(keys);
         }
       }
       return tokens;
@@ -89,7 +95,7 @@ final class ClaimSigningKey {
     }
     lock.lock();
     try {
-      ClaimTokenCodec created = tokens;
+      ClaimTokenCodec created = find();
       if (created == null) {
         created = create();
         tokens = created;
@@ -100,23 +106,52 @@ final class ClaimSigningKey {
     }
   }
 
-  private byte @Nullable [] read() throws StoreException {
+  /** Has the keys loaded again, after a shared one was stored. */
+  public void invalidate() {
+    lock.lock();
+    try {
+      isMissing = false;
+      tokens = null;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Generates a key without storing it. */
+  public static ClaimSigningKeyValue generate() {
+    byte[] key = new byte[KEY_BYTES];
+    new SecureRandom().nextBytes(key);
+    return new ClaimSigningKeyValue(key);
+  }
+
+  private List<byte[]> read() throws StoreException {
     WatermarkSnapshot before = marks.get();
-    byte[] stored;
-    try (StoreLease lease = store.lease()) {
-      stored = lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.claimKey());
+    List<byte[]> stored = new ArrayList<>();
+    try (StoreLease lease = store.lease();
+        Cursor shared =
+            lease.scan(
+                ColumnFamily.DEFAULT,
+                SharedStateKey.claimKey(""),
+                SharedStateKey.afterClaimKeys(),
+                Direction.FORWARD)) {
+      byte[] own = lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.claimKey());
+      if (own != null) {
+        stored.add(own);
+      }
+      while (shared.next()) {
+        stored.add(shared.value());
+      }
     }
     if (before.fenced() || marks.get().epoch() != before.epoch()) {
       throw new StoreUnavailableException("the queue is fenced");
     }
-    return stored;
+    return stored.stream().map(row -> ClaimSigningKeyValue.decode(row).key()).toList();
   }
 
   private ClaimTokenCodec create() throws StoreException {
-    byte[] key = new byte[KEY_BYTES];
-    new SecureRandom().nextBytes(key);
-    return switch (queue.apply(new CreateKey(new ClaimSigningKeyValue(key)))) {
-      case WriteCommandResult.Done done -> new ClaimTokenCodec(key);
+    ClaimSigningKeyValue value = generate();
+    return switch (queue.apply(new CreateKey(value))) {
+      case WriteCommandResult.Done done -> new ClaimTokenCodec(List.of(value.key()));
       case WriteCommandResult.HookAccepted brought ->
           throw new IllegalStateException(
               "creating the claim signing key unexpectedly stored a hook");

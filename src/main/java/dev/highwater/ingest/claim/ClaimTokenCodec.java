@@ -6,29 +6,31 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and verifies claim tokens: a hook id and its HMAC-SHA256 as 64 base64url characters. Each
- * hook has exactly one token. Immutable.
+ * hook has one token per key. Immutable.
  */
 final class ClaimTokenCodec {
   private static final String ALGORITHM = "HmacSHA256";
   private static final int LENGTH = 64;
   private static final int ID_BYTES = 16;
 
-  private final SecretKeySpec key;
+  private final List<SecretKeySpec> keys;
 
-  ClaimTokenCodec(byte[] key) {
-    this.key = new SecretKeySpec(key, ALGORITHM);
+  /** The first key signs, and all verify. */
+  ClaimTokenCodec(List<byte[]> keys) {
+    this.keys = keys.stream().map(key -> new SecretKeySpec(key, ALGORITHM)).toList();
   }
 
   String encode(HookId id) {
     byte[] idBytes = ByteBuffer.allocate(ID_BYTES).putLong(id.high()).putLong(id.low()).array();
     byte[] token = Arrays.copyOf(idBytes, ID_BYTES + 32);
-    System.arraycopy(sign(idBytes), 0, token, ID_BYTES, 32);
+    System.arraycopy(sign(keys.getFirst(), idBytes), 0, token, ID_BYTES, 32);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
   }
 
@@ -44,14 +46,15 @@ final class ClaimTokenCodec {
       return null;
     }
     byte[] idBytes = Arrays.copyOf(bytes, ID_BYTES);
-    if (!MessageDigest.isEqual(sign(idBytes), Arrays.copyOfRange(bytes, ID_BYTES, bytes.length))) {
+    byte[] signature = Arrays.copyOfRange(bytes, ID_BYTES, bytes.length);
+    if (keys.stream().noneMatch(key -> MessageDigest.isEqual(sign(key, idBytes), signature))) {
       return null;
     }
     ByteBuffer id = ByteBuffer.wrap(idBytes);
     return new HookId(id.getLong(), id.getLong());
   }
 
-  private byte[] sign(byte[] idBytes) {
+  private static byte[] sign(SecretKeySpec key, byte[] idBytes) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(key);

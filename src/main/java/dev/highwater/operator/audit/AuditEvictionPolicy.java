@@ -73,6 +73,20 @@ final class AuditEvictionPolicy {
     return new AuditIndexKey(id, share.caller(), share.numbers().getFirst());
   }
 
+  /** Visits the entries in an inclusive range of numbers. Cheapest for the newest ones. */
+  void forEachBetween(long first, long last, Consumer<AuditIndexKey> visitor) {
+    for (Share share : byCaller.values()) {
+      for (long number : share.numbers().reversed()) {
+        if (number < first) {
+          break;
+        }
+        if (number <= last) {
+          visitor.accept(new AuditIndexKey(id, share.caller(), number));
+        }
+      }
+    }
+  }
+
   void add(long caller, long number) {
     update(caller, numbers -> numbers.addLast(number));
     size++;

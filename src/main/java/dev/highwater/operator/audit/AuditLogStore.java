@@ -2,6 +2,7 @@ package dev.highwater.operator.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.cluster.audit.LocalAuditLog;
 import dev.highwater.operator.audit.AuditPage.StoredEntry;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.WriteCommandResult;
@@ -15,11 +16,16 @@ import dev.highwater.store.codec.AuditIndexKey;
 import dev.highwater.store.codec.AuditValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores and pages audit entries, each under 2 KiB. {@link AuditQuotas} and {@link
@@ -28,9 +34,10 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>Thread-safe, but recording waits for an fsync and must not run on the writer or syncer thread.
  */
-public final class AuditLogStore implements AuditRecorder {
+public final class AuditLogStore implements AuditRecorder, AuditReader, LocalAuditLog {
   private final Store store;
   private final WriterService writer;
+  private final AuditQuotas quotas;
   private final List<AuditEvictionPolicy> pools = new ArrayList<>();
 
   /** Held until an entry is durable, so the pools never reflect a write that a fence undoes. */
@@ -43,6 +50,7 @@ public final class AuditLogStore implements AuditRecorder {
   AuditLogStore(Store store, WriterService writer, AuditQuotas quotas) throws StoreException {
     this.store = store;
     this.writer = writer;
+    this.quotas = quotas;
     try (StoreLease lease = store.lease()) {
       durable = new AtomicLong(AppendAuditEntryWriteCommand.newest(lease));
       for (int id = 0; id < AuditQuotas.POOLS; id++) {
@@ -88,12 +96,7 @@ public final class AuditLogStore implements AuditRecorder {
     };
   }
 
-  /**
-   * A page of entries, newest first.
-   *
-   * @param before the exclusive upper bound of entry numbers
-   * @throws StoreException if the read fails, which is never reported as an empty page
-   */
+  @Override
   public AuditPage page(long before, int limit) throws StoreException {
     List<StoredEntry> rows = new ArrayList<>();
     long end = Math.min(before, durable.get() + 1);
@@ -105,13 +108,62 @@ public final class AuditLogStore implements AuditRecorder {
         if (rows.size() == limit) {
           return new AuditPage(rows, OptionalLong.of(rows.getLast().number()));
         }
-        rows.add(read(AuditValue.numberOf(cursor.key()), cursor.value()));
+        rows.add(read(AuditValue.numberOf(cursor.key()), cursor.value(), null));
       }
     }
     return new AuditPage(rows, OptionalLong.empty());
   }
 
-  private static StoredEntry read(long number, byte[] stored) {
+  @Override
+  public long newest() {
+    return durable.get();
+  }
+
+  @Override
+  public List<Row> readFrom(long number, int limit) throws StoreException {
+    NavigableMap<Long, byte[]> values = new TreeMap<>();
+    Map<Long, AuditIndexKey> keys = new HashMap<>();
+    lock.lock();
+    try (StoreLease lease = store.lease();
+        Cursor cursor =
+            lease.scan(
+                ColumnFamily.DEFAULT,
+                AuditValue.key(number),
+                AuditValue.key(Long.MAX_VALUE),
+                Direction.FORWARD)) {
+      while (values.size() < limit
+          && cursor.next()
+          && AuditValue.numberOf(cursor.key()) <= durable.get()) {
+        values.put(AuditValue.numberOf(cursor.key()), cursor.value());
+      }
+      if (!values.isEmpty()) {
+        pools.forEach(
+            pool ->
+                pool.forEachBetween(
+                    values.firstKey(), values.lastKey(), key -> keys.put(key.number(), key)));
+      }
+    } finally {
+      lock.unlock();
+    }
+    List<Row> rows = new ArrayList<>();
+    values.forEach(
+        (found, value) ->
+            rows.add(
+                new Row(keys.getOrDefault(found, new AuditIndexKey(NO_POOL, 0, found)), value)));
+    return rows;
+  }
+
+  @Override
+  public int quotaIn(int pool) {
+    return quotas.quotaIn(pool);
+  }
+
+  @Override
+  public int capacityOf(int pool) {
+    return quotas.quotaIn(pool) * AuditEvictionPolicy.MAX_QUOTAS;
+  }
+
+  static StoredEntry read(long number, byte[] stored, @Nullable String node) {
     try {
       AuditValue value = AuditValue.decode("audit entry " + number, stored);
       var entry =
@@ -122,10 +174,10 @@ public final class AuditLogStore implements AuditRecorder {
               value.method(),
               value.path(),
               value.status());
-      return new StoredEntry(number, value.at(), entry);
+      return new StoredEntry(number, value.at(), entry, node);
     } catch (UnreadableValueException e) {
       // List the corrupt entry as such, and keep reading the others.
-      return new StoredEntry(number, 0, null);
+      return new StoredEntry(number, 0, null, node);
     }
   }
 }

@@ -20,6 +20,8 @@ public record AuditPage(List<StoredEntry> rows, OptionalLong next) {
    * @param number increases with each entry
    * @param at when the call ended, in Unix milliseconds; 0 if corrupt
    * @param entry null if corrupt
+   * @param node the node that recorded it; null without a cluster
    */
-  public record StoredEntry(long number, long at, @Nullable AuditEntry entry) {}
+  public record StoredEntry(
+      long number, long at, @Nullable AuditEntry entry, @Nullable String node) {}
 }

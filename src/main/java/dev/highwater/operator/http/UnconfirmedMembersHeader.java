@@ -6,6 +6,7 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.ResponseEntity;
 
 /** Names the cluster members that have not confirmed a change. A 204 has no body for them. */
 public final class UnconfirmedMembersHeader {
@@ -24,5 +25,12 @@ public final class UnconfirmedMembersHeader {
               .collect(Collectors.joining(", ")));
     }
     return headers;
+  }
+
+  public static <T> ResponseEntity<T> addTo(ResponseEntity<T> response, List<String> members) {
+    return ResponseEntity.status(response.getStatusCode())
+        .headers(response.getHeaders())
+        .headers(of(members))
+        .body(response.getBody());
   }
 }

@@ -45,6 +45,11 @@ final class DeleteSourceWriteCommand extends TypedRejectionWriteCommand<SourceCh
   }
 
   @Override
+  public String scope() {
+    return source.toString();
+  }
+
+  @Override
   public List<Change> decide(StoreLease view, long at)
       throws StoreException, RejectedCommandException {
     byte[] key = RegistryKeyCodec.storedSource(source);
@@ -75,6 +80,15 @@ final class DeleteSourceWriteCommand extends TypedRejectionWriteCommand<SourceCh
       }
     }
     return changes;
+  }
+
+  @Override
+  public void checkClusterBacklog(Map<String, Long> pending, boolean deleted)
+      throws RejectedCommandException {
+    long rows = pending.values().stream().mapToLong(Long::longValue).sum();
+    if (rows > 0 && !deadLetter) {
+      throw reject(new HasBacklog(rows));
+    }
   }
 
   /** The removed sinks' ids by name. Valid only after success. */

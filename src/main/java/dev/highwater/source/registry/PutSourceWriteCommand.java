@@ -63,6 +63,11 @@ final class PutSourceWriteCommand extends TypedRejectionWriteCommand<SourceChang
   }
 
   @Override
+  public String scope() {
+    return request.source().toString();
+  }
+
+  @Override
   public List<Change> decide(StoreLease view, long at)
       throws StoreException, RejectedCommandException {
     byte[] key = RegistryKeyCodec.storedSource(request.source());
@@ -112,6 +117,24 @@ final class PutSourceWriteCommand extends TypedRejectionWriteCommand<SourceChang
     if (request.expected().isPresent() && removal.rows() > 0 && !request.deadLetter()) {
       throw reject(new HasBacklog(removal.rows()));
     }
+  }
+
+  @Override
+  public void checkClusterBacklog(Map<String, Long> pending, boolean deleted)
+      throws RejectedCommandException {
+    long removing = 0;
+    long returning = 0;
+    for (Map.Entry<String, Long> sink : pending.entrySet()) {
+      boolean kept = request.sinks().contains(sink.getKey());
+      boolean alreadyRemoved =
+          !request.former().isEmpty() && !request.former().contains(sink.getKey());
+      if (deleted || (kept && alreadyRemoved)) {
+        returning += sink.getValue();
+      } else if (!kept && !alreadyRemoved) {
+        removing += sink.getValue();
+      }
+    }
+    checkBacklog(new SourceChangeSinkImpact(removing, returning, Map.of()), 0);
   }
 
   private void checkLimits(StoreLease view, SinkIdTable.Allocation ids)

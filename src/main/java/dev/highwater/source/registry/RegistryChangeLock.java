@@ -5,9 +5,12 @@ import dev.highwater.hook.IntakeResult;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.store.StoreException;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs registry changes one at a time, each until it is durable and applied in memory, so memory
@@ -20,6 +23,13 @@ public final class RegistryChangeLock {
 
   private final ReentrantLock lock = new ReentrantLock(true);
   private final Function<WriteCommand, WriteCommandResult> queue;
+  private volatile @Nullable RegistryReplicator replicator;
+
+  /** Work that reads or replaces the registry's state. */
+  @FunctionalInterface
+  public interface Task<T, E extends Exception> {
+    T run() throws StoreException, E;
+  }
 
   RegistryChangeLock(WriterService writer) {
     // Uninterruptible, because a durable change must also be applied in memory.
@@ -43,8 +53,56 @@ public final class RegistryChangeLock {
     }
   }
 
+  /** Runs a task under the lock, however many callers are waiting. */
+  public <T, E extends Exception> T runExclusively(Task<T, E> task) throws StoreException, E {
+    lock.lock();
+    try {
+      return task.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Sends all later changes through a cluster. Call before serving. */
+  public void replicateThrough(RegistryReplicator replicator) {
+    this.replicator = replicator;
+  }
+
+  /**
+   * See {@link RegistryReplicator#awaitMembers}; empty without a cluster. Call without the lock.
+   */
+  public List<String> awaitMembers() {
+    RegistryReplicator cluster = replicator;
+    return cluster == null ? List.of() : cluster.awaitMembers();
+  }
+
+  /**
+   * Commits an operator's change and puts it into effect. Requires the lock.
+   *
+   * @param activation updates memory; not used in a cluster, where all nodes apply a change alike
+   * @param done builds the result of a durable change
+   */
+  public <T> T commit(
+      TypedRejectionWriteCommand<T> command,
+      Runnable activation,
+      Supplier<T> done,
+      Function<IntakeResult.Refused, T> refused) {
+    RegistryReplicator cluster = replicator;
+    WriteCommandResult result = cluster == null ? commit(command) : cluster.commit(command);
+    if (result instanceof WriteCommandResult.Refused(var refusal)) {
+      return refused.apply(refusal);
+    }
+    if (result instanceof WriteCommandResult.Rejected) {
+      return command.rejection();
+    }
+    if (cluster == null) {
+      activation.run();
+    }
+    return done.get();
+  }
+
   /** Submits a command and waits for its result. Requires the lock. */
-  public WriteCommandResult commit(WriteCommand command) {
+  WriteCommandResult commit(WriteCommand command) {
     if (!lock.isHeldByCurrentThread()) {
       throw new IllegalStateException("registry change attempted without holding the lock");
     }

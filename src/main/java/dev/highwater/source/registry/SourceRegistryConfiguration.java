@@ -16,6 +16,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
 
 /** Wires the registry of stored sources. Requires a {@link SinkInstaller} bean. */
@@ -89,6 +90,16 @@ class SourceRegistryConfiguration {
         removed,
         properties,
         wallClock);
+  }
+
+  @Bean
+  @Lazy
+  ReplicatedSourceWriter replicatedSourceWriter(
+      CombinedSourceDirectory directory,
+      SourceChangePublisher publisher,
+      StoredSourceFactory factory,
+      StoredSourceService sources) {
+    return new ReplicatedSourceWriter(directory, publisher, factory, sources);
   }
 
   @Bean

@@ -3,7 +3,6 @@ package dev.highwater.source.registry;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.rows.ConfiguredSinks;
 import dev.highwater.queue.rows.SinkIdTable;
-import dev.highwater.source.RateLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceConfigurationException;
@@ -26,7 +25,6 @@ import dev.highwater.store.codec.RemovedSinksValue;
 import dev.highwater.store.codec.StoredSourceValue;
 import dev.highwater.store.codec.TenantLimitValue;
 import dev.highwater.store.codec.UnreadableValueException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -211,13 +209,7 @@ final class SourceRegistryLoader {
   private void loadTenantLimit(byte[] key, byte[] row) {
     String tenant = RegistryKeyCodec.tenantOf(key);
     try {
-      var value = TenantLimitValue.decode("its limit", row);
-      var limit =
-          new RateLimit(
-              value.hooksPerSecond(),
-              value.bytesPerSecond(),
-              Duration.ofMillis(value.burstMillis()));
-      limits.put(tenant, new TenantRateLimitOverrides.Stored(value.revision(), limit));
+      limits.load(tenant, TenantLimitValue.decode("its limit", row));
     } catch (UnreadableValueException e) {
       log.error(
           "The stored rate limit of tenant {} is corrupt: {}. The configured limit "

@@ -1,7 +1,6 @@
 package dev.highwater.source.registry;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.queue.rows.SinkIdTable;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -151,17 +150,15 @@ public final class StoredSourceService {
                 expected,
                 deadLetter,
                 clock.millis()));
-    return switch (serializer.commit(command)) {
-      case WriteCommandResult.Refused(var refusal) -> new Refused(refusal);
-      case WriteCommandResult.Rejected rejected -> command.rejection();
-      case WriteCommandResult.Done done -> activate(candidate, command.result());
-      case WriteCommandResult.HookAccepted accepted -> activate(candidate, command.result());
-    };
+    return serializer.commit(
+        command,
+        () -> activate(candidate, command.result()),
+        () -> new Done(command.result().value().revision()),
+        Refused::new);
   }
 
   /** Puts a durable change into effect. */
-  private SourceChangeOutcome activate(
-      PreparedSource candidate, PutSourceWriteCommand.Result done) {
+  void activate(PreparedSource candidate, PutSourceWriteCommand.Result done) {
     SourceRef ref = candidate.source().ref();
     sinkIds.register(done.ids());
     sinkIds.register(SourceChangeSinkImpact.idsOf(ref, done.removed()));
@@ -183,7 +180,6 @@ public final class StoredSourceService {
           "source " + ref + " is stored, but its sinks could not be started", e);
     }
     publisher.publish(ref, entry);
-    return new Done(value.revision());
   }
 
   /** The limit that the change would exceed, or null. The command detects conflicts. */
@@ -235,19 +231,19 @@ public final class StoredSourceService {
     Entry former = directory.entry(source);
     List<String> sinkNames = former == null ? List.of() : former.sinks();
     var command = new DeleteSourceWriteCommand(source, sinkNames, expected, deadLetter);
-    return switch (serializer.commit(command)) {
-      case WriteCommandResult.Refused(var refusal) -> new Refused(refusal);
-      case WriteCommandResult.Rejected rejected -> command.rejection();
-      case WriteCommandResult.Done done -> deactivate(source, expected, command.removed());
-      case WriteCommandResult.HookAccepted accepted ->
-          deactivate(source, expected, command.removed());
-    };
+    return serializer.commit(
+        command,
+        () -> {
+          catchUrls.forget(source);
+          deactivate(source, command.removed());
+        },
+        () -> new Done(expected),
+        Refused::new);
   }
 
-  private SourceChangeOutcome deactivate(
-      SourceRef source, long revision, Map<String, Integer> removedIds) {
+  /** Puts a durable deletion into effect. */
+  void deactivate(SourceRef source, Map<String, Integer> removedIds) {
     publisher.withdraw(source);
-    catchUrls.forget(source);
     sinkIds.register(SourceChangeSinkImpact.idsOf(source, removedIds));
     removed.set(source, List.copyOf(removedIds.keySet()));
     try {
@@ -261,7 +257,6 @@ public final class StoredSourceService {
           e);
     }
     removed.sweepIfMany(serializer);
-    return new Done(revision);
   }
 
   /** The sources that were stored with a mask or a placeholder as a value, by name. */

@@ -6,6 +6,8 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,26 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class TypedRejectionWriteCommand<T> implements WriteCommand {
   private @Nullable T rejection;
+  private long clusterRevision;
+
+  /** What the decision depends on: a tenant, or tenant/source. */
+  public abstract String scope();
+
+  /** Decides with a revision that the cluster assigned. Call while the scope cannot change. */
+  public final List<Change> decideWithRevision(StoreLease view, long revision)
+      throws StoreException, RejectedCommandException {
+    clusterRevision = revision;
+    return decide(view, 0);
+  }
+
+  /**
+   * Checks a decided change of a source against the deliveries of all nodes.
+   *
+   * @param pending the source's pending deliveries by sink name, capped
+   * @param deleted whether the source has a tombstone
+   */
+  public void checkClusterBacklog(Map<String, Long> pending, boolean deleted)
+      throws RejectedCommandException {}
 
   /** Records the reason and returns the exception to throw. */
   public final RejectedCommandException reject(T outcome) {
@@ -29,7 +51,11 @@ public abstract class TypedRejectionWriteCommand<T> implements WriteCommand {
   }
 
   /** The next revision. A command that uses it must include {@link #consumeRevision}. */
-  public static long nextRevision(StoreLease view) throws StoreException {
+  public final long nextRevision(StoreLease view) throws StoreException {
+    return clusterRevision > 0 ? clusterRevision : nextLocalRevision(view);
+  }
+
+  public static long nextLocalRevision(StoreLease view) throws StoreException {
     byte[] stored = view.get(ColumnFamily.DEFAULT, MetadataKeyCodec.nextRevision());
     return stored == null ? 1 : HookKeyCodec.numberOf(stored);
   }

@@ -28,6 +28,7 @@ import java.util.Arrays;
  *              p id(16)                                   replay outcome counts
  *              s tenant source                            stored source
  *              t tenant source                            sinks that were removed with a backlog
+ *              v ...                                      shared state; see SharedStateKey
  * hooks        seq(8)                                     hook
  * deliveries   seq(8) sink(4)                             delivery
  * index        d sink(4) at(8) seq(8)                     due

@@ -1,7 +1,6 @@
 package dev.highwater.source.registry.catchurl;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.source.registry.CombinedSourceDirectory;
 import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.StoredSourcesProperties;
@@ -70,17 +69,12 @@ public final class CatchUrlService {
     }
     var value = new CatchUrlValue(clock.millis(), label, tokens.next());
     var command = new CreateCatchUrlWriteCommand(source, directory.isConfigured(source), value);
-    return switch (serializer.commit(command)) {
-      case WriteCommandResult.Refused(var refusal) -> new Refused(refusal);
-      case WriteCommandResult.Rejected rejected -> command.rejection();
-      case WriteCommandResult.Done done -> created(source, command.id(), value);
-      case WriteCommandResult.HookAccepted accepted -> created(source, command.id(), value);
-    };
-  }
-
-  private CatchUrlChangeResult created(SourceRef source, long id, CatchUrlValue value) {
-    table.add(new CatchUrl(id, source, value.createdAt(), value.label(), value.token()));
-    return new Created(id, value.token());
+    return serializer.commit(
+        command,
+        () ->
+            table.add(new CatchUrl(command.id(), source, value.createdAt(), label, value.token())),
+        () -> new Created(command.id(), value.token()),
+        Refused::new);
   }
 
   /** Revokes a catch URL. */
@@ -88,19 +82,10 @@ public final class CatchUrlService {
     return serializer.runExclusively(
         () -> {
           var command = new RevokeCatchUrlWriteCommand(source, id);
-          return switch (serializer.commit(command)) {
-            case WriteCommandResult.Refused(var refusal) -> new Refused(refusal);
-            case WriteCommandResult.Rejected rejected -> command.rejection();
-            case WriteCommandResult.Done done -> revoked(source, id);
-            case WriteCommandResult.HookAccepted accepted -> revoked(source, id);
-          };
+          return serializer.commit(
+              command, () -> table.remove(source, id), () -> new Revoked(id), Refused::new);
         },
         Refused::new);
-  }
-
-  private CatchUrlChangeResult revoked(SourceRef source, long id) {
-    table.remove(source, id);
-    return new Revoked(id);
   }
 
   /** Lists a source's catch URLs, oldest first and without tokens. */

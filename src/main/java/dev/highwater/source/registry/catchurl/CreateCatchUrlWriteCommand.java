@@ -39,6 +39,11 @@ final class CreateCatchUrlWriteCommand extends TypedRejectionWriteCommand<CatchU
   }
 
   @Override
+  public String scope() {
+    return source.toString();
+  }
+
+  @Override
   public List<Change> decide(StoreLease view, long at)
       throws StoreException, RejectedCommandException {
     if (!isConfigured

@@ -30,7 +30,7 @@ public final class InMemoryCatchUrlIndex implements CatchUrlDirectory {
   }
 
   /** A source's catch URLs, oldest first. */
-  List<CatchUrl> of(SourceRef source) {
+  public List<CatchUrl> of(SourceRef source) {
     return bySource.getOrDefault(source, List.of());
   }
 
@@ -57,7 +57,7 @@ public final class InMemoryCatchUrlIndex implements CatchUrlDirectory {
     size++;
   }
 
-  void remove(SourceRef source, long id) {
+  public void remove(SourceRef source, long id) {
     of(source).stream().filter(url -> url.id() == id).forEach(this::drop);
     bySource.computeIfPresent(
         source,

@@ -25,6 +25,11 @@ final class RevokeCatchUrlWriteCommand extends TypedRejectionWriteCommand<CatchU
   }
 
   @Override
+  public String scope() {
+    return source.toString();
+  }
+
+  @Override
   public List<Change> decide(StoreLease view, long at)
       throws StoreException, RejectedCommandException {
     byte[] key = RegistryKeyCodec.catchUrl(source, id);

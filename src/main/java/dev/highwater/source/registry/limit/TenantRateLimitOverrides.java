@@ -1,7 +1,6 @@
 package dev.highwater.source.registry.limit;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.TenantLimitResolver;
@@ -14,6 +13,8 @@ import dev.highwater.source.registry.limit.TenantLimitChangeResult.Invalid;
 import dev.highwater.source.registry.limit.TenantLimitChangeResult.LimitReached;
 import dev.highwater.source.registry.limit.TenantLimitChangeResult.NotFound;
 import dev.highwater.source.registry.limit.TenantLimitChangeResult.Refused;
+import dev.highwater.store.codec.TenantLimitValue;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -92,26 +93,32 @@ public final class TenantRateLimitOverrides implements TenantLimitResolver {
   private TenantLimitChangeResult change(
       String tenant, @Nullable RateLimit limit, OptionalLong expected) {
     var command = new TenantRateLimitWriteCommand(tenant, limit, expected);
-    return switch (serializer.commit(command)) {
-      case WriteCommandResult.Refused(var refusal) -> new Refused(refusal);
-      case WriteCommandResult.Rejected rejected -> command.rejection();
-      case WriteCommandResult.Done done -> activate(tenant, limit, command.revision());
-      case WriteCommandResult.HookAccepted accepted -> activate(tenant, limit, command.revision());
-    };
+    return serializer.commit(
+        command,
+        () -> activate(tenant, limit, command.revision()),
+        () -> new Done(command.revision()),
+        Refused::new);
   }
 
-  private TenantLimitChangeResult activate(
-      String tenant, @Nullable RateLimit limit, long revision) {
+  private void activate(String tenant, @Nullable RateLimit limit, long revision) {
     if (limit == null) {
       limits.remove(tenant);
     } else {
       limits.put(tenant, new Stored(revision, limit));
     }
-    return new Done(revision);
   }
 
-  /** Adds a limit loaded at startup. */
-  public void put(String tenant, Stored stored) {
-    limits.put(tenant, stored);
+  /** Puts a durable row into effect; null if it was deleted. */
+  public void load(String tenant, @Nullable TenantLimitValue value) {
+    if (value == null) {
+      limits.remove(tenant);
+    } else {
+      var limit =
+          new RateLimit(
+              value.hooksPerSecond(),
+              value.bytesPerSecond(),
+              Duration.ofMillis(value.burstMillis()));
+      activate(tenant, limit, value.revision());
+    }
   }
 }

@@ -40,6 +40,11 @@ final class TenantRateLimitWriteCommand
   }
 
   @Override
+  public String scope() {
+    return tenant;
+  }
+
+  @Override
   public List<Change> decide(StoreLease view, long at)
       throws StoreException, RejectedCommandException {
     byte[] key = RegistryKeyCodec.tenantLimit(tenant);

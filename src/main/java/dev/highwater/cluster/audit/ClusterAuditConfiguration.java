@@ -1,0 +1,25 @@
+package dev.highwater.cluster.audit;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires the cluster's audit log. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class ClusterAuditConfiguration {
+  @Bean
+  ClusterAuditLog clusterAuditLog(
+      Database database, MemberSession session, LocalAuditLog local, ClusterProperties properties) {
+    return new ClusterAuditLog(database, session, local, properties.nodeName());
+  }
+
+  @Bean
+  PollingTask auditUploadTask(ClusterAuditLog log) {
+    return log.uploadTask();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.highwater.cluster.audit;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.store.StoreException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Uploads this node's audit entries and reads those of all nodes. The upload position is kept with
+ * the entries, so a database that falls back gets them again.
+ *
+ * <p>Thread-safe. Only the thread {@code highwater-audit-upload} uploads.
+ */
+public final class ClusterAuditLog {
+  private static final int BATCH_SIZE = 64;
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
+  private final Database database;
+  private final MemberSession session;
+  private final LocalAuditLog local;
+  private final AuditTable table;
+  private final PollingTask task = new PollingTask("audit-upload", INTERVAL, this::upload);
+
+  /** Completed by the first upload that starts later. */
+  private final AtomicReference<CountDownLatch> nextUpload =
+      new AtomicReference<>(new CountDownLatch(1));
+
+  /** An encoded {@link AuditValue} and the node that recorded it. */
+  public record Row(long id, String node, byte[] value) {}
+
+  private record Position(long number, long at) {
+    static Position of(LocalAuditLog.Row row) {
+      return new Position(row.key().number(), AuditTable.timeOf(row));
+    }
+  }
+
+  ClusterAuditLog(Database database, MemberSession session, LocalAuditLog local, String node) {
+    this.database = database;
+    this.session = session;
+    this.local = local;
+    this.table = new AuditTable(local::quotaIn, local::capacityOf, node);
+  }
+
+  PollingTask uploadTask() {
+    return task;
+  }
+
+  /** Waits briefly until other nodes can list what this one has recorded, except in an outage. */
+  public void flush() {
+    if (session.current() == null) {
+      return;
+    }
+    CountDownLatch upload = Objects.requireNonNull(nextUpload.get());
+    task.wake();
+    try {
+      var _ = upload.await(MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The entries with smaller ids, newest first. */
+  public List<Row> readBefore(long id, int limit) throws StoreException {
+    return database.transaction(
+        transaction ->
+            transaction.query(
+                "SELECT id, node, entry FROM hw_audit WHERE id < ? ORDER BY id DESC LIMIT ?",
+                row -> new Row(row.getLong("id"), row.getString("node"), row.getBytes("entry")),
+                id,
+                limit));
+  }
+
+  private boolean upload() throws StoreException {
+    CountDownLatch waiting = nextUpload.getAndSet(new CountDownLatch(1));
+    try {
+      UUID member = session.require().id();
+      return local.newest() > 0
+          && database.transaction(transaction -> uploadBatch(transaction, member));
+    } finally {
+      waiting.countDown();
+    }
+  }
+
+  private boolean uploadBatch(Transaction transaction, UUID member)
+      throws SQLException, StoreException {
+    Position position =
+        transaction
+            .first(
+                "SELECT number, at FROM hw_audit_upload WHERE member = ?",
+                row -> new Position(row.getLong("number"), row.getLong("at")),
+                member)
+            .orElse(new Position(0, 0));
+    List<LocalAuditLog.Row> rows = rowsAfter(position);
+    if (rows.isEmpty()) {
+      return false;
+    }
+    table.add(transaction, rows);
+    Position last = Position.of(rows.getLast());
+    transaction.update(
+        """
+    INSERT INTO hw_audit_upload VALUES (?, ?, ?)
+    ON CONFLICT (member) DO UPDATE SET number = excluded.number, at = excluded.at""",
+        member,
+        last.number(),
+        last.at());
+    return last.number() < local.newest();
+  }
+
+  private List<LocalAuditLog.Row> rowsAfter(Position position) throws StoreException {
+    List<LocalAuditLog.Row> rows = local.readFrom(position.number(), BATCH_SIZE);
+    if (!rows.isEmpty() && rows.getFirst().key().number() > position.number()) {
+      return rows;
+    }
+    if (!rows.isEmpty() && Position.of(rows.getFirst()).equals(position)) {
+      return rows.subList(1, rows.size());
+    }
+    // The store was restored from a backup and uses these numbers again.
+    return local.readFrom(0, BATCH_SIZE);
+  }
+}

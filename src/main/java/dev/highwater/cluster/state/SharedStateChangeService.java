@@ -1,0 +1,220 @@
+package dev.highwater.cluster.state;
+
+import dev.highwater.cluster.confirmation.MemberConfirmations;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.state.SharedStateMapper.LocalItem;
+import dev.highwater.dispatch.SinkPauseService;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.queue.command.WriteCommand.RejectedCommandException;
+import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.source.registry.RegistryReplicator;
+import dev.highwater.source.registry.TypedRejectionWriteCommand;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.RegistryKeyCodec;
+import dev.highwater.store.codec.SharedStateKey;
+import dev.highwater.store.codec.SharedStateVersion;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits operators' changes to sources, catch URLs, limits and pauses for the cluster.
+ * Thread-safe.
+ */
+final class SharedStateChangeService implements RegistryReplicator, SinkPauseService.Replicator {
+  private static final Logger log = LoggerFactory.getLogger(SharedStateChangeService.class);
+  private static final int MAX_COUNTED_DELIVERIES = 1_000;
+
+  /** Outcomes reach the database in batches, so a delivery that has just finished looks pending. */
+  private static final Duration OUTCOME_DELAY = Duration.ofMillis(500);
+
+  private final Store store;
+  private final WriteQueueStatusReader queue;
+  private final MemberSession session;
+  private final LocalSharedState local;
+  private final SharedStateTable table;
+  private final SharedStateSynchronizer synchronizer;
+  private final SharedStatePoller poller;
+  private final MemberConfirmations confirmations;
+  private final AtomicLong lastChange = new AtomicLong();
+
+  /** Rolls back the transaction of a rejected command. */
+  private static final class RejectedChangeException extends StoreException {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean byBacklog;
+
+    RejectedChangeException(RejectedCommandException cause, boolean byBacklog) {
+      super("the change was rejected", cause);
+      this.byBacklog = byBacklog;
+    }
+  }
+
+  SharedStateChangeService(
+      Store store,
+      WriteQueueStatusReader queue,
+      MemberSession session,
+      LocalSharedState local,
+      SharedStateTable table,
+      SharedStateSynchronizer synchronizer,
+      SharedStatePoller poller,
+      MemberConfirmations confirmations) {
+    this.store = store;
+    this.queue = queue;
+    this.session = session;
+    this.local = local;
+    this.table = table;
+    this.synchronizer = synchronizer;
+    this.poller = poller;
+    this.confirmations = confirmations;
+  }
+
+  @Override
+  public WriteCommandResult commit(TypedRejectionWriteCommand<?> command) {
+    for (boolean first = true; ; first = false) {
+      try {
+        commitInScope(command.scope(), transaction -> write(transaction, command));
+        return WriteCommandResult.DONE;
+      } catch (RejectedChangeException e) {
+        if (!first || !e.byBacklog) {
+          return new WriteCommandResult.Rejected(String.valueOf(e.getMessage()));
+        }
+        LockSupport.parkNanos(OUTCOME_DELAY.toNanos());
+      } catch (StoreException e) {
+        return new WriteCommandResult.Refused(refusalFor(e));
+      }
+    }
+  }
+
+  private List<SharedStateEntry> write(
+      Transaction transaction, TypedRejectionWriteCommand<?> command)
+      throws SQLException, StoreException {
+    List<SharedStateEntry> written = new ArrayList<>();
+    for (SharedStateEntry entry : decide(command, table.nextNumber(transaction, 0))) {
+      if (entry.key().kind().equals(StoredSourceMapper.KIND)) {
+        checkBacklog(transaction, command, entry.key());
+      }
+      written.add(
+          table.write(
+              transaction,
+              entry.key(),
+              entry.version().generation(),
+              entry.version().revision(),
+              entry.value()));
+    }
+    return written;
+  }
+
+  /** Runs the command without applying it, and returns the shared items among its rows. */
+  private List<SharedStateEntry> decide(TypedRejectionWriteCommand<?> command, long revision)
+      throws StoreException {
+    List<SharedStateEntry> entries = new ArrayList<>();
+    try (StoreLease view = store.lease()) {
+      for (Change change : command.decideWithRevision(view, revision)) {
+        LocalItem item = itemOf(view, change);
+        if (item != null) {
+          var version =
+              new SharedStateVersion(
+                  LocalSharedState.generationOf(view, item.key()), 0, item.revision());
+          entries.add(new SharedStateEntry(item.key(), version, change.value()));
+        }
+      }
+    } catch (RejectedCommandException e) {
+      throw new RejectedChangeException(e, false);
+    }
+    return entries;
+  }
+
+  /** Null for the rows that each node derives itself, such as sink ids. */
+  private @Nullable LocalItem itemOf(StoreLease view, Change change) throws StoreException {
+    String kind =
+        switch (change.key()[0]) {
+          case RegistryKeyCodec.STORED_SOURCE -> StoredSourceMapper.KIND;
+          case RegistryKeyCodec.CATCH_URL -> CatchUrlMapper.KIND;
+          case RegistryKeyCodec.TENANT_LIMIT -> TenantLimitMapper.KIND;
+          default -> null;
+        };
+    byte[] row = change.value() == null ? view.get(change.family(), change.key()) : change.value();
+    return kind == null || row == null
+        ? null
+        : local.mapper(kind).identify(view, change.key(), row);
+  }
+
+  private void checkBacklog(
+      Transaction transaction, TypedRejectionWriteCommand<?> command, SharedStateKey source)
+      throws SQLException, StoreException {
+    SharedStateVersion current = table.versions(transaction, List.of(source)).get(source);
+    try {
+      command.checkClusterBacklog(
+          PendingSinkQueries.countBySink(transaction, source.scope(), MAX_COUNTED_DELIVERIES),
+          current != null && current.isTombstone());
+    } catch (RejectedCommandException e) {
+      throw new RejectedChangeException(e, true);
+    }
+  }
+
+  @Override
+  public SinkPauseService.Outcome setPaused(SourceRef source, String sink, boolean paused) {
+    SharedStateKey key = SinkPauseMapper.keyOf(source, sink);
+    try {
+      commitInScope(
+          key.scope(),
+          transaction -> {
+            SharedStateVersion current = table.versions(transaction, List.of(key)).get(key);
+            if (paused == (current != null && !current.isTombstone())) {
+              return List.of();
+            }
+            byte[] since = paused ? HookKeyCodec.number(queue.stamp()) : null;
+            return List.of(
+                table.write(
+                    transaction, key, current == null ? 0 : current.generation(), 0, since));
+          });
+    } catch (StoreException e) {
+      return new SinkPauseService.Outcome.Refused(refusalFor(e));
+    }
+    awaitMembers();
+    return new SinkPauseService.Outcome.Done();
+  }
+
+  private void commitInScope(String scope, Database.Work<List<SharedStateEntry>> change)
+      throws StoreException {
+    if (!queue.acceptsCommands()) {
+      throw new StoreUnavailableException("the store accepts no writes");
+    }
+    for (SharedStateEntry entry : synchronizer.commit(session.require(), scope, change)) {
+      lastChange.accumulateAndGet(entry.version().number(), Math::max);
+    }
+    poller.expectChanges();
+  }
+
+  private static IntakeResult.Refused refusalFor(StoreException failure) {
+    log.warn("Cannot change the shared state: {}", failure.getMessage());
+    boolean unknown =
+        failure instanceof SharedStateSynchronizer.NotAppliedException
+            || (failure instanceof DatabaseException database && database.isOutcomeUnknown());
+    return new IntakeResult.Refused(
+        unknown ? IngestErrorCode.OUTCOME_UNKNOWN : IngestErrorCode.STORE_UNAVAILABLE);
+  }
+
+  @Override
+  public List<String> awaitMembers() {
+    return confirmations.await(lastChange.get());
+  }
+}

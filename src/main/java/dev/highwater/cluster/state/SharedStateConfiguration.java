@@ -1,0 +1,135 @@
+package dev.highwater.cluster.state;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.confirmation.MemberConfirmations;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.encryption.DatabaseCipher;
+import dev.highwater.cluster.member.JoinCheck;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.dispatch.SinkPauseService;
+import dev.highwater.ingest.claim.ClaimSigningKey;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.source.config.ConfiguredSources;
+import dev.highwater.source.registry.RegistryChangeLock;
+import dev.highwater.source.registry.ReplicatedSourceWriter;
+import dev.highwater.source.registry.catchurl.InMemoryCatchUrlIndex;
+import dev.highwater.source.registry.limit.TenantRateLimitOverrides;
+import dev.highwater.store.Store;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+
+/** Wires the shared state, and sends the registry's changes and pauses through it. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class SharedStateConfiguration {
+  private static final String TOPIC = "state";
+
+  @Bean
+  LocalSharedState localSharedState(
+      Store store,
+      WriterService writer,
+      ReplicatedSourceWriter sources,
+      SourceDirectory directory,
+      InMemoryCatchUrlIndex catchUrls,
+      TenantRateLimitOverrides limits,
+      SinkPauseService pauses,
+      ClaimSigningKey claimKeys) {
+    return new LocalSharedState(
+        store,
+        writer,
+        List.of(
+            new StoredSourceMapper(sources, directory),
+            new CatchUrlMapper(catchUrls),
+            new TenantLimitMapper(limits),
+            new SinkPauseMapper(pauses),
+            new ClaimKeyMapper(claimKeys)));
+  }
+
+  @Bean
+  SharedStateTable sharedStateTable(DatabaseCipher cipher, ClusterProperties properties) {
+    return new SharedStateTable(cipher, properties.nodeName());
+  }
+
+  @Bean
+  SharedStateMerger sharedStateMerger(SharedStateTable table) {
+    return new SharedStateMerger(table);
+  }
+
+  @Bean
+  @Order(10)
+  SharedStateSynchronizer sharedStateSynchronizer(
+      Database database,
+      RegistryChangeLock lock,
+      LocalSharedState local,
+      SharedStateTable table,
+      SharedStateMerger merger,
+      ConfiguredSources configured) {
+    return new SharedStateSynchronizer(
+        database, lock, local, table, merger, new MemberConfirmations(database, TOPIC), configured);
+  }
+
+  @Bean
+  JoinCheck storedSourceJoinCheck(
+      RegistryChangeLock lock,
+      LocalSharedState local,
+      SharedStateMerger merger,
+      SharedStateSynchronizer synchronizer) {
+    return new StoredSourceJoinCheck(lock, local, merger, synchronizer);
+  }
+
+  @Bean
+  SharedStatePoller sharedStatePoller(MemberSession session, SharedStateSynchronizer synchronizer) {
+    return new SharedStatePoller(session, synchronizer);
+  }
+
+  @Bean
+  PollingTask sharedStateTask(SharedStatePoller poller) {
+    return new PollingTask("shared-state", SharedStatePoller.TICK, poller);
+  }
+
+  @Bean
+  SharedStateChangeService sharedStateChangeService(
+      Store store,
+      WriteQueueStatusReader queue,
+      Database database,
+      MemberSession session,
+      LocalSharedState local,
+      SharedStateTable table,
+      SharedStateSynchronizer synchronizer,
+      SharedStatePoller poller,
+      RegistryChangeLock registry,
+      SinkPauseService pauses) {
+    var changes =
+        new SharedStateChangeService(
+            store,
+            queue,
+            session,
+            local,
+            table,
+            synchronizer,
+            poller,
+            new MemberConfirmations(database, TOPIC));
+    registry.replicateThrough(changes);
+    pauses.replicateThrough(changes);
+    return changes;
+  }
+
+  @Bean
+  PollingTask removedSinksTask(
+      Database database,
+      MemberSession session,
+      SharedStateSynchronizer synchronizer,
+      SourceDirectory directory) {
+    return new PollingTask(
+        "removed-sinks",
+        Duration.ofSeconds(1),
+        new UnownedDeliveryDeadLetterer(database, session, synchronizer, directory));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.highwater.cluster.state;
+
+import dev.highwater.hook.SourceRef;
+import dev.highwater.source.registry.ReplicatedWrite;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.SharedStateKey;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Maps one kind of shared item to and from its rows in the default family. */
+interface SharedStateMapper {
+  /**
+   * An item as the local store holds it.
+   *
+   * @param value null if the row is corrupt
+   */
+  record LocalItem(SharedStateKey key, long revision, byte @Nullable [] value) {}
+
+  /** The stored name of the kind. */
+  String kind();
+
+  /** The key prefix of the rows that {@link #identify} takes. */
+  byte[] prefix();
+
+  /** The item that a row stands for, if any. */
+  @Nullable LocalItem identify(StoreLease view, byte[] rowKey, byte[] row) throws StoreException;
+
+  /** The key of the row that stands for an item. */
+  byte[] rowKey(SharedStateKey key, long revision);
+
+  ReplicatedWrite prepare(SharedStateEntry entry);
+
+  /** Whether the item is stored but not in effect, so that applying it again may help. */
+  default boolean isUnusable(SharedStateKey key) {
+    return false;
+  }
+
+  static SourceRef sourceOf(SharedStateKey key) {
+    int slash = key.scope().indexOf('/');
+    return new SourceRef(key.scope().substring(0, slash), key.scope().substring(slash + 1));
+  }
+
+  /** Names a random secret without revealing it. */
+  static String fingerprint(byte[] secret) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(secret), 0, 16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("the JVM does not provide SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package dev.highwater.cluster.state;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.ingest.claim.ClaimSigningKey;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.ClaimSigningKeyValue;
+import dev.highwater.store.codec.SharedStateKey;
+import dev.highwater.store.codec.SharedStateVersion;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which of a node's items the database takes. Thread-safe. */
+final class SharedStateMerger {
+  private final SharedStateTable table;
+
+  SharedStateMerger(SharedStateTable table) {
+    this.table = table;
+  }
+
+  /**
+   * Stores what the database lacks. Repeating it changes nothing.
+   *
+   * @throws StoreException if this node and another have different stored sources of one name
+   */
+  void merge(Transaction transaction, List<SharedStateUpload> uploads)
+      throws SQLException, StoreException {
+    table.lock(transaction);
+    List<SharedStateKey> keys = uploads.stream().map(upload -> upload.entry().key()).toList();
+    Map<SharedStateKey, SharedStateVersion> versions = table.versions(transaction, keys);
+    for (SharedStateUpload upload : uploads) {
+      SharedStateEntry entry = upload.entry();
+      SharedStateVersion current = versions.get(entry.key());
+      if (isAccepted(upload, current)) {
+        store(transaction, upload);
+      } else if (upload.madeAlone()) {
+        refuseDifferentSource(transaction, entry);
+      }
+    }
+    revokeUrlsOfDeletedSources(transaction, keys);
+  }
+
+  private static boolean isAccepted(
+      SharedStateUpload upload, @Nullable SharedStateVersion current) {
+    SharedStateVersion offered = upload.entry().version();
+    if (current == null) {
+      return true;
+    }
+    if (!upload.madeAlone()) {
+      return offered.supersedes(current);
+    }
+    return upload.entry().value() == null
+        ? offered.generation() >= current.generation()
+        : !current.supersedes(offered);
+  }
+
+  private void store(Transaction transaction, SharedStateUpload upload)
+      throws SQLException, StoreException {
+    SharedStateEntry entry = upload.entry();
+    SharedStateVersion version = entry.version();
+    boolean renumber = isCatchUrlIdTaken(transaction, entry);
+    if (upload.madeAlone() || renumber) {
+      // Also raises the new version above the one it replaces, whatever the clock says.
+      long number = table.nextNumber(transaction, version.number());
+      table.write(
+          transaction,
+          entry.key(),
+          version.generation(),
+          renumber ? number : version.revision(),
+          entry.value());
+    } else {
+      table.restore(transaction, entry);
+    }
+  }
+
+  private static boolean isCatchUrlIdTaken(Transaction transaction, SharedStateEntry entry)
+      throws SQLException {
+    SharedStateKey key = entry.key();
+    return key.kind().equals(CatchUrlMapper.KIND)
+        && entry.value() != null
+        && transaction.exists(
+            "SELECT FROM hw_state WHERE scope = ? AND kind = ? AND name <> ? AND revision = ?",
+            key.scope(),
+            key.kind(),
+            key.name(),
+            entry.version().revision());
+  }
+
+  private void refuseDifferentSource(Transaction transaction, SharedStateEntry entry)
+      throws SQLException, StoreException {
+    byte[] own = entry.value();
+    if (own == null || !entry.key().kind().equals(StoredSourceMapper.KIND)) {
+      return;
+    }
+    SharedStateTable.AuthoredValue other = table.valueOf(transaction, entry.key()).orElse(null);
+    if (other != null && !StoredSourceMapper.haveSameSettings(own, other.value())) {
+      throw new StoreException(
+          "node "
+              + table.node()
+              + " and node "
+              + other.node()
+              + " have different stored sources named "
+              + entry.key().scope()
+              + "; make them equal, or start this node with wal: local and delete its source");
+    }
+  }
+
+  /** Covers URLs that the deleting node never saw, which a recreated source would bring back. */
+  private void revokeUrlsOfDeletedSources(Transaction transaction, List<SharedStateKey> keys)
+      throws SQLException, StoreException {
+    var urls =
+        transaction.query(
+            """
+    SELECT u.scope, u.kind, u.name, u.revision FROM hw_state s JOIN hw_state u USING (scope)
+    WHERE s.scope = ANY (?) AND s.kind = ? AND u.kind = ?
+      AND u.value IS NOT NULL AND u.generation < s.generation""",
+            row -> Map.entry(SharedStateTable.keyOf(row), row.getLong("revision")),
+            keys.stream().map(SharedStateKey::scope).toArray(String[]::new),
+            StoredSourceMapper.KIND,
+            CatchUrlMapper.KIND);
+    for (var url : urls) {
+      table.write(transaction, url.getKey(), 0, url.getValue(), null);
+    }
+  }
+
+  /** Gives a new cluster its claim signing key, so that every node has it before the first URL. */
+  void ensureClaimKey(Transaction transaction) throws SQLException, StoreException {
+    table.lock(transaction);
+    if (!transaction.exists(
+        "SELECT FROM hw_state WHERE scope = '' AND kind = ?", ClaimKeyMapper.KIND)) {
+      ClaimSigningKeyValue key = ClaimSigningKey.generate();
+      table.write(transaction, ClaimKeyMapper.keyOf(key), 0, 0, key.encode());
+    }
+  }
+}

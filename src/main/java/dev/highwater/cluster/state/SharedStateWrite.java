@@ -1,0 +1,30 @@
+package dev.highwater.cluster.state;
+
+import dev.highwater.queue.command.CommittedWrite;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.source.registry.ReplicatedWrite;
+import dev.highwater.source.registry.TypedRejectionWriteCommand;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StoreException;
+
+/**
+ * Stores a shared item with its version. A full disk does not refuse it, so a full node still
+ * catches up.
+ */
+record SharedStateWrite(SharedStateEntry entry, ReplicatedWrite write) implements CommittedWrite {
+  @Override
+  public void addTo(Group group) throws StoreException {
+    for (Change change : write.changes(group.view())) {
+      group.change(change);
+    }
+    group.change(new Change(ColumnFamily.DEFAULT, entry.key().encode(), entry.version().encode()));
+    long revision = entry.version().revision();
+    if (revision >= TypedRejectionWriteCommand.nextLocalRevision(group.view())) {
+      // After a return to wal: local, no revision may be used again.
+      group.change(TypedRejectionWriteCommand.consumeRevision(revision));
+    }
+  }
+
+  @Override
+  public void finished() {}
+}
