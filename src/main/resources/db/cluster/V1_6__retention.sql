@@ -43,9 +43,10 @@ BEGIN
   RETURN NULL;
 END $$;
 
--- A hook that matched no sink, or was uploaded, may never have a delivery.
+-- A hook that matched no sink, or was uploaded, may never have a delivery. Uploads are told by age.
 CREATE TRIGGER without_deliveries AFTER INSERT ON hw_hook FOR EACH ROW
-  WHEN (cardinality(NEW.sinks) = 0 OR NEW.member = 0) EXECUTE FUNCTION hw_queue_hook();
+  WHEN (cardinality(NEW.sinks) = 0 OR NEW.received_at < hw_now() - 5000)
+  EXECUTE FUNCTION hw_queue_hook();
 
 -- Truncating a table's empty end takes an exclusive lock, which would stall intake.
 -- Queues are vacuumed by their number of dead rows, large tables at 2 % instead of 20 %.

@@ -41,9 +41,10 @@ class DeletionAndQuarantineTest {
   private static TestNode a;
   private static TestNode b;
   private static String quarantinedBeforeJoining;
+  private static List<String> erasedBeforeJoining;
 
   @BeforeAll
-  static void start() {
+  static void start() throws Exception {
     cluster =
         new TestCluster(
             "highwater.cluster.takeover-after=30s",
@@ -75,6 +76,12 @@ class DeletionAndQuarantineTest {
     List.of("github", "shop", "acme")
         .forEach(source -> cluster.consumer().respondWith(source, 503));
     quarantinedBeforeJoining = a.set("highwater.wal=local").start().send("guarded", "early");
+    github(a, "alone", "{}", SECRET);
+    stripe("alone");
+    erasedBeforeJoining =
+        Stream.of("github", "stripe")
+            .map(source -> erase(a, "?tenant=default&key=alone&source=" + source).toString())
+            .toList();
     a.set("highwater.wal=dual").restart();
     b.start();
   }
@@ -110,6 +117,11 @@ class DeletionAndQuarantineTest {
         a,
         "?seq=" + cluster.database().number("SELECT seq FROM hw_hook WHERE id = ?::uuid", again));
     awaitErased(again);
+  }
+
+  @Test
+  void aSingleNodeErasesByEventIdToo() {
+    assertThat(erasedBeforeJoining).containsOnly("{\"hooks\":1}");
   }
 
   @Test

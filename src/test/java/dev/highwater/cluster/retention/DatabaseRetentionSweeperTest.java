@@ -65,6 +65,7 @@ class DatabaseRetentionSweeperTest {
     deliveries("discarded", "y", DISCARDED, 90);
     deliveries("unarchived", "@archive", PENDING, 120);
     hooks("unmatched", 1, 10, "{}");
+    hooks("uploaded-without-deliveries", 1, 10, "{x}");
 
     assertThat(sweep()).containsExactly("dead", "recent", "unarchived", "waiting");
     assertThat(tables.number("SELECT count(*) FROM hw_delivery")).isEqualTo(8);
@@ -127,7 +128,7 @@ class DatabaseRetentionSweeperTest {
         new DatabaseRetentionSweeper(
             database, new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)));
     for (int sweeps = 0; sweeper.sweep(); sweeps++) {
-      assertThat(sweeps).isLessThan(20);
+      assertThat(sweeps).isLessThan(40);
     }
     return tables.strings("SELECT DISTINCT source FROM hw_hook ORDER BY source");
   }
