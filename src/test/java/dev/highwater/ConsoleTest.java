@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cli.CliRunner;
 import dev.highwater.hook.HookId;
-import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.search.LocalHookSearch;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.Store;
@@ -199,7 +199,7 @@ class ConsoleTest extends ConsoleFixture {
       assertThat(browser.browserErrors()).isEmpty();
 
       var hooks =
-          new HookSearch(
+          new LocalHookSearch(
               context.getBean(Store.class), context.getBean(WriteQueueStatusReader.class));
       browser.go("hooks", "its checksum does not match");
       browser.press("Erase");

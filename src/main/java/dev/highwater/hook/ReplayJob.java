@@ -200,6 +200,29 @@ public record ReplayJob(
     return with(nextPerSecond, cursor, state, note);
   }
 
+  /**
+   * Returns a paused copy without seqs, which mean nothing in another store or database. It scans
+   * its time range from the start when resumed. A finished job is returned as it is.
+   */
+  public ReplayJob rewound(String reason) {
+    return state.isFinished() || isRewound()
+        ? this
+        : withRange(0, -1, total).withState(State.PAUSED, reason);
+  }
+
+  /** Whether its range of seqs must be measured before it runs. */
+  public boolean isRewound() {
+    return lastSeq < 0;
+  }
+
+  /** Returns a copy at the start of a range of seqs, keeping the count of requeued deliveries. */
+  public ReplayJob withRange(long first, long last, long size) {
+    var start = new Cursor(0, 0, first, 0, cursor.moved(), 0);
+    return new ReplayJob(
+        id, key, kind, source, sinks, choice, from, to, last, size, perSecond, createdAt, start,
+        state, note);
+  }
+
   private ReplayJob with(int nextPerSecond, Cursor nextCursor, State nextState, String reason) {
     return new ReplayJob(
         id,

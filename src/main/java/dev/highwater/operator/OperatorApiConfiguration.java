@@ -1,15 +1,19 @@
 package dev.highwater.operator;
 
+import dev.highwater.cluster.search.ClusterHookReader;
 import dev.highwater.operator.console.ConsoleConfiguration;
 import dev.highwater.operator.console.EventsController;
 import dev.highwater.operator.console.StatsHistoryController;
 import dev.highwater.operator.http.ApiExceptionHandler;
 import dev.highwater.operator.http.ApiSerializationSetup;
+import dev.highwater.operator.search.ClusterHookSearch;
 import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.search.LocalHookSearch;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
 import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.server.ConditionalOnManagementPort;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -53,8 +57,10 @@ import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolv
 class OperatorApiConfiguration {
 
   @Bean
-  HookSearch hookSearch(Store store, WriteQueueStatusReader queue) {
-    return new HookSearch(store, queue);
+  HookSearch hookSearch(
+      Store store, WriteQueueStatusReader queue, ObjectProvider<ClusterHookReader> cluster) {
+    ClusterHookReader reader = cluster.getIfAvailable();
+    return reader == null ? new LocalHookSearch(store, queue) : new ClusterHookSearch(reader);
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.highwater.replay.ReplayOperationResult;
 import dev.highwater.replay.ReplayPage;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
+import dev.highwater.store.StoreException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -45,7 +46,8 @@ final class ReplaysController {
       @RequestParam(required = false) @Nullable String source,
       @RequestParam(required = false) ReplayJob.@Nullable State state,
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
-      @RequestParam(required = false) @Nullable HookId cursor) {
+      @RequestParam(required = false) @Nullable HookId cursor)
+      throws StoreException {
     ReplayPage page =
         replays.list(new ReplayJobFilter(tenant, source, state), cursor, ApiPage.limit(limit));
     HookId next = page.next();
@@ -57,7 +59,7 @@ final class ReplaysController {
   /** Returns a replay with its progress. */
   @OpenApiName("getReplays")
   @GetMapping("/{id}")
-  ReplayViews.JobView get(@PathVariable HookId id) {
+  ReplayViews.JobView get(@PathVariable HookId id) throws StoreException {
     ReplayStatus view = replays.find(id);
     if (view == null) {
       throw ApiException.notFound(new ReplayOperationResult.NoSuchReplay(id).message());
@@ -71,7 +73,8 @@ final class ReplaysController {
    */
   @OpenApiName("createReplays")
   @PostMapping
-  ResponseEntity<ReplayViews.JobView> create(@RequestBody ReplayViews.CreateRequest body) {
+  ResponseEntity<ReplayViews.JobView> create(@RequestBody ReplayViews.CreateRequest body)
+      throws StoreException {
     ReplayOperationResult outcome = replays.create(body.request());
     HttpStatus status =
         outcome instanceof ReplayOperationResult.AlreadyExists ? HttpStatus.OK : HttpStatus.CREATED;
@@ -81,8 +84,8 @@ final class ReplaysController {
   /** Pauses, resumes or cancels a replay, or changes its rate. */
   @OpenApiName("changeReplays")
   @PatchMapping("/{id}")
-  ReplayViews.JobView change(
-      @PathVariable HookId id, @RequestBody ReplayViews.UpdateRequest change) {
+  ReplayViews.JobView change(@PathVariable HookId id, @RequestBody ReplayViews.UpdateRequest change)
+      throws StoreException {
     if (change.rate() == null && change.state() == null) {
       throw ApiException.invalid("state or rate is required.");
     }
@@ -97,7 +100,7 @@ final class ReplaysController {
     return outcome instanceof ReplayOperationResult.Done;
   }
 
-  private ReplayOperationResult setRate(HookId id, int rate) {
+  private ReplayOperationResult setRate(HookId id, int rate) throws StoreException {
     try {
       return replays.setRate(id, rate);
     } catch (IllegalArgumentException e) {
@@ -105,7 +108,7 @@ final class ReplaysController {
     }
   }
 
-  private ReplayOperationResult setState(HookId id, ReplayJob.State state) {
+  private ReplayOperationResult setState(HookId id, ReplayJob.State state) throws StoreException {
     ReplayStatus now = replays.find(id);
     if (now != null && now.job().state() == state) {
       return new ReplayOperationResult.AlreadyExists(now);
@@ -122,7 +125,7 @@ final class ReplaysController {
   @OpenApiName("forgetReplays")
   @DeleteMapping("/{id}")
   @ResponseStatus(HttpStatus.NO_CONTENT)
-  void delete(@PathVariable HookId id) {
+  void delete(@PathVariable HookId id) throws StoreException {
     viewOrThrow(replays.delete(id));
   }
 

@@ -28,7 +28,8 @@
       "replay",
       "replay::deadletter",
       "cluster",
-      "cluster::audit"
+      "cluster::audit",
+      "cluster::search"
     })
 package dev.highwater.operator;
 

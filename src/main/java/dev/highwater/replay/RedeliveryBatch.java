@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the writer thread and rechecks each delivery, skipping any whose state no longer matches.
  */
 public final class RedeliveryBatch {
-  private static final Duration NEARLY_DUE = Duration.ofSeconds(10);
+  /** A retry this close is left alone, because dispatch may already hold it. */
+  public static final Duration NEARLY_DUE = Duration.ofSeconds(10);
 
   private final StoreLease view;
   private final long at;

@@ -11,6 +11,7 @@ import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.replay.deadletter.DeadLetterExpiry;
 import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.replay.deadletter.LocalDeadLetterService;
 import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.ReplayEstimator;
 import dev.highwater.replay.job.ReplayJobCache;
@@ -23,14 +24,19 @@ import dev.highwater.store.StoreException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Wires the replay module. */
+/** Wires the replay module to the local store. A cluster provides these beans itself. */
+@Conditional(ReplayConfiguration.NotClustered.class)
 @Configuration(proxyBeanMethods = false)
 class ReplayConfiguration {
 
   @Bean
-  ReplayService replays(
+  LocalReplayService replays(
       Store store,
       WriteQueueStatusReader queue,
       WriterService writer,
@@ -45,7 +51,7 @@ class ReplayConfiguration {
     // Depending on the writer ensures that recovery has already removed unacknowledged changes.
     jobs.load(store);
     var random = new SecureRandom();
-    return new ReplayService(
+    return new LocalReplayService(
         jobs,
         queue,
         writer,
@@ -62,7 +68,7 @@ class ReplayConfiguration {
 
   @Bean
   BackgroundTaskLifecycle replayLifecycle(
-      ReplayService replays,
+      LocalReplayService replays,
       Store store,
       QuarantineService quarantine,
       DeadLetterService letters,
@@ -99,6 +105,14 @@ class ReplayConfiguration {
       SinkIds sinkIds,
       Dispatcher dispatcher,
       RedeliveryRetentionGuard obligations) {
-    return new DeadLetterService(store, queue, writer, sources, sinkIds, dispatcher, obligations);
+    return new LocalDeadLetterService(
+        store, queue, writer, sources, sinkIds, dispatcher, obligations);
+  }
+
+  static final class NotClustered implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return !"dual".equalsIgnoreCase(context.getEnvironment().getProperty("highwater.wal"));
+    }
   }
 }

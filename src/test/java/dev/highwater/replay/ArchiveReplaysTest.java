@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -171,10 +172,10 @@ class ArchiveReplaysTest {
     rig.settle();
     ArchiveRig.archive(rig.path);
     rig.attempts.clear();
-    List<HookId> jobs =
-        IntStream.range(0, ArchiveReplayer.MAX_CONCURRENT + 2)
-            .mapToObj(i -> created(List.of("main"), Map.of(), 1))
-            .toList();
+    List<HookId> jobs = new ArrayList<>();
+    for (int i = 0; i < ArchiveReplayer.MAX_CONCURRENT + 2; i++) {
+      jobs.add(created(List.of("main"), Map.of(), 1));
+    }
 
     // Each job needs more than one time slice.
     rig.runToTheEnd();
@@ -288,11 +289,12 @@ class ArchiveReplaysTest {
     return Objects.requireNonNull(rig.replays.find(job));
   }
 
-  private HookId created(List<String> sinks, Map<String, String> filter) {
+  private HookId created(List<String> sinks, Map<String, String> filter) throws StoreException {
     return created(sinks, filter, 10);
   }
 
-  private HookId created(List<String> sinks, Map<String, String> filter, int perSecond) {
+  private HookId created(List<String> sinks, Map<String, String> filter, int perSecond)
+      throws StoreException {
     ReplayOperationResult outcome = rig.replays.create(request(sinks, filter, perSecond));
     return ((ReplayOperationResult.Done) outcome).replay().job().id();
   }

@@ -97,7 +97,7 @@ class QuarantineReplaysTest {
     return Objects.requireNonNull(rig.replays.find(job));
   }
 
-  private HookId created(ReplayJob.Kind kind) {
+  private HookId created(ReplayJob.Kind kind) throws StoreException {
     var request = new ReplayRequest("", kind, ReplayRig.SOURCE, List.of(), 0, Long.MAX_VALUE, 10);
     return ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
   }

@@ -22,7 +22,7 @@ import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.replay.deadletter.DeadLetterExpiry;
-import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.replay.deadletter.LocalDeadLetterService;
 import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.ReplayEstimator;
 import dev.highwater.replay.job.ReplayJobCache;
@@ -82,11 +82,11 @@ final class ReplayRig implements AutoCloseable {
   final ErasureDispatchLock erasures = new ErasureDispatchLock();
   final Dispatcher dispatcher;
   final ReplayJobCache jobs = new ReplayJobCache();
-  final ReplayService replays;
+  final LocalReplayService replays;
   final ReplayRunner runner;
   final DeadLetterExpiry expiry;
   final SinkPauseService pauses;
-  final DeadLetterService letters;
+  final LocalDeadLetterService letters;
   final QuarantineService quarantine;
   final AtomicLong nanos = new AtomicLong();
 
@@ -150,7 +150,7 @@ final class ReplayRig implements AutoCloseable {
     quarantine = QuarantineRig.service(path, sources, ids);
     var quarantineScanner = new QuarantineReplayScanner(path.store, quarantine, path.inspector);
     replays =
-        new ReplayService(
+        new LocalReplayService(
             jobs,
             path.inspector,
             path.writer,
@@ -161,7 +161,7 @@ final class ReplayRig implements AutoCloseable {
             new ReplayEstimator(
                 new StoredReplayScanner(path.store), quarantineScanner, ids, archive));
     letters =
-        new DeadLetterService(
+        new LocalDeadLetterService(
             path.store, path.inspector, path.writer, sources, ids, dispatcher, obligations);
     expiry = new DeadLetterExpiry(letters, path.inspector, DEAD_LETTER_MAX_AGE, nanos::get);
     runner =

@@ -9,7 +9,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.replay.job.ReplayRunner;
+import dev.highwater.replay.job.ReplayThrottle;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
@@ -42,7 +42,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void replaysDeadLettersWithHookAndReplayIds() {
+  void replaysDeadLettersWithHookAndReplayIds() throws Exception {
     rig.failsPermanently("main");
     rig.accept("a", "b", "c");
     rig.settle();
@@ -67,7 +67,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void deliveryThatFailsAgainIsNotRequeued() {
+  void deliveryThatFailsAgainIsNotRequeued() throws Exception {
     rig.failsPermanently("main");
     rig.accept("a", "b");
     rig.settle();
@@ -83,7 +83,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void repeatedRequestsDeliverOnce() {
+  void repeatedRequestsDeliverOnce() throws Exception {
     rig.failsPermanently("main");
     rig.accept("a");
     rig.settle();
@@ -104,7 +104,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void pausesAfterConsecutiveDeadLetters() {
+  void pausesAfterConsecutiveDeadLetters() throws Exception {
     rig.failsPermanently("main");
     rig.accept(bodies(200));
     rig.settle();
@@ -116,7 +116,7 @@ class ReplayServiceTest {
     ReplayStatus view = view(job);
     assertThat(view.job().state()).isEqualTo(State.PAUSED);
     assertThat(view.job().note()).contains("dead again");
-    assertThat(rig.attempts).hasSizeBetween(ReplayRunner.MAX_CONSECUTIVE_DEAD, 64);
+    assertThat(rig.attempts).hasSizeBetween(ReplayThrottle.MAX_CONSECUTIVE_DEAD, 64);
 
     rig.delivers("main");
     assertThat(rig.replays.resume(job)).isInstanceOf(ReplayOperationResult.Done.class);
@@ -127,7 +127,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void pausesWhenTheBreakerOpens() {
+  void pausesWhenTheBreakerOpens() throws Exception {
     rig.failsPermanently("other");
     rig.acceptForBoth(bodies(30));
     rig.settle();
@@ -147,7 +147,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void respectsTheRateLimit() {
+  void respectsTheRateLimit() throws Exception {
     rig.failsPermanently("main");
     rig.accept(bodies(100));
     rig.settle();
@@ -165,7 +165,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void boundsOutstandingDeliveries() {
+  void boundsOutstandingDeliveries() throws Exception {
     rig.failsPermanently("main");
     rig.accept(bodies(200));
     rig.settle();
@@ -175,11 +175,11 @@ class ReplayServiceTest {
       rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
       rig.runner.advance();
     }
-    assertThat(view(job).outstanding()).isEqualTo(ReplayRunner.MIN_OUTSTANDING);
+    assertThat(view(job).outstanding()).isEqualTo(ReplayThrottle.MIN_OUTSTANDING);
   }
 
   @Test
-  void replaysDeliveredAndDeadHooksInTheTimeRange() {
+  void replaysDeliveredAndDeadHooksInTheTimeRange() throws Exception {
     rig.accept("early");
     rig.settle();
     rig.path.advance(Duration.ofMinutes(1));
@@ -206,7 +206,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void rejectedStepIsRetriedWithoutDuplicates() {
+  void rejectedStepIsRetriedWithoutDuplicates() throws Exception {
     rig.failsPermanently("main");
     rig.accept("a", "b", "c");
     rig.settle();
@@ -254,7 +254,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void pausesResumesAndCancels() {
+  void pausesResumesAndCancels() throws Exception {
     rig.failsPermanently("main");
     rig.accept(bodies(20));
     rig.settle();
@@ -280,7 +280,7 @@ class ReplayServiceTest {
   }
 
   @Test
-  void reportsUnknownReplaysSourcesAndSinks() {
+  void reportsUnknownReplaysSourcesAndSinks() throws Exception {
     assertThat(rig.replays.pause(HookId.of(1, 1, 1)))
         .isInstanceOf(ReplayOperationResult.NoSuchReplay.class);
     assertThat(
@@ -327,7 +327,7 @@ class ReplayServiceTest {
         key, ReplayJob.Kind.DEAD_LETTERS, SOURCE, List.of(), 0, Long.MAX_VALUE, perSecond);
   }
 
-  private HookId created(ReplayRequest request) {
+  private HookId created(ReplayRequest request) throws StoreException {
     ReplayOperationResult outcome = rig.replays.create(request);
     assertThat(outcome).isInstanceOf(ReplayOperationResult.Done.class);
     return ((ReplayOperationResult.Done) outcome).replay().job().id();

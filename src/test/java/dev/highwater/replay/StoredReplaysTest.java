@@ -11,7 +11,7 @@ import dev.highwater.hook.ReplayJob.HookSelection;
 import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
-import dev.highwater.replay.job.ReplayRunner;
+import dev.highwater.replay.job.ReplayThrottle;
 import dev.highwater.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class StoredReplaysTest {
   }
 
   @Test
-  void replaysOnlyHooksMatchingTheFilter() {
+  void replaysOnlyHooksMatchingTheFilter() throws StoreException {
     rig.accept("{\"type\":\"push\"}", "{\"type\":\"ping\"}", "no JSON");
     rig.settle();
     rig.attempts.clear();
@@ -66,7 +66,7 @@ class StoredReplaysTest {
   }
 
   @Test
-  void sendsFilteredHooksOnlyOnRequest() {
+  void sendsFilteredHooksOnlyOnRequest() throws StoreException {
     rig.accept("a");
     rig.settle();
     rig.attempts.clear();
@@ -81,7 +81,7 @@ class StoredReplaysTest {
   }
 
   @Test
-  void bringsPendingRetriesForward() {
+  void bringsPendingRetriesForward() throws StoreException {
     rig.failsTransiently("main");
     rig.accept("a", "b");
     rig.awaitFailed("main", 2);
@@ -135,12 +135,12 @@ class StoredReplaysTest {
   }
 
   @Test
-  void pendingRetriesDoNotThrottleAReplay() {
+  void pendingRetriesDoNotThrottleAReplay() throws StoreException {
     rig.failsPermanently("main");
     rig.accept("dead");
     rig.settle();
     rig.failsTransiently("main");
-    int waiting = (int) ReplayRunner.MAX_LIVE_BACKLOG + 1;
+    int waiting = (int) ReplayThrottle.MAX_LIVE_BACKLOG + 1;
     rig.accept(IntStream.range(0, waiting).mapToObj(i -> "n" + i).toArray(String[]::new));
     rig.awaitFailed("main", waiting);
     rig.delivers("main");
@@ -190,7 +190,7 @@ class StoredReplaysTest {
   }
 
   @Test
-  void newJobsDoNotShiftPages() {
+  void newJobsDoNotShiftPages() throws StoreException {
     HookId first = created(List.of(), HookSelection.DEFAULT.was(), Map.of());
     rig.path.advance(Duration.ofMillis(1));
     HookId second = created(List.of(), HookSelection.DEFAULT.was(), Map.of());
@@ -208,7 +208,7 @@ class StoredReplaysTest {
   }
 
   @Test
-  void futureTimeRangeFinishesEmpty() {
+  void futureTimeRangeFinishesEmpty() throws StoreException {
     rig.accept("a");
     rig.settle();
     rig.attempts.clear();
@@ -239,7 +239,8 @@ class StoredReplaysTest {
         100);
   }
 
-  private HookId created(List<String> sinks, Set<PriorOutcome> was, Map<String, String> filter) {
+  private HookId created(List<String> sinks, Set<PriorOutcome> was, Map<String, String> filter)
+      throws StoreException {
     return ((ReplayOperationResult.Done) rig.replays.create(request(sinks, was, filter)))
         .replay()
         .job()

@@ -10,7 +10,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
-import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.search.LocalHookSearch;
 import dev.highwater.queue.FatalErrorHandler;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
@@ -152,7 +152,7 @@ final class ErasureRig implements AutoCloseable {
   /** They can be read, the search still finds them, and the store verifies. */
   void assertIntact(List<Hook> hooks) throws IOException, StoreException {
     for (Hook hook : hooks) {
-      var found = requireNonNull(new HookSearch(store, queue).find(hook.content().id()));
+      var found = requireNonNull(new LocalHookSearch(store, queue).find(hook.content().id()));
       assertThat(found.hook().content().body()).isEqualTo(hook.content().body());
       assertThat(filesOf(hook)).isNotEmpty();
     }

@@ -6,6 +6,7 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.admission.MultiTenantFlag;
 import dev.highwater.store.Store;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -36,9 +37,14 @@ class ClaimCheckConfiguration {
       ClaimSigningKey key,
       Store store,
       WriteQueueStatusReader queue,
-      MultiTenantFlag tenancy) {
+      MultiTenantFlag tenancy,
+      ObjectProvider<ClaimedHookLookup> cluster) {
     long bytes = properties.within(Runtime.getRuntime().maxMemory()).maxBytes().toBytes();
     return new StoreClaimCheckReader(
-        key, store, queue::marks, IntakeLimiter.of(MAX_DOWNLOADS, bytes, tenancy));
+        key,
+        store,
+        queue::marks,
+        IntakeLimiter.of(MAX_DOWNLOADS, bytes, tenancy),
+        cluster.getIfAvailable());
   }
 }

@@ -43,26 +43,44 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   private final Store store;
   private final Supplier<WatermarkSnapshot> marks;
   private final IntakeLimiter limiter;
-  private final ThreadPoolExecutor reader;
+  private final @Nullable ClaimedHookLookup cluster;
+  private final ThreadPoolExecutor reader = onDemandThread("highwater-claims");
+
+  /** Separate, so that a slow database does not delay bodies that this node holds. */
+  private final ThreadPoolExecutor remoteReader = onDemandThread("highwater-claims-remote");
+
+  private interface HookRead {
+    Hook.@Nullable Content run() throws StoreException;
+  }
 
   /**
    * @param limiter the budget for downloads, not shared with intake
+   * @param cluster null with {@code wal: local}
    */
   StoreClaimCheckReader(
-      ClaimSigningKey key, Store store, Supplier<WatermarkSnapshot> marks, IntakeLimiter limiter) {
+      ClaimSigningKey key,
+      Store store,
+      Supplier<WatermarkSnapshot> marks,
+      IntakeLimiter limiter,
+      @Nullable ClaimedHookLookup cluster) {
     this.key = key;
     this.store = store;
     this.marks = marks;
     this.limiter = limiter;
-    this.reader =
+    this.cluster = cluster;
+  }
+
+  private static ThreadPoolExecutor onDemandThread(String name) {
+    var executor =
         new ThreadPoolExecutor(
             1,
             1,
             IDLE.toMillis(),
             TimeUnit.MILLISECONDS,
             new ArrayBlockingQueue<>(MAX_WAITING),
-            Thread.ofPlatform().name("highwater-claims").daemon().factory());
-    reader.allowCoreThreadTimeOut(true);
+            Thread.ofPlatform().name(name).daemon().factory());
+    executor.allowCoreThreadTimeOut(true);
+    return executor;
   }
 
   @Override
@@ -70,7 +88,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
     try {
       ClaimTokenCodec tokens = key.find();
       HookId id = tokens == null ? null : tokens.decode(token);
-      return id == null ? new Unknown() : readOnReaderThread(id);
+      return id == null ? new Unknown() : lookUp(id);
     } catch (StoreUnavailableException e) {
       log.debug("Cannot load the claim signing key: {}", e.getMessage());
     } catch (StoreException e) {
@@ -81,13 +99,22 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
     return new Unavailable();
   }
 
-  private Result readOnReaderThread(HookId id) {
+  private Result lookUp(HookId id) {
+    ClaimedHookLookup lookup = cluster;
+    if (lookup == null) {
+      return readOn(reader, id, () -> find(id));
+    }
+    Result local = readOn(reader, id, () -> lookup.findLocal(id));
+    return local instanceof Gone ? readOn(remoteReader, id, () -> lookup.findRemote(id)) : local;
+  }
+
+  private Result readOn(ThreadPoolExecutor thread, HookId id, HookRead hook) {
     var read = new CompletableFuture<Result>();
     try {
-      reader.execute(
+      thread.execute(
           () -> {
             try {
-              read.complete(read(id));
+              read.complete(charge(hook.run()));
             } catch (Throwable e) {
               // Including an Error, or the caller would wait forever.
               read.completeExceptionally(e);
@@ -107,22 +134,21 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
     return new Unavailable();
   }
 
-  private Result read(HookId id) throws StoreException {
-    Hook hook = find(id);
+  private Result charge(Hook.@Nullable Content hook) {
     if (hook == null) {
       return new Gone();
     }
-    String tenant = hook.content().source().tenant();
+    String tenant = hook.source().tenant();
     IntakeLimiter.Permit permit = limiter.tryAcquire(tenant);
     if (permit == null) {
       return new Unavailable();
     }
-    if (!permit.grow(hook.content().body().length)) {
+    if (!permit.grow(hook.body().length)) {
       permit.close();
       return new Unavailable();
     }
     return new Found(
-        hook.content(),
+        hook,
         () -> {
           permit.close();
           limiter.forget(tenant);
@@ -130,7 +156,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   }
 
   /** Null if the hook is no longer stored. */
-  private @Nullable Hook find(HookId id) throws StoreException {
+  private Hook.@Nullable Content find(HookId id) throws StoreException {
     try (StoreLease lease = store.lease()) {
       byte[] number = lease.get(ColumnFamily.INDEX, HookKeyCodec.byId(id));
       if (number == null) {
@@ -142,7 +168,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
       }
       byte[] value = lease.get(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
       if (value != null) {
-        return HookCodec.decode(seq, value);
+        return HookCodec.decode(seq, value).content();
       }
       // A hook and its index entry are deleted atomically, so a remaining entry means corruption.
       if (lease.get(ColumnFamily.INDEX, HookKeyCodec.byId(id)) != null) {
@@ -156,5 +182,6 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   @Override
   public void close() {
     reader.shutdown();
+    remoteReader.shutdown();
   }
 }

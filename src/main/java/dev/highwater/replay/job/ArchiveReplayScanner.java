@@ -16,7 +16,7 @@ import java.util.List;
  * Finds archived hooks for one replay job, oldest first, keeping a segment in memory between scans.
  * Not thread-safe.
  */
-final class ArchiveReplayScanner {
+public final class ArchiveReplayScanner {
   /** Approximate body bytes per scan, after which progress is saved. */
   private static final long MAX_BYTES = 4L * 1024 * 1024;
 
@@ -32,21 +32,21 @@ final class ArchiveReplayScanner {
    * @param sinkIds at least one
    * @param cursor the scan position after this hook
    */
-  record Item(Hook hook, int[] sinkIds, Progress cursor) {}
+  public record Item(Hook hook, int[] sinkIds, Progress cursor) {}
 
   /**
    * A scan position.
    *
    * @param passed hooks examined by this scan
    */
-  record Progress(ArchivePosition position, long passed) {}
+  public record Progress(ArchivePosition position, long passed) {}
 
   /**
    * The result of a scan.
    *
    * @param last whether the range is exhausted
    */
-  record Result(List<Item> items, Progress reached, boolean last) {}
+  public record Result(List<Item> items, Progress reached, boolean last) {}
 
   /** Starts at the job's cursor. */
   ArchiveReplayScanner(ArchiveReader archive, ReplayJob job) throws IOException {

@@ -2,15 +2,11 @@ package dev.highwater.replay.job;
 
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
-import dev.highwater.queue.NewlyDueCount;
-import dev.highwater.queue.command.RedeliveryRetentionGuard;
-import dev.highwater.queue.command.WriteCommandResult;
-import dev.highwater.replay.ReplayService;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.retention.archive.CorruptSegmentException;
+import dev.highwater.store.StoreException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Advances archive replays. Fetching a segment can take seconds, so it runs in {@link
  * ReplayScanExecutor}. Each active job holds a segment in memory, so jobs take turns on a few
- * slots. Owned by the {@link ReplayRunner} thread.
+ * slots. Owned by the replay thread.
  */
 public final class ArchiveReplayer {
   private static final Logger log = LoggerFactory.getLogger(ArchiveReplayer.class);
@@ -41,10 +36,8 @@ public final class ArchiveReplayer {
 
   static final Duration TIME_SLICE = Duration.ofSeconds(10);
 
-  private final ReplayService replays;
+  private final ReplayStepWriter<ArchiveReplayScanner.Result> steps;
   private final ArchiveReader archive;
-  private final RedeliveryRetentionGuard obligations;
-  private final Consumer<NewlyDueCount> removedDeadLetters;
   private final ReplayScanExecutor<ScanResult> scans;
   private final Map<HookId, ArchiveReplayScanner> searches = new HashMap<>();
 
@@ -62,26 +55,21 @@ public final class ArchiveReplayer {
   /**
    * Creates a replayer.
    *
-   * @param removedDeadLetters notified of requeued dead letters
    * @param threads runs slow scans
    * @param wake wakes the runner from any thread
    */
-  ArchiveReplayer(
-      ReplayService replays,
+  public ArchiveReplayer(
+      ReplayStepWriter<ArchiveReplayScanner.Result> steps,
       ArchiveReader archive,
-      RedeliveryRetentionGuard obligations,
-      Consumer<NewlyDueCount> removedDeadLetters,
       Executor threads,
       Runnable wake) {
-    this.replays = replays;
+    this.steps = steps;
     this.archive = archive;
-    this.obligations = obligations;
-    this.removedDeadLetters = removedDeadLetters;
     this.scans = new ReplayScanExecutor<>(threads, wake);
   }
 
   /** Drops the state of all other jobs. */
-  void retainJobs(Collection<HookId> running) {
+  public void retainJobs(Collection<HookId> running) {
     scans.retainJobs(running);
     searches.keySet().retainAll(running);
     slots.keySet().retainAll(running);
@@ -96,8 +84,8 @@ public final class ArchiveReplayer {
    * @return the number of deliveries processed
    * @throws IOException if a segment is corrupt or the archive stays unreachable
    */
-  int advance(ReplayJob job, List<StoredReplayScanner.Target> targets, int limit, long now)
-      throws IOException {
+  public int advance(ReplayJob job, List<StoredReplayScanner.Target> targets, int limit, long now)
+      throws IOException, StoreException {
     if (!acquireSlot(job.id(), now)) {
       return 0;
     }
@@ -119,7 +107,7 @@ public final class ArchiveReplayer {
     ScanResult result = scan.result().resultNow();
     searches.put(job.id(), result.search());
     // If the job changed meanwhile, the result is discarded and the scan repeated.
-    return submit(scan.job(), result.found());
+    return steps.write(scan.job(), result.found());
   }
 
   private boolean acquireSlot(HookId job, long now) {
@@ -162,37 +150,5 @@ public final class ArchiveReplayer {
       log.warn("{} could not read the archive; will retry: {}", job, failure.getMessage());
     }
     retries.put(job.id(), new Retry(since, now + RETRY_INTERVAL.toNanos()));
-  }
-
-  private int submit(ReplayJob job, ArchiveReplayScanner.Result found) {
-    List<ArchiveReplayStep> steps = stepsOf(job, found);
-    List<WriteCommandResult> results = replays.submitSteps(job, steps);
-    int deliveries = 0;
-    for (int i = 0; i < results.size(); i++) {
-      if (results.get(i) instanceof WriteCommandResult.Done
-          || results.get(i) instanceof WriteCommandResult.HookAccepted) {
-        steps.get(i).removedDeadLetters().forEach(removedDeadLetters);
-        deliveries += i < found.items().size() ? found.items().get(i).sinkIds().length : 0;
-      }
-    }
-    return deliveries;
-  }
-
-  private List<ArchiveReplayStep> stepsOf(ReplayJob job, ArchiveReplayScanner.Result found) {
-    List<ArchiveReplayStep> steps = new ArrayList<>();
-    ArchiveReplayStep before = null;
-    for (ArchiveReplayScanner.Item item : found.items()) {
-      before = new ArchiveReplayStep(job, before, item, item.cursor(), false, obligations);
-      steps.add(before);
-    }
-    boolean isFurther =
-        found.last()
-            || found.items().isEmpty()
-            || !found.items().getLast().cursor().equals(found.reached());
-    if (isFurther) {
-      steps.add(
-          new ArchiveReplayStep(job, before, null, found.reached(), found.last(), obligations));
-    }
-    return steps;
   }
 }

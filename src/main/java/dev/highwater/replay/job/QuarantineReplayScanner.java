@@ -10,13 +10,8 @@ import dev.highwater.quarantine.QuarantineService.Requirement;
 import dev.highwater.quarantine.ReleaseEligibility;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.command.StaleReadDetector;
-import dev.highwater.store.ColumnFamily;
-import dev.highwater.store.StorageEngine.Cursor;
-import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
-import dev.highwater.store.StoreLease;
-import dev.highwater.store.codec.QuarantineKeyCodec;
 import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.time.Duration;
@@ -38,8 +33,7 @@ public final class QuarantineReplayScanner {
 
   private static final long MAX_BYTES = 4L * 1024 * 1024;
 
-  private final Store store;
-  private final QuarantineService quarantine;
+  private final ReplayableQuarantine quarantine;
   private final WriteQueueStatusReader queue;
 
   /**
@@ -47,7 +41,7 @@ public final class QuarantineReplayScanner {
    *
    * @param release null if the entry stays in quarantine
    */
-  record Item(long seq, @Nullable QuarantineReleaseWriteCommand release) {}
+  public record Item(long seq, @Nullable QuarantineReleaseWriteCommand release) {}
 
   /**
    * The result of a scan.
@@ -57,7 +51,7 @@ public final class QuarantineReplayScanner {
    * @param last whether the range is exhausted
    * @param retryAfter set if the entry at {@code next} cannot be verified or accepted yet
    */
-  record Result(
+  public record Result(
       StaleReadDetector epoch,
       List<Item> items,
       long next,
@@ -66,7 +60,10 @@ public final class QuarantineReplayScanner {
 
   public QuarantineReplayScanner(
       Store store, QuarantineService quarantine, WriteQueueStatusReader queue) {
-    this.store = store;
+    this(new LocalReplayableQuarantine(store, quarantine), queue);
+  }
+
+  public QuarantineReplayScanner(ReplayableQuarantine quarantine, WriteQueueStatusReader queue) {
     this.quarantine = quarantine;
     this.queue = queue;
   }
@@ -82,7 +79,7 @@ public final class QuarantineReplayScanner {
     List<Item> items = new ArrayList<>();
     int releases = 0;
     long bytes = 0;
-    for (QuarantineRow row : rows(job)) {
+    for (QuarantineRow row : quarantine.rows(job, MAX_ENTRIES + 1)) {
       if (releases == limit || items.size() == MAX_ENTRIES || bytes > MAX_BYTES) {
         return new Result(epoch, items, row.seq(), false, null);
       }
@@ -103,21 +100,6 @@ public final class QuarantineReplayScanner {
     return new Result(epoch, items, job.lastSeq() + 1, true, null);
   }
 
-  /** Reads the next rows in the job's time range, up to one more than a scan handles. */
-  private List<QuarantineRow> rows(ReplayJob job) throws StoreException {
-    List<QuarantineRow> rows = new ArrayList<>();
-    try (StoreLease lease = store.lease();
-        Cursor cursor = scan(lease, job.source(), job.cursor().seq(), job.lastSeq())) {
-      while (rows.size() <= MAX_ENTRIES && cursor.next()) {
-        QuarantineRow row = QuarantineKeyCodec.indexRowOf(cursor.key());
-        if (isWithin(row, job.from(), job.to())) {
-          rows.add(row);
-        }
-      }
-    }
-    return rows;
-  }
-
   private ReleaseEligibility examine(ReplayJob job, QuarantineRow row) throws StoreException {
     try {
       return quarantine.checkEligibility(
@@ -130,32 +112,8 @@ public final class QuarantineReplayScanner {
     }
   }
 
-  private static Cursor scan(StoreLease lease, SourceRef source, long seq, long lastSeq)
-      throws StoreException {
-    return lease.scan(
-        ColumnFamily.INDEX,
-        QuarantineKeyCodec.indexRowsFrom(source, seq),
-        QuarantineKeyCodec.indexRowsFrom(source, lastSeq + 1),
-        Direction.FORWARD);
-  }
-
-  /** Compares the arrival time encoded in the entry's id. */
-  private static boolean isWithin(QuarantineRow row, long from, long to) {
-    long at = row.id().unixMillis();
-    return from <= at && at <= to;
-  }
-
   /** Counts the source's entries that arrived in the time range. */
   long count(SourceRef source, long from, long to, long lastSeq) throws StoreException {
-    long count = 0;
-    try (StoreLease lease = store.lease();
-        Cursor cursor = scan(lease, source, 0, lastSeq)) {
-      while (cursor.next()) {
-        if (isWithin(QuarantineKeyCodec.indexRowOf(cursor.key()), from, to)) {
-          count++;
-        }
-      }
-    }
-    return count;
+    return quarantine.count(source, from, to, lastSeq);
   }
 }

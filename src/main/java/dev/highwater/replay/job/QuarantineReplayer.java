@@ -2,31 +2,24 @@ package dev.highwater.replay.job;
 
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
-import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
-import dev.highwater.quarantine.QuarantineService;
-import dev.highwater.queue.command.WriteCommandResult;
-import dev.highwater.replay.ReplayService;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 
 /**
  * Advances quarantine replays. Verification may have to fetch a certificate, so it runs in {@link
- * ReplayScanExecutor}. Owned by the {@link ReplayRunner} thread.
+ * ReplayScanExecutor}. Owned by the replay thread.
  */
-final class QuarantineReplayer {
+public final class QuarantineReplayer {
   /** An entry is skipped once its provider has been unavailable this long. */
   static final Duration RETRY_TIMEOUT = Duration.ofMinutes(1);
 
-  private final ReplayService replays;
+  private final ReplayStepWriter<QuarantineReplayScanner.Result> steps;
   private final QuarantineReplayScanner search;
-  private final QuarantineService quarantine;
   private final ReplayScanExecutor<QuarantineReplayScanner.Result> scans;
   private final Map<HookId, Retry> retries = new HashMap<>();
 
@@ -39,20 +32,18 @@ final class QuarantineReplayer {
    * @param threads runs slow scans
    * @param wake wakes the runner from any thread
    */
-  QuarantineReplayer(
-      ReplayService replays,
+  public QuarantineReplayer(
+      ReplayStepWriter<QuarantineReplayScanner.Result> steps,
       QuarantineReplayScanner search,
-      QuarantineService quarantine,
       Executor threads,
       Runnable wake) {
-    this.replays = replays;
+    this.steps = steps;
     this.search = search;
-    this.quarantine = quarantine;
     this.scans = new ReplayScanExecutor<>(threads, wake);
   }
 
   /** Drops the state of all other jobs. */
-  void retainJobs(Collection<HookId> running) {
+  public void retainJobs(Collection<HookId> running) {
     scans.retainJobs(running);
     retries.keySet().retainAll(running);
   }
@@ -64,7 +55,7 @@ final class QuarantineReplayer {
    * @param now monotonic nanoseconds
    * @return the number released
    */
-  int advance(ReplayJob job, int limit, long now) throws StoreException {
+  public int advance(ReplayJob job, int limit, long now) throws StoreException {
     Retry wait = retries.get(job.id());
     if (scans.mayBegin(job.id()) && (wait == null || now - wait.until() >= 0)) {
       long timedOutSeq =
@@ -78,7 +69,7 @@ final class QuarantineReplayer {
     QuarantineReplayScanner.Result found = resultOf(scan);
     scheduleRetry(job, found, now);
     // If the job changed meanwhile, the result is discarded.
-    return submit(scan.job(), found);
+    return steps.write(scan.job(), found);
   }
 
   private static QuarantineReplayScanner.Result resultOf(
@@ -102,43 +93,5 @@ final class QuarantineReplayer {
     Retry previous = retries.get(job.id());
     long since = previous != null && previous.seq() == found.next() ? previous.since() : now;
     retries.put(job.id(), new Retry(found.next(), since, now + wait.toNanos()));
-  }
-
-  private int submit(ReplayJob job, QuarantineReplayScanner.Result found) {
-    List<QuarantineReplayStep> steps = stepsOf(job, found);
-    List<WriteCommandResult> results = replays.submitSteps(job, steps);
-    int released = 0;
-    for (int i = 0; i < results.size(); i++) {
-      QuarantineReleaseWriteCommand release = steps.get(i).release();
-      if (release != null) {
-        quarantine.released(release, results.get(i));
-        released += results.get(i) instanceof WriteCommandResult.HookAccepted ? 1 : 0;
-      }
-    }
-    return released;
-  }
-
-  private static List<QuarantineReplayStep> stepsOf(
-      ReplayJob job, QuarantineReplayScanner.Result found) {
-    List<QuarantineReplayStep> steps = new ArrayList<>();
-    QuarantineReplayStep before = null;
-    long skipped = 0;
-    for (QuarantineReplayScanner.Item item : found.items()) {
-      if (item.release() == null) {
-        skipped++;
-        continue;
-      }
-      before =
-          new QuarantineReplayStep(
-              job, before, found.epoch(), item.release(), skipped, item.seq() + 1, false);
-      steps.add(before);
-      skipped = 0;
-    }
-    if (found.last() || skipped > 0) {
-      steps.add(
-          new QuarantineReplayStep(
-              job, before, found.epoch(), null, skipped, found.next(), found.last()));
-    }
-    return steps;
   }
 }

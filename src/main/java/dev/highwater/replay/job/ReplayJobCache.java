@@ -3,7 +3,7 @@ package dev.highwater.replay.job;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.replay.ReplayService;
+import dev.highwater.replay.LocalReplayService;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StorageEngine.Direction;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An in-memory copy of the stored replay jobs, updated once a change is durable. Any thread may
- * read; updates require the lock of {@link ReplayService}.
+ * read; updates require the lock of {@link LocalReplayService}.
  */
 public final class ReplayJobCache {
   private static final Logger log = LoggerFactory.getLogger(ReplayJobCache.class);

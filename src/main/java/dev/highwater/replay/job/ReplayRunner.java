@@ -1,6 +1,5 @@
 package dev.highwater.replay.job;
 
-import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.HookId;
@@ -12,6 +11,7 @@ import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.queue.command.StaleReadDetector;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.queue.rows.SinkIds;
+import dev.highwater.replay.LocalReplayService;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.replay.deadletter.DeadLetterExpiry;
@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,26 +43,7 @@ public final class ReplayRunner {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /** Maximum deliveries made due per step. */
-  static final int MAX_PER_STEP = 256;
-
-  /** A job may have one second's worth of deliveries outstanding, within these bounds. */
-  public static final int MIN_OUTSTANDING = 64;
-
-  static final int MAX_OUTSTANDING = 1_000;
-
-  /**
-   * A job yields while its sinks have more than this many other deliveries pending and the oldest
-   * is overdue by {@link #MAX_LIVE_LAG}.
-   */
-  public static final long MAX_LIVE_BACKLOG = 1_000;
-
-  private static final Duration MAX_LIVE_LAG = Duration.ofSeconds(1);
-
-  /** Consecutive dead letters after which a job pauses. */
-  public static final int MAX_CONSECUTIVE_DEAD = 10;
-
-  private final ReplayService replays;
+  private final LocalReplayService replays;
   private final StoredReplayScanner search;
   private final QuarantineReplayer quarantineReplayer;
   private final ArchiveReplayer archiveReplayer;
@@ -73,7 +53,7 @@ public final class ReplayRunner {
   private final WriteQueueStatusReader queue;
   private final RedeliveryRetentionGuard obligations;
   private final LongSupplier nanoTime;
-  private final Map<HookId, Throttle> throttles = new HashMap<>();
+  private final Map<HookId, ReplayThrottle> throttles = new HashMap<>();
   private volatile boolean stopping;
   private volatile @Nullable Thread thread;
 
@@ -84,27 +64,8 @@ public final class ReplayRunner {
       ArchiveReader archive,
       Executor threads) {}
 
-  /** A job's token bucket, and the dead letters that predate its last resume. */
-  private static final class Throttle {
-    private double tokens;
-    private long refilledAt;
-    private long deadBaseline;
-
-    Throttle(long now, long dead) {
-      refilledAt = now;
-      tokens = 1;
-      deadBaseline = dead;
-    }
-
-    void refill(long now, int perSecond) {
-      double more = (double) (now - refilledAt) * perSecond / TimeUnit.SECONDS.toNanos(1);
-      tokens = Math.min(Math.max(1, perSecond), tokens + more);
-      refilledAt = now;
-    }
-  }
-
   public ReplayRunner(
-      ReplayService replays,
+      LocalReplayService replays,
       StoredReplayScanner search,
       ScanDependencies dependencies,
       DeadLetterExpiry expiry,
@@ -121,21 +82,15 @@ public final class ReplayRunner {
     this.queue = queue;
     this.obligations = obligations;
     this.nanoTime = nanoTime;
+    var steps =
+        new LocalReplaySteps(
+            replays, dependencies.quarantine(), obligations, this::deadLettersRemoved);
     this.quarantineReplayer =
         new QuarantineReplayer(
-            replays,
-            dependencies.search(),
-            dependencies.quarantine(),
-            dependencies.threads(),
-            this::wake);
+            steps::releaseQuarantined, dependencies.search(), dependencies.threads(), this::wake);
     this.archiveReplayer =
         new ArchiveReplayer(
-            replays,
-            dependencies.archive(),
-            obligations,
-            this::deadLettersRemoved,
-            dependencies.threads(),
-            this::wake);
+            steps::requeueArchived, dependencies.archive(), dependencies.threads(), this::wake);
     replays.onChange(this::wake);
   }
 
@@ -204,37 +159,25 @@ public final class ReplayRunner {
   private void advance(ReplayStatus view) {
     ReplayJob job = view.job();
     long now = nanoTime.getAsLong();
-    // A resumed job gets a fresh allowance of dead letters.
-    Throttle throttle =
-        throttles.computeIfAbsent(job.id(), id -> new Throttle(now, view.tally().deadInARow()));
-    throttle.refill(now, job.perSecond());
-    throttle.deadBaseline = Math.min(throttle.deadBaseline, view.tally().deadInARow());
-    if (view.tally().deadInARow() - throttle.deadBaseline >= MAX_CONSECUTIVE_DEAD) {
-      pause(
-          job, "the last " + MAX_CONSECUTIVE_DEAD + " deliveries that it made due are dead again");
-      return;
-    }
+    ReplayThrottle throttle =
+        throttles.computeIfAbsent(job.id(), id -> new ReplayThrottle(view, now));
+    String reason = throttle.pauseReason(view, dispatcher.stats(), SinkStats::breaker);
     List<SinkDefinition> sinks = replays.sinksOf(job);
-    if (sinks == null) {
-      pause(job, "its source, or a sink of it, is not there any more");
+    if (reason != null || sinks == null) {
+      pause(job, reason == null ? ReplayThrottle.SINK_GONE : reason);
       return;
     }
-    String unreachable = sinkWithOpenBreaker(job);
-    if (unreachable != null) {
-      pause(job, "the sink " + unreachable + " is not reached: its breaker is open");
-      return;
-    }
-    int limit = (int) Math.min(Math.min((long) throttle.tokens, MAX_PER_STEP), capacity(view));
+    int limit = (int) Math.min(throttle.available(job, now), capacity(view));
     if (limit < 1) {
       return;
     }
     try {
-      throttle.tokens -=
+      throttle.consume(
           switch (job.kind()) {
             case DEAD_LETTERS, STORED -> step(job, targets(job, sinks), limit);
             case PEN, PEN_UNVERIFIED -> quarantineReplayer.advance(job, limit, now);
             case ARCHIVED -> archiveReplayer.advance(job, targets(job, sinks), limit, now);
-          };
+          });
     } catch (IOException e) {
       pause(job, String.valueOf(e.getMessage()));
     } catch (StoreException e) {
@@ -282,15 +225,6 @@ public final class ReplayRunner {
         .toList();
   }
 
-  private @Nullable String sinkWithOpenBreaker(ReplayJob job) {
-    for (SinkStats sink : dispatcher.stats().sinksOf(job.source())) {
-      if (job.targets(sink.sink()) && sink.breaker().state() == BreakerStatus.State.OPEN) {
-        return sink.sink();
-      }
-    }
-    return null;
-  }
-
   /** Returns how many more deliveries the job may have outstanding. */
   private long capacity(ReplayStatus view) {
     ReplayJob job = view.job();
@@ -302,11 +236,11 @@ public final class ReplayRunner {
         oldestDue = Math.min(oldestDue, sink.oldestDue().orElse(Long.MAX_VALUE));
       }
     }
-    long limit = Math.clamp(job.perSecond(), MIN_OUTSTANDING, MAX_OUTSTANDING);
     // Deliveries can end without being counted, for example through erasure.
     long outstanding = Math.min(view.outstanding(), waiting);
-    // Deliveries waiting for a later retry do not keep a sink busy.
-    boolean isBehind = queue.stamp() - MAX_LIVE_LAG.toMillis() > oldestDue;
-    return isBehind && waiting - outstanding > MAX_LIVE_BACKLOG ? 0 : limit - outstanding;
+    return ReplayThrottle.capacity(
+        job,
+        new ReplayThrottle.Backlog(outstanding, waiting - outstanding, oldestDue),
+        queue.stamp());
   }
 }

@@ -37,7 +37,7 @@ public final class StoredReplayScanner {
   private final Store store;
 
   /** One of a job's sinks, with its current filter. */
-  record Target(int sinkId, HookFilter filter) {}
+  public record Target(int sinkId, HookFilter filter) {}
 
   /**
    * The candidates found and the position to resume from.

@@ -62,7 +62,8 @@ class ClaimsTest {
             key,
             path.store,
             path.inspector::marks,
-            IntakeLimiter.of(10, BUDGET_BYTES, path.tenancy));
+            IntakeLimiter.of(10, BUDGET_BYTES, path.tenancy),
+            null);
   }
 
   private void restart() throws StoreException {

@@ -48,7 +48,7 @@ class HookSearchTest {
   @BeforeEach
   void open() throws StoreException {
     rig = WritePathRig.fresh(directory);
-    hooks = new HookSearch(rig.store, rig.inspector);
+    hooks = new LocalHookSearch(rig.store, rig.inspector);
     var name = new StoreBatch();
     name.put(
         ColumnFamily.DEFAULT, RegistryKeyCodec.sink(SHOP, "orders"), HookKeyCodec.number(SINK));
@@ -170,7 +170,7 @@ class HookSearchTest {
   @Test
   void findsOldHooksInARareStateOnTheFirstPage() throws StoreException {
     // A frozen clock keeps a busy machine from ending the scan.
-    hooks = new HookSearch(rig.store, rig.inspector, () -> 0);
+    hooks = new LocalHookSearch(rig.store, rig.inspector, () -> 0);
     HookId delivered = accept(SHOP, "first");
     settle(delivered, Delivery.State.DELIVERED);
     HookId dead = accept(SHOP, "second");
@@ -196,7 +196,7 @@ class HookSearchTest {
   void aSlowScanEndsThePageEarlyWithoutSkippingHooks() throws StoreException {
     List<HookId> ids = IntStream.range(0, 5).mapToObj(i -> accept(SHOP, "b" + i)).toList();
     var clock = new AtomicLong();
-    hooks = new HookSearch(rig.store, rig.inspector, () -> clock.addAndGet(300_000_000));
+    hooks = new LocalHookSearch(rig.store, rig.inspector, () -> clock.addAndGet(300_000_000));
 
     HookPage page = hooks.page(HookQuery.ALL, Long.MAX_VALUE, 9);
 
@@ -333,7 +333,7 @@ class HookSearchTest {
   void findsADeliveryThatBecomesDueDuringTheScan() throws StoreException {
     HookId id = accept(SHOP, "1");
     // A frozen clock keeps a busy machine from ending the scan.
-    hooks = new HookSearch(rig.store, rig.inspector, () -> 0);
+    hooks = new LocalHookSearch(rig.store, rig.inspector, () -> 0);
     IntStream.range(0, 2_100)
         .mapToObj(i -> rig.submit(rig.content(BANK, "b" + i, null, "POST"), new int[0]))
         .toList()

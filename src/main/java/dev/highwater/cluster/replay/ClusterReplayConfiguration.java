@@ -1,0 +1,120 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.cluster.quarantine.ClusterQuarantineService;
+import dev.highwater.cluster.rows.ErasureFilter;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.status.RemoteSinkBacklogs;
+import dev.highwater.dispatch.DispatchProperties;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.hook.HookId;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.replay.deadletter.DeadLetterExpiry;
+import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.replay.job.QuarantineReplayScanner;
+import dev.highwater.retention.archive.ArchiveReader;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires dead letters and replays to the database. Their local counterparts are not created. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class ClusterReplayConfiguration {
+
+  @Bean
+  DeadLetterService clusterDeadLetters(
+      Database database,
+      MemberSession session,
+      SourceDirectory sources,
+      Store store,
+      HookTable hooks) {
+    return new ClusterDeadLetterService(database, session, sources, store, hooks);
+  }
+
+  @Bean
+  ClusterReplayService clusterReplays(
+      Database database,
+      MemberSession session,
+      ClusterQuarantineService quarantine,
+      ArchiveReader archive,
+      WriteQueueStatusReader queue,
+      SourceDirectory sources,
+      InstantSource wallClock) {
+    var random = new SecureRandom();
+    return new ClusterReplayService(
+        database,
+        session,
+        new ClusterReplayEstimator(database, quarantine, archive),
+        queue,
+        sources,
+        wallClock,
+        at -> HookId.of(at, random.nextLong(), random.nextLong()));
+  }
+
+  @Bean
+  PollingTask clusterReplayTask(
+      Database database,
+      MemberSession session,
+      ClusterReplayService replays,
+      HookTable hooks,
+      ErasureFilter erasures,
+      ClusterQuarantineService quarantine,
+      ArchiveReader archive,
+      WriteQueueStatusReader queue,
+      Dispatcher dispatcher,
+      RemoteSinkBacklogs remote) {
+    return new ClusterReplayRunner(
+            database,
+            session,
+            replays,
+            new ClusterReplayScanner(hooks),
+            new ClusterReplaySteps(replays, hooks, erasures, quarantine),
+            new QuarantineReplayScanner(new ClusterReplayableQuarantine(quarantine), queue),
+            archive,
+            dispatcher.stats(),
+            remote)
+        .task();
+  }
+
+  @Bean
+  ReplayJobMirror replayJobMirror(
+      Database database, Store store, WriterService writer, Dispatcher dispatcher)
+      throws StoreException {
+    return new ReplayJobMirror(database, store, writer, dispatcher.replayCounters());
+  }
+
+  @Bean
+  PollingTask replayMirrorTask(ReplayJobMirror mirror, MemberSession session) {
+    return new PollingTask(
+        "replay-mirror",
+        Duration.ofSeconds(1),
+        () -> session.current() != null && mirror.synchronize());
+  }
+
+  @Bean
+  PollingTask replayCleanupTask(
+      Database database,
+      MemberSession session,
+      DeadLetterService letters,
+      WriteQueueStatusReader queue,
+      DispatchProperties limits) {
+    var expiry = new DeadLetterExpiry(letters, queue, limits.maxDeadLetterAge(), System::nanoTime);
+    return new PollingTask(
+        "replay-cleanup",
+        Duration.ofSeconds(10),
+        () -> {
+          session.require();
+          return expiry.scan() || database.transaction(ReplayJobTable::forgetHandledHooks);
+        });
+  }
+}

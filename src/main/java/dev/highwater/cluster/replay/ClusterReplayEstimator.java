@@ -1,0 +1,70 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.quarantine.ClusterQuarantineService;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.cluster.search.HookIndexQueries;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.replay.job.ReplayEstimator.Extent;
+import dev.highwater.retention.archive.ArchiveReader;
+import dev.highwater.store.StoreException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+
+/** Determines the cluster-wide seq range and size of a replay job. Thread-safe. */
+record ClusterReplayEstimator(
+    Database database, ClusterQuarantineService quarantine, ArchiveReader archive) {
+
+  /** Keeps the count within the statement timeout. The job still replays all dead letters. */
+  private static final int MAX_COUNTED = 1_000_000;
+
+  Extent estimate(ReplayJob.Kind kind, SourceRef source, List<String> sinks, long from, long to)
+      throws StoreException, IOException {
+    return switch (kind) {
+      case DEAD_LETTERS -> database.transaction(tx -> deadLetters(tx, source, sinks, from, to));
+      case STORED -> database.transaction(tx -> stored(tx, from, to));
+      case PEN, PEN_UNVERIFIED -> {
+        long last = quarantine.lastSeq();
+        yield new Extent(0, last, quarantine.count(source, from, to, last));
+      }
+      case ARCHIVED -> new Extent(0, 0, archive.count(from, to));
+    };
+  }
+
+  private static Extent deadLetters(
+      Transaction tx, SourceRef source, List<String> sinks, long from, long to)
+      throws SQLException {
+    String[] paths = sinks.stream().map(sink -> SinkPath.of(source, sink)).toArray(String[]::new);
+    return tx.query(
+            """
+            SELECT count(*) FROM (
+              SELECT FROM hw_delivery
+              WHERE state + 0 = 1 AND sink = ANY (?::text[]) AND due BETWEEN ? AND ? LIMIT ?) d""",
+            row -> new Extent(0, 0, row.getLong(1)),
+            paths,
+            from,
+            to,
+            MAX_COUNTED)
+        .getFirst();
+  }
+
+  /** Seqs do not follow arrival times, since hooks can be uploaded late. A long range scans all. */
+  private static Extent stored(Transaction tx, long from, long to) throws SQLException {
+    List<Long> seqs = HookIndexQueries.receivedBetween(tx, from, to);
+    if (seqs == null) {
+      return tx.query(
+              "SELECT min(seq), max(seq) FROM hw_hook",
+              row -> between(row.getLong(1), row.getLong(2)))
+          .getFirst();
+    }
+    return seqs.isEmpty() ? between(1, 0) : between(Collections.min(seqs), Collections.max(seqs));
+  }
+
+  private static Extent between(long first, long last) {
+    return new Extent(first, last, last + 1 - first);
+  }
+}

@@ -1,0 +1,256 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.member.PollingTask;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.cluster.status.RemoteSinkBacklogs;
+import dev.highwater.cluster.status.SinkBacklog;
+import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.replay.ReplayService;
+import dev.highwater.replay.ReplayStatus;
+import dev.highwater.replay.job.ArchiveReplayer;
+import dev.highwater.replay.job.QuarantineReplayScanner;
+import dev.highwater.replay.job.QuarantineReplayer;
+import dev.highwater.replay.job.ReplayThrottle;
+import dev.highwater.replay.job.StoredReplayScanner;
+import dev.highwater.retention.archive.ArchiveReader;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.store.StoreException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Claims running jobs that have no live runner, and advances this node's jobs. One runner per job
+ * keeps its rate cluster-wide; correctness rests on {@link ClusterReplayService#commitStep} alone.
+ *
+ * <p>The thread {@code highwater-replay} owns all state. Any thread may wake it.
+ */
+final class ClusterReplayRunner {
+
+  private static final Logger log = LoggerFactory.getLogger(ClusterReplayRunner.class);
+
+  private static final Duration STEP_INTERVAL = Duration.ofMillis(100);
+  private static final Duration IDLE_INTERVAL = Duration.ofMillis(500);
+
+  /** A node that lacks a job's sinks leaves it to the others this long, and then pauses it. */
+  private static final Duration UNROUTABLE_GRACE = Duration.ofSeconds(10);
+
+  /** Includes the jobs of a draining or full member, if the given one is neither. */
+  private static final String CLAIMABLE =
+      """
+      state = 1 AND NOT EXISTS (
+        SELECT FROM hw_member m, hw_member me WHERE m.number = runner AND me.number = ?
+          AND m.incarnation IS NOT NULL AND (m.accepts_work OR NOT me.accepts_work))""";
+
+  private final Database database;
+  private final MemberSession session;
+  private final ClusterReplayService replays;
+  private final ClusterReplayScanner scanner;
+  private final ClusterReplaySteps steps;
+  private final QuarantineReplayer quarantineReplayer;
+  private final ArchiveReplayer archiveReplayer;
+  private final DispatchStats stats;
+  private final RemoteSinkBacklogs remote;
+  private final PollingTask task = new PollingTask("replay", STEP_INTERVAL, this::poll);
+  private final AtomicBoolean woken = new AtomicBoolean();
+  private final Map<HookId, ReplayThrottle> throttles = new HashMap<>();
+  private final Map<HookId, Long> unclaimedSince = new HashMap<>();
+  private long idleUntil = System.nanoTime();
+
+  ClusterReplayRunner(
+      Database database,
+      MemberSession session,
+      ClusterReplayService replays,
+      ClusterReplayScanner scanner,
+      ClusterReplaySteps steps,
+      QuarantineReplayScanner quarantine,
+      ArchiveReader archive,
+      DispatchStats stats,
+      RemoteSinkBacklogs remote) {
+    this.database = database;
+    this.session = session;
+    this.replays = replays;
+    this.scanner = scanner;
+    this.steps = steps;
+    this.stats = stats;
+    this.remote = remote;
+    Executor threads = scan -> Thread.ofVirtual().name("highwater-replay-scan").start(scan);
+    this.quarantineReplayer =
+        new QuarantineReplayer(steps::releaseQuarantined, quarantine, threads, this::wake);
+    this.archiveReplayer =
+        new ArchiveReplayer(steps::requeueArchived, archive, threads, this::wake);
+    replays.onChange(this::wake);
+  }
+
+  PollingTask task() {
+    return task;
+  }
+
+  private void wake() {
+    woken.set(true);
+    task.wake();
+  }
+
+  private boolean poll() throws StoreException {
+    Membership member = session.current();
+    if (member == null) {
+      // An outage must not count towards the timeouts that pause a job.
+      retainJobs(List.of());
+      unclaimedSince.clear();
+      return false;
+    }
+    if (!woken.getAndSet(false) && throttles.isEmpty() && System.nanoTime() - idleUntil < 0) {
+      return false;
+    }
+    idleUntil = System.nanoTime() + IDLE_INTERVAL.toNanos();
+    if (database.transaction(ReplayJobTable::countOutcomes)) {
+      wake();
+    }
+    List<ReplayStatus> own = database.transaction(tx -> claim(tx, member.number()));
+    retainJobs(own.stream().map(view -> view.job().id()).toList());
+    boolean more = false;
+    StoreException failure = null;
+    for (ReplayStatus view : own) {
+      try {
+        more |= task.isRunning() && advance(view);
+      } catch (DatabaseException e) {
+        if (e.isUnreachable()) {
+          throw e;
+        }
+        // A job that waits for a lock must not hold up the others.
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+    return more;
+  }
+
+  private void retainJobs(List<HookId> ids) {
+    throttles.keySet().retainAll(ids);
+    quarantineReplayer.retainJobs(ids);
+    archiveReplayer.retainJobs(ids);
+  }
+
+  /** Returns all jobs that the member runs. */
+  private List<ReplayStatus> claim(Transaction tx, int member) throws SQLException {
+    replays.refreshCounts(tx);
+    long now = System.nanoTime();
+    List<HookId> left = new ArrayList<>();
+    for (ReplayStatus view :
+        ReplayJobTable.where(tx, CLAIMABLE + " FOR UPDATE SKIP LOCKED", member)) {
+      HookId id = view.job().id();
+      if (replays.sinksOf(view.job()) != null
+          || now - unclaimedSince.computeIfAbsent(id, any -> now) > UNROUTABLE_GRACE.toNanos()) {
+        tx.update("UPDATE hw_replay SET runner = ? WHERE id = ?", member, id);
+        throttles.remove(id);
+      } else {
+        left.add(id);
+      }
+    }
+    unclaimedSince.keySet().retainAll(left);
+    return ReplayJobTable.where(tx, "state = 1 AND runner = ?", member);
+  }
+
+  /** Returns whether the step was full, so that the rate may allow another at once. */
+  private boolean advance(ReplayStatus view) throws StoreException {
+    ReplayJob job = view.job();
+    long now = System.nanoTime();
+    ReplayThrottle throttle =
+        throttles.computeIfAbsent(job.id(), id -> new ReplayThrottle(view, now));
+    String reason =
+        throttle.pauseReason(
+            view, stats, sink -> SinkBacklog.of(sink).plus(remote.of(sink)).breaker());
+    List<SinkDefinition> sinks = replays.sinksOf(job);
+    if (reason != null || sinks == null) {
+      pause(job, reason == null ? ReplayThrottle.SINK_GONE : reason);
+      return false;
+    }
+    int allowed = throttle.available(job, now);
+    long capacity = allowed < 1 ? 0 : database.transaction(tx -> capacity(tx, job, sinks));
+    if (capacity < 1) {
+      return false;
+    }
+    try {
+      int processed = step(job, sinks, (int) Math.min(allowed, capacity), now);
+      throttle.consume(processed);
+      return processed + sinks.size() > ReplayThrottle.MAX_PER_STEP;
+    } catch (IOException e) {
+      pause(job, String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      log.error("{} failed unexpectedly; pausing it", job, e);
+      pause(job, ReplayService.FAILED);
+    }
+    return false;
+  }
+
+  private int step(ReplayJob job, List<SinkDefinition> sinks, int limit, long now)
+      throws StoreException, IOException {
+    return switch (job.kind()) {
+      case DEAD_LETTERS ->
+          steps.requeueStored(job, database.transaction(tx -> scanner.deadLetters(tx, job, limit)));
+      case STORED ->
+          steps.requeueStored(
+              job, database.transaction(tx -> scanner.stored(tx, job, sinks, limit)));
+      case PEN, PEN_UNVERIFIED -> quarantineReplayer.advance(job, limit, now);
+      case ARCHIVED -> archiveReplayer.advance(job, targets(job, sinks), limit, now);
+    };
+  }
+
+  /** Numbers the sinks by their position in the job, which is the same at every node. */
+  private static List<StoredReplayScanner.Target> targets(
+      ReplayJob job, List<SinkDefinition> sinks) {
+    return IntStream.range(0, job.sinks().size())
+        .mapToObj(i -> new StoredReplayScanner.Target(i, sinks.get(i).filter()))
+        .toList();
+  }
+
+  /** Counts pending deliveries at all nodes, only as far as the limits need. */
+  private static long capacity(Transaction tx, ReplayJob job, List<SinkDefinition> sinks)
+      throws SQLException {
+    String[] paths =
+        sinks.stream().map(sink -> SinkPath.of(job.source(), sink.name())).toArray(String[]::new);
+    return tx.query(
+            """
+            SELECT (SELECT count(*) FROM hw_delivery WHERE replay = ? AND state + 0 = 0 AND sink <> ?),
+              count(*), coalesce(min(due), ?), hw_now()
+            FROM (
+              SELECT due FROM hw_delivery
+              WHERE owner = ANY (0 || ARRAY(SELECT number FROM hw_member)) AND state = 0
+                AND sink = ANY (?::text[]) AND replay IS DISTINCT FROM ? LIMIT ?) d""",
+            row ->
+                ReplayThrottle.capacity(
+                    job,
+                    new ReplayThrottle.Backlog(row.getLong(1), row.getLong(2), row.getLong(3)),
+                    row.getLong(4)),
+            job.id(),
+            SinkPath.ARCHIVE,
+            Long.MAX_VALUE,
+            paths,
+            job.id(),
+            ReplayThrottle.MAX_LIVE_BACKLOG + 1)
+        .getFirst();
+  }
+
+  private void pause(ReplayJob job, String reason) throws StoreException {
+    log.warn("{} paused automatically: {}", job, reason);
+    replays.autoPause(job.id(), reason);
+  }
+}

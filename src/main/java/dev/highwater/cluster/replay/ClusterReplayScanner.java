@@ -1,0 +1,180 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.replay.DeliveryRequeuer.Candidate;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.filter.FilterSettings;
+import dev.highwater.hook.filter.HookFilter;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds a job's next dead letters or stored hooks in the database, without locks. Thread-safe. */
+final class ClusterReplayScanner {
+
+  private static final Logger log = LoggerFactory.getLogger(ClusterReplayScanner.class);
+
+  /** Seqs examined per scan, of any source. */
+  private static final int WINDOW = 20_000;
+
+  private static final int MAX_FILTERED_HOOKS = 1_000;
+  private static final Duration MAX_TIME = Duration.ofMillis(200);
+
+  private final HookTable hooks;
+
+  /**
+   * The candidates found, and the position to resume from as in {@link ReplayJob.Cursor}.
+   *
+   * @param passed dead letters or seqs examined
+   * @param last whether the range is exhausted
+   */
+  record Result(
+      List<Candidate> candidates, int sink, long at, long seq, long passed, boolean last) {}
+
+  private record Letter(HookId hook, long diedAt, long seq) {}
+
+  /** A hook with the names of the sinks it was ever routed to. */
+  private record RoutedHook(HookId id, long seq, List<String> sinks) {}
+
+  ClusterReplayScanner(HookTable hooks) {
+    this.hooks = hooks;
+  }
+
+  Result deadLetters(Transaction tx, ReplayJob job, int limit) throws SQLException {
+    List<Candidate> found = new ArrayList<>();
+    long at = Math.max(job.cursor().at(), job.from());
+    long seq = job.cursor().seq();
+    for (int sink = job.cursor().sink(); sink < job.sinks().size(); sink++) {
+      String path = SinkPath.of(job.source(), job.sinks().get(sink));
+      List<Letter> letters =
+          tx.query(
+              """
+              SELECT hook_id, due, seq FROM hw_delivery
+              WHERE state + 0 = 1 AND sink = ? AND (due, seq) >= (?, ?) AND due <= ?
+              ORDER BY due, seq LIMIT ?""",
+              row ->
+                  new Letter(
+                      Transaction.hookId(row, "hook_id"), row.getLong("due"), row.getLong("seq")),
+              path,
+              at,
+              seq,
+              job.to(),
+              limit + 1 - found.size());
+      for (Letter letter : letters) {
+        if (found.size() == limit) {
+          return new Result(found, sink, letter.diedAt(), letter.seq(), limit, false);
+        }
+        found.add(new Candidate(letter.hook(), path, false));
+      }
+      at = job.from();
+      seq = 0;
+    }
+    return new Result(found, job.sinks().size(), 0, 0, found.size(), true);
+  }
+
+  /**
+   * Scans the next stored hooks. Every hook acknowledged before the job was created had committed
+   * by then, so a cursor misses none although seqs commit out of order.
+   *
+   * @param limit maximum deliveries; one hook's deliveries are never split
+   */
+  Result stored(Transaction tx, ReplayJob job, List<SinkDefinition> sinks, int limit)
+      throws SQLException {
+    HookFilter filter = FilterSettings.extractFrom(job.choice().filter()).filter();
+    boolean wantsUnrouted = job.choice().was().contains(PriorOutcome.FILTERED);
+    boolean needsContent = wantsUnrouted || !job.choice().filter().isEmpty();
+    int maxHooks = needsContent ? MAX_FILTERED_HOOKS : limit;
+    long first = job.cursor().seq();
+    long end = endOfWindow(tx, job);
+    List<RoutedHook> window = hooksBelow(tx, job, end, maxHooks + 1);
+    long deadline = System.nanoTime() + MAX_TIME.toNanos();
+    List<Candidate> found = new ArrayList<>();
+    for (int i = 0; i < window.size(); i++) {
+      RoutedHook hook = window.get(i);
+      boolean full = !found.isEmpty() && found.size() + sinks.size() > limit;
+      if (full || i == maxHooks || (i > 0 && System.nanoTime() - deadline > 0)) {
+        end = hook.seq();
+        break;
+      }
+      Hook.Content content = needsContent ? contentOf(tx, hook.id()) : null;
+      if (needsContent && !matches(filter, content)) {
+        continue;
+      }
+      for (SinkDefinition sink : sinks) {
+        boolean routed = hook.sinks().contains(sink.name());
+        if (routed || (wantsUnrouted && matches(sink.filter(), content))) {
+          found.add(new Candidate(hook.id(), SinkPath.of(job.source(), sink.name()), !routed));
+        }
+      }
+    }
+    return new Result(found, 0, 0, end, end - first, end > job.lastSeq());
+  }
+
+  /** The window starts at the source's next hook, which skips purged seqs and other sources. */
+  private static long endOfWindow(Transaction tx, ReplayJob job) throws SQLException {
+    SourceRef source = job.source();
+    long next =
+        tx.first(
+                """
+                SELECT seq FROM hw_hook WHERE tenant = ? AND (source, seq) >= (?, ?) AND source <= ?
+                ORDER BY source, seq LIMIT 1""",
+                row -> row.getLong(1),
+                source.tenant(),
+                source.name(),
+                job.cursor().seq(),
+                source.name())
+            .orElse(job.lastSeq());
+    return Math.min(next + WINDOW, job.lastSeq() + 1);
+  }
+
+  private static List<RoutedHook> hooksBelow(Transaction tx, ReplayJob job, long end, int limit)
+      throws SQLException {
+    return tx.query(
+        """
+        SELECT id, seq, sinks || ARRAY(
+          SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND state <> 2) AS sinks
+        FROM hw_hook h
+        WHERE tenant = ? AND source = ? AND seq >= ? AND seq < ? AND received_at BETWEEN ? AND ?
+        ORDER BY seq LIMIT ?""",
+        row ->
+            new RoutedHook(
+                Transaction.hookId(row, "id"),
+                row.getLong("seq"),
+                List.of((String[]) row.getArray("sinks").getArray())),
+        job.source().tenant(),
+        job.source().name(),
+        Math.max(job.cursor().seq(), end - WINDOW),
+        end,
+        job.from(),
+        job.to(),
+        limit);
+  }
+
+  private static boolean matches(HookFilter filter, Hook.@Nullable Content content) {
+    return content != null && filter.matches(content.headers(), content.body());
+  }
+
+  /** Returns null if the hook is gone or corrupt. */
+  private Hook.@Nullable Content contentOf(Transaction tx, HookId id) throws SQLException {
+    try {
+      return tx.first(
+              "SELECT content FROM hw_hook WHERE id = ?", row -> hooks.decode(row.getBytes(1)), id)
+          .orElse(null);
+    } catch (UnreadableValueException e) {
+      log.error("Replay skipped corrupt hook {}", id, e);
+      return null;
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayOutcomeCounts;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.replay.ReplayJobFilter;
+import dev.highwater.replay.ReplayOperationResult;
+import dev.highwater.replay.ReplayService;
+import dev.highwater.replay.ReplayStatus;
+import dev.highwater.replay.job.ReplayEstimator;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps replay jobs in the database, where any node can read and change them. Thread-safe. */
+final class ClusterReplayService extends ReplayService {
+
+  private final Database database;
+  private final MemberSession session;
+  private final ClusterReplayEstimator estimator;
+  private final WriteQueueStatusReader queue;
+  private volatile Map<ReplayJob.State, Long> counts = Map.of();
+  private volatile Runnable changed = () -> {};
+
+  ClusterReplayService(
+      Database database,
+      MemberSession session,
+      ClusterReplayEstimator estimator,
+      WriteQueueStatusReader queue,
+      SourceDirectory sources,
+      InstantSource clock,
+      LongFunction<HookId> ids) {
+    super(sources, clock, ids);
+    this.database = database;
+    this.session = session;
+    this.estimator = estimator;
+    this.queue = queue;
+  }
+
+  /** Sets the listener called when this node has changed a job. */
+  void onChange(Runnable listener) {
+    changed = listener;
+  }
+
+  /** As of the last {@link #refreshCounts}. */
+  @Override
+  public long count(ReplayJob.State state) {
+    return counts.getOrDefault(state, 0L);
+  }
+
+  void refreshCounts(Transaction tx) throws SQLException {
+    counts = ReplayJobTable.countByState(tx);
+  }
+
+  @Override
+  public @Nullable ReplayStatus find(HookId id) throws StoreException {
+    return transaction(tx -> ReplayJobTable.where(tx, "id = ?", id).stream().findFirst())
+        .orElse(null);
+  }
+
+  @Override
+  protected List<ReplayStatus> newest(ReplayJobFilter query, @Nullable HookId below, int limit)
+      throws StoreException {
+    Byte state = query.state() == null ? null : query.state().code();
+    String condition =
+        "(id < ? AND tenant = ? AND source = ? AND state = ?) IS NOT FALSE ORDER BY id DESC LIMIT ?";
+    return transaction(
+        tx ->
+            ReplayJobTable.where(
+                tx, condition, below, query.tenant(), query.source(), state, limit));
+  }
+
+  @Override
+  protected @Nullable ReplayStatus findByKey(SourceRef source, String key) throws StoreException {
+    return transaction(tx -> withKey(tx, source, key)).orElse(null);
+  }
+
+  private static Optional<ReplayStatus> withKey(Transaction tx, SourceRef source, String key)
+      throws SQLException {
+    String condition = "tenant = ? AND source = ? AND key = ? AND key <> '' ORDER BY id LIMIT 1";
+    return ReplayJobTable.where(tx, condition, source.tenant(), source.name(), key).stream()
+        .findFirst();
+  }
+
+  /** Both nodes and the database stamp rows. */
+  @Override
+  protected long latestTimestamp() throws StoreException {
+    long now = transaction(tx -> tx.query("SELECT hw_now()", row -> row.getLong(1)).getFirst());
+    return Math.max(now, queue.stamp());
+  }
+
+  @Override
+  protected ReplayEstimator.Extent estimate(
+      ReplayJob.Kind kind, SourceRef source, List<String> sinks, long from, long to)
+      throws StoreException, IOException {
+    return estimator.estimate(kind, source, sinks, from, to);
+  }
+
+  @Override
+  protected ReplayOperationResult add(ReplayJob job) throws StoreException {
+    return write(
+        tx -> {
+          ReplayJobTable.lockJobList(tx);
+          Optional<ReplayStatus> existing = withKey(tx, job.source(), job.key());
+          if (existing.isPresent()) {
+            return new ReplayOperationResult.AlreadyExists(existing.get());
+          }
+          if (tx.exists("SELECT FROM hw_replay WHERE state < 3 OFFSET ?", MAX_UNFINISHED - 1)) {
+            return new ReplayOperationResult.TooMany(MAX_UNFINISHED);
+          }
+          var created = new ReplayStatus(job, ReplayOutcomeCounts.NONE);
+          ReplayJobTable.insert(tx, created);
+          String evictable = "SELECT id FROM hw_replay ORDER BY state > 2, id DESC OFFSET ?";
+          for (HookId id :
+              tx.query(evictable, row -> Transaction.hookId(row, "id"), MAX_RETAINED)) {
+            deleteIfFinished(tx, id);
+          }
+          return new ReplayOperationResult.Done(created);
+        });
+  }
+
+  @Override
+  public ReplayOperationResult delete(HookId id) throws StoreException {
+    return write(
+        tx -> {
+          ReplayJobTable.lockJobList(tx);
+          return deleteIfFinished(tx, id);
+        });
+  }
+
+  private static ReplayOperationResult deleteIfFinished(Transaction tx, HookId id)
+      throws SQLException {
+    ReplayStatus found = ReplayJobTable.lock(tx, id);
+    if (found == null) {
+      return new ReplayOperationResult.NoSuchReplay(id);
+    }
+    if (!found.job().state().isFinished()) {
+      return new ReplayOperationResult.InvalidState(found.job().state());
+    }
+    ReplayJobTable.delete(tx, id);
+    return new ReplayOperationResult.Done(found);
+  }
+
+  @Override
+  protected ReplayOperationResult change(
+      HookId id, Function<ReplayJob, @Nullable ReplayJob> transition) throws StoreException {
+    return write(
+        tx -> {
+          ReplayStatus found = ReplayJobTable.lock(tx, id);
+          if (found == null) {
+            return new ReplayOperationResult.NoSuchReplay(id);
+          }
+          ReplayJob next = transition.apply(found.job());
+          if (next == null) {
+            return new ReplayOperationResult.InvalidState(found.job().state());
+          }
+          ReplayJobTable.update(tx, next);
+          return new ReplayOperationResult.Done(new ReplayStatus(next, found.tally()));
+        });
+  }
+
+  /** Pauses the job with a reason, if it is still running. */
+  void autoPause(HookId id, String reason) throws StoreException {
+    change(id, pausing(reason));
+  }
+
+  /**
+   * Commits a step's deliveries together with the cursor it returns. The job must be as it was at
+   * the scan, so of two nodes that run the same step only one applies it.
+   *
+   * @param last whether this step completes the job
+   * @return false if the job has changed
+   */
+  boolean commitStep(ReplayJob job, boolean last, Database.Work<ReplayJob.Cursor> step)
+      throws StoreException {
+    Optional<ReplayJob> advanced =
+        transaction(
+            tx -> {
+              ReplayStatus current = ReplayJobTable.lock(tx, job.id());
+              if (current == null || !current.job().equals(job)) {
+                return Optional.empty();
+              }
+              ReplayJob next = job.at(step.run(tx), last ? ReplayJob.State.DONE : job.state());
+              ReplayJobTable.update(tx, next);
+              return Optional.of(next);
+            });
+    advanced.ifPresent(next -> logIfDone(next));
+    return advanced.isPresent();
+  }
+
+  private ReplayOperationResult write(Database.Work<ReplayOperationResult> work)
+      throws StoreException {
+    ReplayOperationResult result = transaction(work);
+    changed.run();
+    return result;
+  }
+
+  private <T> T transaction(Database.Work<T> work) throws StoreException {
+    session.require();
+    try {
+      return database.transaction(work);
+    } catch (UnreadableValueException e) {
+      throw new StoreException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

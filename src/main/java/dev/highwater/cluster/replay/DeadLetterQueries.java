@@ -1,0 +1,143 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.HookId;
+import dev.highwater.replay.deadletter.DeadLetter;
+import dev.highwater.replay.deadletter.DeadLetterPage;
+import dev.highwater.replay.deadletter.DeadLetterPage.PageCursor;
+import dev.highwater.replay.deadletter.DeadLetterQuery;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and discards dead letters in the database. The schema explains {@code state + 0}. */
+final class DeadLetterQueries {
+
+  /** Sorts after every sink path. */
+  private static final String END = "~";
+
+  /** The sinks between two paths that have dead letters, at one index lookup each. */
+  private static final String SINKS =
+      """
+      WITH RECURSIVE sinks AS (
+        SELECT min(sink) AS path FROM hw_delivery WHERE state + 0 = 1 AND sink >= ?
+        UNION ALL
+        SELECT (SELECT min(sink) FROM hw_delivery WHERE state + 0 = 1 AND sink > path)
+        FROM sinks WHERE path < ?)
+      """;
+
+  /** A cursor needs a number for the sink that is the same at every node, hence the hash. */
+  private static final String PAGE =
+      SINKS
+          + """
+          SELECT d.*, s.number FROM (
+            SELECT path,
+              ('x' || left(encode(sha256(convert_to(path, 'UTF8')), 'hex'), 7))::bit(28)::int AS number
+            FROM sinks WHERE path LIKE ?) s,
+          LATERAL (
+            SELECT * FROM hw_delivery
+            WHERE state + 0 = 1 AND sink = s.path AND due BETWEEN ? AND ?
+              AND (due, seq, s.number) <= (?, ?, ?)
+            ORDER BY due DESC, seq DESC LIMIT ?) d
+          ORDER BY d.due DESC, d.seq DESC, s.number DESC LIMIT ?""";
+
+  private static final String DISCARD =
+      "UPDATE hw_delivery SET owner = 0, state = 2, due = hw_now() ";
+
+  private record Listed(DeadLetter letter, PageCursor position) {}
+
+  private DeadLetterQueries() {}
+
+  static DeadLetterPage page(
+      Transaction tx, DeadLetterQuery query, @Nullable PageCursor from, int limit)
+      throws SQLException {
+    PageCursor start = from == null ? new PageCursor(Long.MAX_VALUE, 0, 0) : from;
+    // Names contain no wildcard characters.
+    String pattern =
+        orAny(query.tenant()) + "/" + orAny(query.source()) + "/" + orAny(query.sink());
+    String prefix = pattern.split("%", 2)[0];
+    List<Listed> rows =
+        tx.query(
+            PAGE,
+            DeadLetterQueries::read,
+            prefix,
+            prefix + END,
+            pattern,
+            query.from(),
+            Math.min(query.to(), start.diedAt()),
+            start.diedAt(),
+            start.seq(),
+            start.sinkId(),
+            limit + 1,
+            limit + 1);
+    return new DeadLetterPage(
+        rows.stream().limit(limit).map(Listed::letter).toList(),
+        rows.size() > limit ? rows.getLast().position() : null);
+  }
+
+  private static String orAny(@Nullable String name) {
+    return name == null ? "%" : name;
+  }
+
+  private static Listed read(ResultSet row) throws SQLException {
+    var position = new PageCursor(row.getLong("due"), row.getLong("seq"), row.getInt("number"));
+    String reason;
+    try {
+      reason = DeliveryRow.read(row).toDelivery(position.seq(), 0).lastError();
+    } catch (UnreadableValueException e) {
+      reason = "the delivery record is corrupt";
+    }
+    String sink = row.getString("sink");
+    return new Listed(
+        new DeadLetter(
+            SinkPath.sourceOf(sink),
+            SinkPath.nameOf(sink),
+            position.seq(),
+            position.diedAt(),
+            Transaction.hookId(row, "hook_id"),
+            row.getLong("body_bytes"),
+            row.getInt("attempts"),
+            reason),
+        position);
+  }
+
+  /** Discards a hook's dead letters for the sink of that name, or for all if null. */
+  static int discard(Transaction tx, HookId id, @Nullable String sink) throws SQLException {
+    // IS TRUE keeps the planner on the primary key, however small it believes a partial index is.
+    return tx.update(
+        DISCARD + "WHERE hook_id = ? AND (state = 1) IS TRUE AND sink LIKE ?",
+        id,
+        "%/" + orAny(sink));
+  }
+
+  /** Discards the oldest dead letters of the sink with that path, or of any if null. */
+  static int discardOldest(Transaction tx, @Nullable String sink, long diedBy, int limit)
+      throws SQLException {
+    return tx.update(
+        SINKS
+            + """
+            , oldest AS (
+              SELECT d.* FROM sinks, LATERAL (
+                SELECT hook_id, sink FROM hw_delivery WHERE state + 0 = 1 AND sink = path AND due <= ?
+                ORDER BY due, seq LIMIT ? FOR UPDATE SKIP LOCKED) d
+              WHERE path LIKE ? LIMIT ?)
+            """
+            + DISCARD
+            + "WHERE (hook_id, sink) IN (SELECT * FROM oldest)",
+        sink == null ? "" : sink,
+        sink == null ? END : sink,
+        diedBy,
+        limit,
+        sink == null ? "%/%" : sink,
+        limit);
+  }
+
+  static boolean exists(Transaction tx, String sink, long diedBy) throws SQLException {
+    return tx.exists(
+        "SELECT FROM hw_delivery WHERE state + 0 = 1 AND sink = ? AND due <= ?", sink, diedBy);
+  }
+}

@@ -1,0 +1,88 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.replay.RedeliveryBatch;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Makes deliveries due again in the database, by the rules of {@link RedeliveryBatch}. */
+final class DeliveryRequeuer {
+
+  private final HookTable table;
+
+  DeliveryRequeuer(HookTable table) {
+    this.table = table;
+  }
+
+  /**
+   * A delivery selected by an earlier read.
+   *
+   * @param sink its {@link SinkPath}
+   * @param mayCreate whether it is also made if it never existed or was discarded
+   */
+  record Candidate(HookId hook, String sink, boolean mayCreate) {}
+
+  /**
+   * Requeues the candidates that are still in an eligible state, and returns their number.
+   *
+   * @param replay the job, which never requeues its own deliveries; or null
+   */
+  int requeue(
+      Transaction tx,
+      List<Candidate> candidates,
+      Set<PriorOutcome> eligible,
+      @Nullable HookId replay)
+      throws SQLException {
+    if (candidates.isEmpty()) {
+      return 0;
+    }
+    HookId[] hooks = candidates.stream().map(Candidate::hook).toArray(HookId[]::new);
+    String[] sinks = candidates.stream().map(Candidate::sink).toArray(String[]::new);
+    boolean[] create = new boolean[hooks.length];
+    for (int i = 0; i < create.length; i++) {
+      create[i] = candidates.get(i).mayCreate() && eligible.contains(PriorOutcome.FILTERED);
+    }
+    table.lockExisting(tx, List.of(hooks));
+    int reopened =
+        tx.update(
+            """
+            UPDATE hw_delivery d SET owner = 0, state = 0, attempts = 0, due = hw_now(),
+              replay = ?::uuid, redelivered_at = greatest(hw_now(), d.redelivered_at + 1)
+            FROM unnest(?::uuid[], ?::text[], ?::boolean[]) c (hook_id, sink, may_create)
+            WHERE d.hook_id = c.hook_id AND d.sink = c.sink AND (d.replay = ?::uuid) IS NOT TRUE
+              AND CASE d.state
+                WHEN 0 THEN ? AND d.due > hw_now() + ?
+                WHEN 1 THEN ?
+                WHEN 2 THEN c.may_create
+                ELSE ? END""",
+            replay,
+            hooks,
+            sinks,
+            create,
+            replay,
+            eligible.contains(PriorOutcome.WAITING),
+            RedeliveryBatch.NEARLY_DUE.toMillis(),
+            eligible.contains(PriorOutcome.DEAD),
+            eligible.contains(PriorOutcome.DELIVERED));
+    if (!eligible.contains(PriorOutcome.FILTERED)) {
+      return reopened;
+    }
+    return reopened
+        + tx.update(
+            """
+            INSERT INTO hw_delivery (hook_id, seq, body_bytes, sink, due, redelivered_at, replay)
+            SELECT h.id, h.seq, h.body_bytes, c.sink, hw_now(), hw_now(), ?::uuid
+            FROM unnest(?::uuid[], ?::text[], ?::boolean[]) c (hook_id, sink, may_create)
+            JOIN hw_hook h ON h.id = c.hook_id WHERE c.may_create
+            ON CONFLICT DO NOTHING""",
+            replay,
+            hooks,
+            sinks,
+            create);
+  }
+}

@@ -1,0 +1,200 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.member.ReplicatedState;
+import dev.highwater.dispatch.ReplayOutcomeCounters;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayOutcomeCounts;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.replay.ReplayService;
+import dev.highwater.replay.ReplayStatus;
+import dev.highwater.replay.job.ReplayJobCache;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.ReplayJobCodec;
+import dev.highwater.store.codec.ReplayOutcomeCountsCodec;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a copy of every job in this node's store, and uploads those that the database lacks. Jobs
+ * thereby survive a join, a lost database and a return to {@code wal: local}.
+ *
+ * <p>An unfinished job is copied and uploaded {@linkplain ReplayJob#rewound rewound}. It must wait
+ * for an operator, since it would miss hooks that other nodes have yet to upload.
+ *
+ * <p>The mirror thread and the joining thread take turns through its monitor.
+ */
+final class ReplayJobMirror implements ReplicatedState {
+
+  private static final Logger log = LoggerFactory.getLogger(ReplayJobMirror.class);
+
+  /** More than can be running, so that those do not crowd out the rest. */
+  private static final int BATCH = 2 * ReplayService.MAX_UNFINISHED;
+
+  private static final String MOVED =
+      "it was moved between a node and the cluster's database; "
+          + "resume it once all nodes have synchronized";
+
+  private final Database database;
+  private final Store store;
+  private final WriterService writer;
+  private final ReplayOutcomeCounters counters;
+  private final ReplayJobCache local = new ReplayJobCache();
+
+  /** The transaction that wrote each job's row, as of the local copy. */
+  private final Map<HookId, String> copiedVersions = new HashMap<>();
+
+  private record CopyJobsWriteCommand(List<Change> changes) implements WriteCommand {
+    private static final long BYTES_PER_CHANGE = 1024;
+
+    @Override
+    public long bytes() {
+      return BYTES_PER_CHANGE * changes.size();
+    }
+
+    @Override
+    public List<Change> decide(StoreLease view, long at) {
+      return changes;
+    }
+  }
+
+  ReplayJobMirror(
+      Database database, Store store, WriterService writer, ReplayOutcomeCounters counters)
+      throws StoreException {
+    this.database = database;
+    this.store = store;
+    this.writer = writer;
+    this.counters = counters;
+    local.load(store);
+  }
+
+  /** Bounded, because running jobs keep changing. */
+  @Override
+  public void catchUp(Membership membership) throws StoreException {
+    int rounds = ReplayService.MAX_RETAINED / BATCH;
+    while (synchronize() && rounds > 0) {
+      rounds--;
+    }
+  }
+
+  /** Synchronizes a batch of the jobs that differ. Returns whether more may remain. */
+  synchronized boolean synchronize() throws StoreException {
+    Map<HookId, String> versions = database.transaction(ReplayJobMirror::versions);
+    Stream<HookId> missing =
+        local.before(null, job -> !versions.containsKey(job.id()), BATCH).stream()
+            .map(ReplayJob::id);
+    Stream<HookId> changed =
+        versions.keySet().stream()
+            .filter(id -> !Objects.equals(versions.get(id), copiedVersions.get(id)));
+    List<HookId> differing = Stream.concat(missing, changed.limit(BATCH)).toList();
+    if (differing.isEmpty()) {
+      return false;
+    }
+    Map<HookId, Optional<ReplayStatus>> merged = new HashMap<>();
+    List<Change> changes = new ArrayList<>();
+    for (HookId id : differing) {
+      Optional<ReplayStatus> status = database.transaction(tx -> merge(tx, id));
+      merged.put(id, status);
+      changes.add(
+          new Change(
+              ColumnFamily.DEFAULT,
+              MetadataKeyCodec.replayJob(id),
+              status.map(found -> ReplayJobCodec.encode(found.job().rewound(MOVED))).orElse(null)));
+      changes.add(
+          new Change(
+              ColumnFamily.DEFAULT,
+              MetadataKeyCodec.replayTally(id),
+              status.map(found -> ReplayOutcomeCountsCodec.encode(found.tally())).orElse(null)));
+    }
+    if (writer.submit(new CopyJobsWriteCommand(changes)).join()
+        instanceof WriteCommandResult.Done) {
+      merged.forEach(
+          (id, status) ->
+              status.ifPresentOrElse(
+                  found -> remember(found.job(), versions.getOrDefault(id, "")), () -> forget(id)));
+      return differing.size() >= BATCH;
+    }
+    return false;
+  }
+
+  private void remember(ReplayJob job, String version) {
+    local.put(job);
+    copiedVersions.put(job.id(), version);
+  }
+
+  private void forget(HookId id) {
+    ReplayJob copy = local.find(id);
+    if (copy != null) {
+      local.remove(copy);
+    }
+    copiedVersions.remove(id);
+    counters.forget(id);
+  }
+
+  private static Map<HookId, String> versions(Transaction tx) throws SQLException {
+    return tx
+        .query(
+            "SELECT id, xmin::text FROM hw_replay",
+            row -> Map.entry(Transaction.hookId(row, "id"), row.getString(2)))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** Uploads what only this node knows. Returns the cluster's version, unless it was deleted. */
+  private Optional<ReplayStatus> merge(Transaction tx, HookId id)
+      throws SQLException, StoreException {
+    ReplayJobTable.lockJobList(tx);
+    ReplayJob copy = local.find(id);
+    Optional<ReplayStatus> stored = ReplayJobTable.where(tx, "id = ?", id).stream().findFirst();
+    if (copy == null) {
+      return stored;
+    }
+    if (stored.isPresent()) {
+      if (copy.state() == ReplayJob.State.CANCELLED && !stored.get().job().state().isFinished()) {
+        // A restored database must not go on with a job that was cancelled.
+        ReplayJobTable.update(tx, copy);
+        return Optional.of(new ReplayStatus(copy, stored.get().tally()));
+      }
+      return stored;
+    }
+    if (ReplayJobTable.isDeleted(tx, id)) {
+      return Optional.empty();
+    }
+    var upload = new ReplayStatus(copy.rewound(MOVED), localCounts(id));
+    ReplayJobTable.insert(tx, upload);
+    if (!copy.state().isFinished()) {
+      log.warn("Replay {} of {} is paused: {}", id, copy.source(), MOVED);
+    }
+    return Optional.of(upload);
+  }
+
+  private ReplayOutcomeCounts localCounts(HookId id) throws StoreException {
+    try (StoreLease lease = store.lease()) {
+      byte[] value = lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.replayTally(id));
+      return value == null ? ReplayOutcomeCounts.NONE : ReplayOutcomeCountsCodec.decode(id, value);
+    } catch (UnreadableValueException e) {
+      // Dispatch has logged it at startup.
+      return ReplayOutcomeCounts.NONE;
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.highwater.cluster.replay;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayOutcomeCounts;
+import dev.highwater.replay.ReplayStatus;
+import dev.highwater.store.codec.ReplayJobCodec;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the replay jobs in the database. */
+final class ReplayJobTable {
+
+  private static final int BATCH = 2_000;
+  private static final Duration TOMBSTONE_AGE = Duration.ofDays(30);
+
+  private record Outcome(long number, HookId replay, boolean delivered) {}
+
+  private ReplayJobTable() {}
+
+  /** Reads the jobs that match a condition. The table holds about a thousand at most. */
+  static List<ReplayStatus> where(Transaction tx, String condition, @Nullable Object... parameters)
+      throws SQLException {
+    return tx.query(
+        "SELECT id, job, delivered, dead, dead_in_a_row FROM hw_replay WHERE " + condition,
+        row ->
+            new ReplayStatus(
+                ReplayJobCodec.decode(Transaction.hookId(row, "id"), row.getBytes("job")),
+                new ReplayOutcomeCounts(
+                    row.getLong("delivered"), row.getLong("dead"), row.getLong("dead_in_a_row"))),
+        parameters);
+  }
+
+  /** Reads a job and locks it until the commit. */
+  static @Nullable ReplayStatus lock(Transaction tx, HookId id) throws SQLException {
+    List<ReplayStatus> found = where(tx, "id = ? FOR UPDATE", id);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Serializes inserts and deletes until the commit. */
+  static void lockJobList(Transaction tx) throws SQLException {
+    tx.update("SELECT pg_advisory_xact_lock('hw_replay'::regclass::oid::int, 0)");
+  }
+
+  static void insert(Transaction tx, ReplayStatus status) throws SQLException {
+    ReplayJob job = status.job();
+    ReplayOutcomeCounts counts = status.tally();
+    tx.update(
+        """
+        INSERT INTO hw_replay (id, tenant, source, key, state, job, delivered, dead, dead_in_a_row)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)""",
+        job.id(),
+        job.source().tenant(),
+        job.source().name(),
+        job.key(),
+        job.state().code(),
+        ReplayJobCodec.encode(job),
+        counts.delivered(),
+        counts.dead(),
+        counts.deadInARow());
+  }
+
+  /** Stores a job's next version. One that stops running loses its runner. */
+  static void update(Transaction tx, ReplayJob job) throws SQLException {
+    tx.update(
+        "UPDATE hw_replay SET job = ?, state = ?, runner = CASE WHEN ? THEN runner ELSE 0 END"
+            + " WHERE id = ?",
+        ReplayJobCodec.encode(job),
+        job.state().code(),
+        job.state() == ReplayJob.State.RUNNING,
+        job.id());
+  }
+
+  static void delete(Transaction tx, HookId id) throws SQLException {
+    tx.update("DELETE FROM hw_replay WHERE id = ?", id);
+    tx.update("INSERT INTO hw_replay_tombstone (id) VALUES (?) ON CONFLICT DO NOTHING", id);
+    tx.update(
+        """
+        DELETE FROM hw_replay_tombstone WHERE id = ANY (ARRAY(
+          SELECT id FROM hw_replay_tombstone WHERE deleted_at < hw_now() - ? LIMIT ?))""",
+        TOMBSTONE_AGE.toMillis(),
+        BATCH);
+  }
+
+  static boolean isDeleted(Transaction tx, HookId id) throws SQLException {
+    return tx.exists("SELECT FROM hw_replay_tombstone WHERE id = ?", id);
+  }
+
+  static Map<ReplayJob.State, Long> countByState(Transaction tx) throws SQLException {
+    return tx
+        .query(
+            "SELECT state, count(*) FROM hw_replay GROUP BY state",
+            row -> Map.entry(ReplayJob.State.ofCode(row.getByte(1)), row.getLong(2)))
+        .stream()
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** Adds recorded outcomes to their jobs. Returns whether more may wait. */
+  static boolean countOutcomes(Transaction tx) throws SQLException {
+    List<Outcome> outcomes =
+        tx.query(
+            """
+            DELETE FROM hw_replay_outcome WHERE number = ANY (ARRAY(
+              SELECT number FROM hw_replay_outcome ORDER BY number LIMIT ? FOR UPDATE SKIP LOCKED))
+            RETURNING number, replay, delivered""",
+            row ->
+                new Outcome(
+                    row.getLong("number"),
+                    Transaction.hookId(row, "replay"),
+                    row.getBoolean("delivered")),
+            BATCH);
+    // Sorted, so that all nodes lock jobs in the same order.
+    Map<HookId, List<Outcome>> byJob =
+        outcomes.stream()
+            .sorted(Comparator.comparingLong(Outcome::number))
+            .collect(Collectors.groupingBy(Outcome::replay, TreeMap::new, Collectors.toList()));
+    for (var job : byJob.entrySet()) {
+      ReplayOutcomeCounts added = ReplayOutcomeCounts.NONE;
+      for (Outcome outcome : job.getValue()) {
+        added = outcome.delivered() ? added.plusDelivered() : added.plusDead();
+      }
+      tx.update(
+          """
+          UPDATE hw_replay SET delivered = delivered + ?, dead = dead + ?,
+            dead_in_a_row = ? + CASE WHEN ? THEN dead_in_a_row ELSE 0 END WHERE id = ?""",
+          added.delivered(),
+          added.dead(),
+          added.deadInARow(),
+          added.delivered() == 0,
+          job.getKey());
+    }
+    return outcomes.size() == BATCH;
+  }
+
+  /** Deletes a batch of the hook ids that ended archive replays kept. Returns whether it did. */
+  static boolean forgetHandledHooks(Transaction tx) throws SQLException {
+    return tx.update(
+            """
+            WITH RECURSIVE jobs AS (
+              (SELECT replay AS id FROM hw_replay_hook ORDER BY replay LIMIT 1)
+              UNION ALL
+              SELECT n.replay FROM jobs, LATERAL (
+                SELECT replay FROM hw_replay_hook WHERE replay > id ORDER BY replay LIMIT 1) n)
+            DELETE FROM hw_replay_hook WHERE ctid = ANY (ARRAY(
+              SELECT ctid FROM hw_replay_hook WHERE replay = (
+                SELECT id FROM jobs WHERE id NOT IN (SELECT id FROM hw_replay WHERE state < 3) LIMIT 1)
+              LIMIT ? FOR UPDATE SKIP LOCKED))""",
+            BATCH)
+        > 0;
+  }
+}

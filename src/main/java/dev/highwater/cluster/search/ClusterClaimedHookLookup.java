@@ -1,0 +1,87 @@
+package dev.highwater.cluster.search;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseException;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.ingest.claim.ClaimedHookLookup;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads a claim check's hook from a local copy or from the database. Thread-safe. */
+final class ClusterClaimedHookLookup implements ClaimedHookLookup {
+
+  private static final Logger log = LoggerFactory.getLogger(ClusterClaimedHookLookup.class);
+
+  private final Store store;
+  private final Database database;
+  private final MemberSession session;
+  private final HookTable hooks;
+
+  ClusterClaimedHookLookup(Store store, Database database, MemberSession session, HookTable hooks) {
+    this.store = store;
+    this.database = database;
+    this.session = session;
+    this.hooks = hooks;
+  }
+
+  /** Any copy will do: a claim URL is issued only for a hook that is already durable. */
+  @Override
+  public Hook.@Nullable Content findLocal(HookId id) {
+    try (StoreLease lease = store.lease()) {
+      for (long seq : HookCopyIndex.seqsOf(lease, id)) {
+        byte[] value = lease.get(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
+        if (value != null) {
+          return HookCodec.decode(seq, value).content();
+        }
+      }
+    } catch (StoreException | UnreadableValueException e) {
+      log.debug(
+          "Cannot read the local copy of hook {}; trying the database: {}", id, e.getMessage());
+    }
+    return null;
+  }
+
+  @Override
+  public Hook.@Nullable Content findRemote(HookId id) throws StoreException {
+    session.require();
+    try {
+      return database.transaction(tx -> read(tx, id)).orElse(null);
+    } catch (DatabaseException e) {
+      // The heartbeat logs an outage once.
+      throw e.isUnreachable() ? new StoreUnavailableException(String.valueOf(e.getMessage())) : e;
+    }
+  }
+
+  private Optional<Hook.Content> read(Transaction tx, HookId id)
+      throws SQLException, StoreException {
+    boolean uploading =
+        tx.exists(
+            """
+            SELECT FROM hw_member m, hw_cluster c WHERE m.incarnation IS NOT NULL
+              AND (m.reconcile_seq IS NOT NULL OR m.reconcile_epoch IS DISTINCT FROM c.epoch)""");
+    Optional<Hook.Content> hook =
+        tx.first(
+            "SELECT content FROM hw_hook WHERE id = ?", row -> hooks.decode(row.getBytes(1)), id);
+    if (hook.isEmpty() && uploading) {
+      // A consumer does not retry a claim that is reported as gone.
+      throw new StoreUnavailableException("a member is still uploading its hooks");
+    }
+    return hook;
+  }
+}

@@ -1,0 +1,230 @@
+package dev.highwater.cluster.search;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads hooks and their deliveries from the database. Seqs are cluster-wide. Thread-safe. */
+public final class ClusterHookReader {
+
+  /** Hooks examined per query after the first, which examines only what a page needs. */
+  private static final int WINDOW = 1_000;
+
+  private static final int MAX_ROWS_PER_READ = 200;
+  private static final long MAX_BYTES_PER_READ = 4L * 1024 * 1024;
+
+  /** Keeps the API responsive when few hooks match. */
+  private static final Duration MAX_SCAN_TIME = Duration.ofMillis(400);
+
+  private final Database database;
+  private final MemberSession session;
+  private final HookTable hooks;
+
+  /** Receives the hooks of a scan, newest first. */
+  public interface Collector {
+    void offer(Hook hook, Delivery.State state);
+
+    void corrupt(long seq, HookId id, String reason);
+
+    /** How many it has kept. */
+    int size();
+  }
+
+  /** A hook with its deliveries by sink name. */
+  public record StoredHook(Hook hook, Map<String, Delivery> deliveries) {}
+
+  private record Match(HookId id, long seq, int bytes, Delivery.State state) {}
+
+  ClusterHookReader(Database database, MemberSession session, HookTable hooks) {
+    this.database = database;
+    this.session = session;
+    this.hooks = hooks;
+  }
+
+  /**
+   * Offers matching hooks until the collector has {@code limit} or time runs out.
+   *
+   * @return the seq below which to continue, unless all hooks were examined
+   */
+  public OptionalLong scan(HookCriteria criteria, long below, int limit, Collector collector)
+      throws StoreException {
+    session.require();
+    return database.transaction(tx -> new Scan(tx, criteria, limit, collector).run(below));
+  }
+
+  /** Returns null if the database has no such hook. */
+  public @Nullable StoredHook find(HookId id) throws StoreException {
+    session.require();
+    try {
+      return database.transaction(tx -> find(tx, id)).orElse(null);
+    } catch (UnreadableValueException e) {
+      throw new StoreException("hook " + id + " is corrupt: " + e.getMessage(), e);
+    }
+  }
+
+  private Optional<StoredHook> find(Transaction tx, HookId id) throws SQLException {
+    // Deliveries first: a hook purged in between must not appear without them.
+    List<DeliveryRow> rows =
+        tx.query(
+            "SELECT "
+                + DeliveryRow.COLUMNS
+                + " FROM hw_delivery d WHERE hook_id = ? AND state <> 2 AND sink <> ? ORDER BY sink",
+            DeliveryRow::read,
+            id,
+            SinkPath.ARCHIVE);
+    return tx.first(
+        "SELECT seq, content FROM hw_hook WHERE id = ?",
+        row -> {
+          Hook hook = decode(row.getLong("seq"), row.getBytes("content"));
+          Map<String, Delivery> deliveries = new LinkedHashMap<>();
+          rows.forEach(
+              to -> deliveries.put(SinkPath.nameOf(to.sink()), to.toDelivery(hook.seq(), 0)));
+          return new StoredHook(hook, deliveries);
+        },
+        id);
+  }
+
+  private Hook decode(long seq, byte[] stored) {
+    Hook.Content content = hooks.decode(stored);
+    return new Hook(seq, content.receivedAt(), content, new int[0]);
+  }
+
+  /** The scan for one page. Confined to the caller's thread. */
+  private final class Scan {
+    private final Transaction tx;
+    private final HookCriteria criteria;
+    private final int limit;
+    private final Collector collector;
+    private final long deadline = System.nanoTime() + MAX_SCAN_TIME.toNanos();
+
+    Scan(Transaction tx, HookCriteria criteria, int limit, Collector collector) {
+      this.tx = tx;
+      this.criteria = criteria;
+      this.limit = limit;
+      this.collector = collector;
+    }
+
+    OptionalLong run(long start) throws SQLException {
+      List<SourceRef> sources = HookIndexQueries.sources(tx, criteria);
+      List<Long> shortlist = null;
+      long position = start;
+      for (boolean first = true; ; first = false) {
+        long below = position;
+        int size = first ? limit + 1 : WINDOW;
+        List<Long> seqs =
+            shortlist == null
+                ? HookIndexQueries.newest(tx, sources, below, size)
+                : shortlist.stream().filter(seq -> seq < below).limit(size).toList();
+        OptionalLong rest = offer(matches(seqs));
+        if (rest.isPresent() || seqs.size() < size) {
+          return rest;
+        }
+        position = seqs.getLast();
+        if (collector.size() == limit || (!first && isLate())) {
+          return OptionalLong.of(position);
+        }
+        if (first) {
+          shortlist = HookIndexQueries.shortlist(tx, criteria);
+        }
+      }
+    }
+
+    private boolean isLate() {
+      return System.nanoTime() - deadline > 0;
+    }
+
+    private List<Match> matches(List<Long> seqs) throws SQLException {
+      List<Match> found =
+          tx.query(
+              """
+              SELECT id, seq, octet_length(content) AS bytes, (
+                SELECT CASE WHEN bool_or(state = 1) THEN 'DEAD'
+                  WHEN bool_or(state = 0) THEN 'PENDING' ELSE 'DELIVERED' END
+                FROM hw_delivery WHERE hook_id = h.id AND sink <> ?) AS state
+              FROM hw_hook h
+              WHERE seq = ANY (?) AND received_at BETWEEN ? AND ?
+                AND (tenant = ?) IS NOT FALSE AND (source = ?) IS NOT FALSE
+              ORDER BY seq DESC""",
+              row ->
+                  new Match(
+                      Transaction.hookId(row, "id"),
+                      row.getLong("seq"),
+                      row.getInt("bytes"),
+                      Delivery.State.valueOf(row.getString("state"))),
+              SinkPath.ARCHIVE,
+              seqs.stream().mapToLong(Long::longValue).toArray(),
+              criteria.since(),
+              criteria.until(),
+              criteria.tenant(),
+              criteria.source());
+      return found.stream()
+          .filter(match -> criteria.state() == null || criteria.state() == match.state())
+          .toList();
+    }
+
+    /** Returns where to continue if it stops before the last match. */
+    private OptionalLong offer(List<Match> matches) throws SQLException {
+      int next = 0;
+      while (next < matches.size()) {
+        List<Match> batch = new ArrayList<>();
+        for (long bytes = 0;
+            next < matches.size() && batch.size() < MAX_ROWS_PER_READ && bytes < MAX_BYTES_PER_READ;
+            next++) {
+          batch.add(matches.get(next));
+          bytes += matches.get(next).bytes();
+        }
+        Map<HookId, byte[]> contents = contentsOf(batch);
+        for (Match match : batch) {
+          if (collector.size() == limit) {
+            return OptionalLong.of(match.seq() + 1);
+          }
+          byte[] content = contents.get(match.id());
+          if (content != null) {
+            offer(match, content);
+          }
+        }
+        if (next < matches.size() && isLate()) {
+          return OptionalLong.of(batch.getLast().seq());
+        }
+      }
+      return OptionalLong.empty();
+    }
+
+    private void offer(Match match, byte[] content) {
+      try {
+        collector.offer(decode(match.seq(), content), match.state());
+      } catch (UnreadableValueException e) {
+        collector.corrupt(match.seq(), match.id(), String.valueOf(e.getMessage()));
+      }
+    }
+
+    private Map<HookId, byte[]> contentsOf(List<Match> batch) throws SQLException {
+      return tx
+          .query(
+              "SELECT id, content FROM hw_hook WHERE id = ANY (?)",
+              row -> Map.entry(Transaction.hookId(row, "id"), row.getBytes("content")),
+              (Object) batch.stream().map(Match::id).toArray(HookId[]::new))
+          .stream()
+          .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+  }
+}

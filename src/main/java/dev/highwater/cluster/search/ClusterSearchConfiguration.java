@@ -1,0 +1,27 @@
+package dev.highwater.cluster.search;
+
+import dev.highwater.cluster.ConditionalOnCluster;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.ingest.claim.ClaimedHookLookup;
+import dev.highwater.store.Store;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Wires hook search and claim-check reads to the database. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnCluster
+class ClusterSearchConfiguration {
+
+  @Bean
+  ClusterHookReader clusterHookReader(Database database, MemberSession session, HookTable hooks) {
+    return new ClusterHookReader(database, session, hooks);
+  }
+
+  @Bean
+  ClaimedHookLookup claimedHookLookup(
+      Store store, Database database, MemberSession session, HookTable hooks) {
+    return new ClusterClaimedHookLookup(store, database, session, hooks);
+  }
+}

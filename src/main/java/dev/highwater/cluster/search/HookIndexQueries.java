@@ -1,0 +1,118 @@
+package dev.highwater.cluster.search;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Bounded index lookups that tell a search or a replay which seqs to examine, highest first. */
+public final class HookIndexQueries {
+
+  /** An index that is not sorted by seq helps only if it has at most this many matches. */
+  private static final int MAX_UNSORTED = 20_000;
+
+  private static final int MAX_LISTED_SOURCES = 2_000;
+  private static final int MAX_MERGED_SOURCES = 64;
+  private static final long MAX_ID_MILLIS = (1L << 48) - 1;
+
+  private HookIndexQueries() {}
+
+  /** Returns the seqs of all hooks that arrived in the range, or null if there are too many. */
+  public static @Nullable List<Long> receivedBetween(Transaction tx, long since, long until)
+      throws SQLException {
+    // An id starts with the arrival time, so the primary key is also an index by time.
+    return allOrNull(
+        tx,
+        "SELECT seq FROM hw_hook WHERE id BETWEEN ? AND ?",
+        new HookId(Math.min(since, MAX_ID_MILLIS) << 16, 0),
+        new HookId((Math.min(until, MAX_ID_MILLIS) << 16) | 0xFFFF, -1));
+  }
+
+  /** Returns a superset of the matches, or null unless the state is rare or the range short. */
+  static @Nullable List<Long> shortlist(Transaction tx, HookCriteria criteria) throws SQLException {
+    List<Long> seqs = null;
+    if (criteria.state() == Delivery.State.DEAD) {
+      seqs = allOrNull(tx, "SELECT seq FROM hw_delivery WHERE state + 0 = 1");
+    } else if (criteria.state() == Delivery.State.PENDING) {
+      seqs =
+          allOrNull(
+              tx, "SELECT seq FROM hw_delivery WHERE state = 0 AND sink <> ?", SinkPath.ARCHIVE);
+    }
+    boolean hasRange = criteria.since() > 0 || criteria.until() < Long.MAX_VALUE;
+    return seqs == null && hasRange
+        ? receivedBetween(tx, criteria.since(), criteria.until())
+        : seqs;
+  }
+
+  private static @Nullable List<Long> allOrNull(Transaction tx, String sql, Object... parameters)
+      throws SQLException {
+    List<Long> seqs =
+        tx.query(sql + " LIMIT " + (MAX_UNSORTED + 1), row -> row.getLong(1), parameters);
+    return seqs.size() > MAX_UNSORTED
+        ? null
+        : seqs.stream().distinct().sorted(Comparator.reverseOrder()).toList();
+  }
+
+  /** Returns the matching sources that have hooks, or null if all match or there are too many. */
+  static @Nullable List<SourceRef> sources(Transaction tx, HookCriteria criteria)
+      throws SQLException {
+    if (criteria.tenant() != null && criteria.source() != null) {
+      return List.of(new SourceRef(criteria.tenant(), criteria.source()));
+    }
+    if (criteria.tenant() == null && criteria.source() == null) {
+      return null;
+    }
+    List<SourceRef> all =
+        tx.query(
+            """
+            WITH RECURSIVE s AS (
+              SELECT coalesce(?::text, '') COLLATE "C" AS tenant, '' COLLATE "C" AS source
+              UNION ALL
+              SELECT n.* FROM s, LATERAL (
+                SELECT tenant, source FROM hw_hook h
+                WHERE (h.tenant, h.source, h.seq) > (s.tenant, s.source, ?)
+                ORDER BY tenant, source LIMIT 1) n
+              WHERE n.tenant = coalesce(?, n.tenant))
+            SELECT tenant, source FROM s WHERE source <> '' LIMIT ?""",
+            row -> new SourceRef(row.getString(1), row.getString(2)),
+            criteria.tenant(),
+            Long.MAX_VALUE,
+            criteria.tenant(),
+            MAX_LISTED_SOURCES);
+    List<SourceRef> matching = all.stream().filter(criteria::matches).toList();
+    return all.size() == MAX_LISTED_SOURCES || matching.size() > MAX_MERGED_SOURCES
+        ? null
+        : matching;
+  }
+
+  /** Returns the next seqs of those sources, or of all if null. */
+  static List<Long> newest(Transaction tx, @Nullable List<SourceRef> sources, long below, int limit)
+      throws SQLException {
+    if (sources == null) {
+      return tx.query(
+          "SELECT seq FROM hw_hook WHERE seq < ? ORDER BY seq DESC LIMIT ?",
+          row -> row.getLong(1),
+          below,
+          limit);
+    }
+    // Row comparisons keep the planner off the index by seq, which is slow for a quiet source.
+    return tx.query(
+        """
+        SELECT n.seq FROM unnest(?::text[], ?::text[]) s (tenant, source), LATERAL (
+          SELECT seq FROM hw_hook h
+          WHERE h.tenant = s.tenant AND h.source >= s.source AND (h.source, h.seq) < (s.source, ?)
+          ORDER BY h.source DESC, h.seq DESC LIMIT ?) n
+        ORDER BY n.seq DESC LIMIT ?""",
+        row -> row.getLong(1),
+        sources.stream().map(SourceRef::tenant).toArray(String[]::new),
+        sources.stream().map(SourceRef::name).toArray(String[]::new),
+        below,
+        limit,
+        limit);
+  }
+}

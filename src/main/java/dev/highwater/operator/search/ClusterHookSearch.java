@@ -1,0 +1,79 @@
+package dev.highwater.operator.search;
+
+import dev.highwater.cluster.search.ClusterHookReader;
+import dev.highwater.cluster.search.HookCriteria;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.store.StoreException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Searches the hooks of all nodes in the cluster's database. Thread-safe. */
+public final class ClusterHookSearch implements HookSearch {
+
+  private final ClusterHookReader reader;
+
+  public ClusterHookSearch(ClusterHookReader reader) {
+    this.reader = reader;
+  }
+
+  @Override
+  public HookPage page(HookQuery query, long below, int limit) throws StoreException {
+    Delivery.State state =
+        switch (query.state()) {
+          case null -> null;
+          case PENDING -> Delivery.State.PENDING;
+          case DELIVERED -> Delivery.State.DELIVERED;
+          case DEAD -> Delivery.State.DEAD;
+        };
+    var criteria =
+        new HookCriteria(query.tenant(), query.source(), state, query.since(), query.until());
+    var page = new PageCollector(query.header());
+    OptionalLong next = reader.scan(criteria, below, limit, page);
+    return new HookPage(page.hooks, page.corrupt, next);
+  }
+
+  @Override
+  public @Nullable HookWithDeliveries find(HookId id) throws StoreException {
+    ClusterHookReader.StoredHook found = reader.find(id);
+    if (found == null) {
+      return null;
+    }
+    return new HookWithDeliveries(
+        found.hook(),
+        found.deliveries().entrySet().stream()
+            .map(to -> new HookWithDeliveries.SinkDelivery(to.getKey(), to.getValue()))
+            .toList());
+  }
+
+  /** Matches headers here, because the database holds them encoded. */
+  private static final class PageCollector implements ClusterHookReader.Collector {
+    private final HookQuery.@Nullable Header header;
+    private final List<HookSummary> hooks = new ArrayList<>();
+    private final List<CorruptHook> corrupt = new ArrayList<>();
+
+    PageCollector(HookQuery.@Nullable Header header) {
+      this.header = header;
+    }
+
+    @Override
+    public void offer(Hook hook, Delivery.State state) {
+      if (header == null || header.isIn(hook.content().headers())) {
+        hooks.add(HookSummary.of(hook, AggregateDeliveryStatus.valueOf(state.name())));
+      }
+    }
+
+    @Override
+    public void corrupt(long seq, HookId id, String reason) {
+      corrupt.add(new CorruptHook(seq, id, reason));
+    }
+
+    @Override
+    public int size() {
+      return hooks.size() + corrupt.size();
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package dev.highwater.operator.search;
+
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.command.StaleReadDetector;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.StorageEngine.Cursor;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.RegistryKeyCodec;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches the durable hooks in this node's store. If the result cannot be determined, it throws
+ * rather than return an empty page.
+ *
+ * <p>Thread-safe. Each call scans a bounded part of the store.
+ */
+public final class LocalHookSearch implements HookSearch {
+
+  /** How many of the newest hooks to scan before using the state indexes. */
+  private static final int INITIAL_SCAN_HOOKS = 2_000;
+
+  /** Up to this many source indexes are merged; with more, all hooks are scanned. */
+  private static final int MAX_MERGED_SOURCES = 64;
+
+  private final Store store;
+  private final WriteQueueStatusReader queue;
+  private final LongSupplier nanoTime;
+
+  public LocalHookSearch(Store store, WriteQueueStatusReader queue) {
+    this(store, queue, System::nanoTime);
+  }
+
+  LocalHookSearch(Store store, WriteQueueStatusReader queue, LongSupplier nanoTime) {
+    this.store = store;
+    this.queue = queue;
+    this.nanoTime = nanoTime;
+  }
+
+  @Override
+  public HookPage page(HookQuery query, long below, int limit) throws StoreException {
+    if (limit < 1 || limit > MAX_PAGE_SIZE) {
+      throw new IllegalArgumentException(
+          "a page has 1 to " + MAX_PAGE_SIZE + " rows, not " + limit);
+    }
+    var epoch = new StaleReadDetector(queue);
+    HookPage page;
+    try (StoreLease lease = store.lease()) {
+      long last = epoch.durableSeq();
+      long from =
+          query.since() == 0 ? 1 : SeqByTimeSearch.firstAtOrAfter(lease, query.since(), last);
+      long end = last + 1;
+      if (query.until() < Long.MAX_VALUE) {
+        end = SeqByTimeSearch.firstAtOrAfter(lease, query.until() + 1, last);
+      }
+      end = Math.min(end, below);
+      page =
+          from >= end
+              ? new HookPage(List.of(), List.of(), OptionalLong.empty())
+              : page(lease, query, from, end, limit);
+    } catch (UnreadableValueException e) {
+      throw new StoreException("an index row is corrupt: " + e.getMessage(), e);
+    }
+    epoch.requireValid();
+    return page;
+  }
+
+  private HookPage page(StoreLease lease, HookQuery query, long from, long end, int limit)
+      throws StoreException {
+    try (var scan = new HookPageScan(lease, query, from, limit, nanoTime)) {
+      AggregateDeliveryStatus state = query.state();
+      if (state == null) {
+        return scan.page(scanHooks(scan, lease, query, from, end, HookPageScan.MAX_HOOKS));
+      }
+      // A common state fills the page from the newest hooks; a rare one has a small index.
+      long rest = scanHooks(scan, lease, query, from, end, INITIAL_SCAN_HOOKS);
+      if (rest == SearchCandidateIterator.NONE || scan.isDone()) {
+        return scan.page(rest);
+      }
+      List<Integer> sinks = query.matchesAllSources() ? null : sinksOf(lease, query);
+      long[] listed = HookByStatusScan.seqs(lease, query, state, sinks, from, rest);
+      return scan.page(
+          listed == null
+              ? scanHooks(scan, lease, query, from, rest, HookPageScan.MAX_HOOKS)
+              : scan.scan(new SearchCandidateIterator.Precomputed(listed), HookPageScan.MAX_HOOKS));
+    }
+  }
+
+  private static long scanHooks(
+      HookPageScan scan, StoreLease lease, HookQuery query, long from, long end, int max)
+      throws StoreException {
+    List<SourceRef> sources = query.matchesAllSources() ? null : sourcesOf(lease, query);
+    try (SearchCandidateIterator all =
+        sources == null
+            ? SearchCandidateIterator.AllHooks.of(lease, from, end)
+            : SearchCandidateIterator.OfSources.of(lease, sources, from, end)) {
+      return scan.scan(all, max);
+    }
+  }
+
+  /** Returns the ids of all current and former sinks of the queried sources. */
+  private static List<Integer> sinksOf(StoreLease lease, HookQuery query) throws StoreException {
+    List<Integer> sinks = new ArrayList<>();
+    try (Cursor cursor =
+        lease.scan(
+            ColumnFamily.DEFAULT,
+            HookKeyCodec.first(RegistryKeyCodec.SINK_BY_NAME),
+            HookKeyCodec.after(RegistryKeyCodec.SINK_BY_NAME),
+            Direction.FORWARD)) {
+      while (cursor.next()) {
+        if (query.matchesSource(RegistryKeyCodec.sinkNameOf(cursor.key()).source())) {
+          sinks.add(Math.toIntExact(HookKeyCodec.numberOf(cursor.value())));
+        }
+      }
+    }
+    return sinks;
+  }
+
+  /** Returns the matching sources that have hooks, or null if there are too many. */
+  private static @Nullable List<SourceRef> sourcesOf(StoreLease lease, HookQuery query)
+      throws StoreException {
+    if (query.tenant() != null && query.source() != null) {
+      return List.of(new SourceRef(query.tenant(), query.source()));
+    }
+    List<SourceRef> sources = new ArrayList<>();
+    SourceRef source = sourceFrom(lease, HookKeyCodec.first(HookKeyCodec.BY_SOURCE));
+    while (source != null) {
+      if (query.matchesSource(source) && sources.size() == MAX_MERGED_SOURCES) {
+        return null;
+      }
+      if (query.matchesSource(source)) {
+        sources.add(source);
+      }
+      // Seqs are never negative, so -1 sorts after all rows of this source.
+      source = sourceFrom(lease, HookKeyCodec.bySource(source, -1));
+    }
+    return sources;
+  }
+
+  private static @Nullable SourceRef sourceFrom(StoreLease lease, byte[] key)
+      throws StoreException {
+    try (Cursor cursor =
+        lease.scan(
+            ColumnFamily.INDEX,
+            key,
+            HookKeyCodec.after(HookKeyCodec.BY_SOURCE),
+            Direction.FORWARD)) {
+      return cursor.next() ? HookKeyCodec.sourceRowOf(cursor.key()).source() : null;
+    }
+  }
+
+  @Override
+  public @Nullable HookWithDeliveries find(HookId id) throws StoreException {
+    var epoch = new StaleReadDetector(queue);
+    HookWithDeliveries found;
+    try (StoreLease lease = store.lease()) {
+      found = find(lease, id, epoch.durableSeq());
+    } catch (UnreadableValueException e) {
+      throw new StoreException("hook " + id + " is corrupt: " + e.getMessage(), e);
+    }
+    if (found == null) {
+      epoch.requireValid();
+    }
+    return found;
+  }
+
+  private static @Nullable HookWithDeliveries find(StoreLease lease, HookId id, long last)
+      throws StoreException {
+    byte[] stored = lease.get(ColumnFamily.INDEX, HookKeyCodec.byId(id));
+    if (stored == null) {
+      return null;
+    }
+    long seq = HookKeyCodec.numberOf(stored);
+    byte[] value = seq > last ? null : CorruptionTolerantHookCursor.read(lease, seq);
+    if (value == null) {
+      return null;
+    }
+    Hook hook = HookCodec.decode(seq, value);
+    Map<Integer, String> names = namesOf(lease, hook.content().source());
+    List<HookWithDeliveries.SinkDelivery> toSinks = new ArrayList<>();
+    try (var deliveries = new ReverseDeliveryReader(lease, seq)) {
+      deliveries
+          .of(seq)
+          .forEach(
+              (sinkId, delivery) ->
+                  toSinks.add(
+                      new HookWithDeliveries.SinkDelivery(
+                          names.getOrDefault(sinkId, "#" + sinkId), delivery)));
+    }
+    return new HookWithDeliveries(hook, toSinks);
+  }
+
+  private static Map<Integer, String> namesOf(StoreLease lease, SourceRef source)
+      throws StoreException {
+    Map<Integer, String> names = new HashMap<>();
+    try (Cursor cursor =
+        lease.scan(
+            ColumnFamily.DEFAULT,
+            RegistryKeyCodec.sinksOf(source),
+            RegistryKeyCodec.afterSinksOf(source),
+            Direction.FORWARD)) {
+      while (cursor.next()) {
+        names.put(
+            Math.toIntExact(HookKeyCodec.numberOf(cursor.value())),
+            RegistryKeyCodec.sinkNameOf(cursor.key()).sink());
+      }
+    }
+    return names;
+  }
+}

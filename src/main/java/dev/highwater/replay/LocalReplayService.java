@@ -1,0 +1,234 @@
+package dev.highwater.replay;
+
+import dev.highwater.dispatch.ReplayOutcomeCounters;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.command.WriteCommandResult;
+import dev.highwater.replay.job.ReplayEstimator;
+import dev.highwater.replay.job.ReplayJobCache;
+import dev.highwater.replay.job.ReplayJobWriteCommand;
+import dev.highwater.replay.job.ReplayRunner;
+import dev.highwater.replay.job.ReplayStep;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.StoreException;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps replay jobs in this node's store.
+ *
+ * <p>Thread-safe. Operator changes and the steps of {@link ReplayRunner} are serialized.
+ */
+public final class LocalReplayService extends ReplayService {
+
+  private final ReplayJobCache jobs;
+  private final WriteQueueStatusReader queue;
+  private final WriterService writer;
+  private final ReplayOutcomeCounters counters;
+  private final ReplayEstimator estimator;
+  private final ReentrantLock lock = new ReentrantLock(true);
+  private volatile Runnable changed = () -> {};
+
+  /**
+   * Creates the service.
+   *
+   * @param ids generates a job id from its creation time
+   */
+  LocalReplayService(
+      ReplayJobCache jobs,
+      WriteQueueStatusReader queue,
+      WriterService writer,
+      SourceDirectory sources,
+      ReplayOutcomeCounters counters,
+      InstantSource clock,
+      LongFunction<HookId> ids,
+      ReplayEstimator estimator) {
+    super(sources, clock, ids);
+    this.jobs = jobs;
+    this.queue = queue;
+    this.writer = writer;
+    this.counters = counters;
+    this.estimator = estimator;
+  }
+
+  /** Sets the listener called when a job may have new work. */
+  public void onChange(Runnable listener) {
+    changed = listener;
+  }
+
+  @Override
+  public long count(ReplayJob.State state) {
+    return jobs.inState(state).size();
+  }
+
+  @Override
+  public @Nullable ReplayStatus find(HookId id) {
+    ReplayJob job = jobs.find(id);
+    return job == null ? null : view(job);
+  }
+
+  private ReplayStatus view(ReplayJob job) {
+    return new ReplayStatus(job, counters.of(job.id()));
+  }
+
+  @Override
+  protected List<ReplayStatus> newest(ReplayJobFilter query, @Nullable HookId below, int limit) {
+    return jobs.before(below, query::matches, limit).stream().map(this::view).toList();
+  }
+
+  @Override
+  protected @Nullable ReplayStatus findByKey(SourceRef source, String key) {
+    ReplayJob job = key.isEmpty() ? null : jobs.withKey(source, key);
+    return job == null ? null : view(job);
+  }
+
+  @Override
+  protected long latestTimestamp() {
+    return queue.stamp();
+  }
+
+  @Override
+  protected ReplayEstimator.Extent estimate(
+      ReplayJob.Kind kind, SourceRef source, List<String> sinks, long from, long to)
+      throws StoreException, IOException {
+    return estimator.estimate(kind, source, sinks, from, to, queue.marks().durableSeq());
+  }
+
+  @Override
+  protected ReplayOperationResult add(ReplayJob job) {
+    lock.lock();
+    try {
+      ReplayStatus existing = findByKey(job.source(), job.key());
+      if (existing != null) {
+        return new ReplayOperationResult.AlreadyExists(existing);
+      }
+      if (jobs.unfinishedCount() >= MAX_UNFINISHED) {
+        return new ReplayOperationResult.TooMany(MAX_UNFINISHED);
+      }
+      return execute(new ReplayJobWriteCommand(null, job, jobs.evictable(MAX_RETAINED)), job);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public ReplayOperationResult delete(HookId id) {
+    lock.lock();
+    try {
+      ReplayJob job = jobs.find(id);
+      if (job == null) {
+        return new ReplayOperationResult.NoSuchReplay(id);
+      }
+      return job.state().isFinished()
+          ? execute(new ReplayJobWriteCommand(job, null, List.of(job)), job)
+          : new ReplayOperationResult.InvalidState(job.state());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  protected ReplayOperationResult change(
+      HookId id, Function<ReplayJob, @Nullable ReplayJob> transition) {
+    lock.lock();
+    try {
+      ReplayJob job = jobs.find(id);
+      if (job == null) {
+        return new ReplayOperationResult.NoSuchReplay(id);
+      }
+      ReplayJob next = transition.apply(job);
+      if (next == null) {
+        return new ReplayOperationResult.InvalidState(job.state());
+      }
+      return execute(new ReplayJobWriteCommand(job, next, List.of()), next);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Pauses the job with a reason, if it is still running. */
+  public void autoPause(HookId id, String reason) {
+    change(id, pausing(reason));
+  }
+
+  private ReplayOperationResult execute(ReplayJobWriteCommand command, ReplayJob shown) {
+    // Not interruptible: the cache must reflect every durable change.
+    return switch (writer.submit(command).join()) {
+      case WriteCommandResult.Done done -> {
+        ReplayStatus view = view(shown);
+        ReplayJob next = command.next();
+        if (next != null) {
+          jobs.put(next);
+        }
+        for (ReplayJob finished : command.deleted()) {
+          jobs.remove(finished);
+          counters.forget(finished.id());
+        }
+        changed.run();
+        yield new ReplayOperationResult.Done(view);
+      }
+      case WriteCommandResult.HookAccepted brought ->
+          throw new IllegalStateException("a replay job command cannot store a hook");
+      // Jobs change only under the lock, so the cache always matches the store.
+      case WriteCommandResult.Rejected(var reason) -> throw new IllegalStateException(reason);
+      case WriteCommandResult.Refused(IntakeResult.Refused refusal) ->
+          new ReplayOperationResult.Refused(refusal);
+    };
+  }
+
+  /**
+   * Submits steps in order, unless the job changed since the scan. Steps that were not applied must
+   * be scanned again. An internal writer error pauses the job, since a retry would not help.
+   *
+   * @return the results in order; empty if the job changed
+   */
+  public List<WriteCommandResult> submitSteps(ReplayJob job, List<? extends ReplayStep> steps) {
+    lock.lock();
+    try {
+      if (!job.equals(jobs.find(job.id()))) {
+        return List.of();
+      }
+      List<CompletableFuture<WriteCommandResult>> futures =
+          steps.stream().map(writer::submit).toList();
+      List<WriteCommandResult> results = new ArrayList<>();
+      for (int i = 0; i < steps.size(); i++) {
+        WriteCommandResult result = futures.get(i).join();
+        results.add(result);
+        if (result instanceof WriteCommandResult.Done
+            || result instanceof WriteCommandResult.HookAccepted) {
+          publish(steps.get(i).next());
+        } else if (result instanceof WriteCommandResult.Refused(var refusal)
+            && refusal.code() == IngestErrorCode.INTERNAL) {
+          autoPause(job.id(), FAILED);
+        }
+      }
+      return results;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void publish(ReplayJob job) {
+    jobs.put(job);
+    logIfDone(job);
+    changed.run();
+  }
+
+  public List<ReplayStatus> running() {
+    List<ReplayStatus> running = new ArrayList<>();
+    jobs.inState(ReplayJob.State.RUNNING).forEach(job -> running.add(view(job)));
+    return running;
+  }
+}

@@ -1,0 +1,73 @@
+package dev.highwater.replay.job;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantineService;
+import dev.highwater.quarantine.QuarantineService.Requirement;
+import dev.highwater.quarantine.ReleaseEligibility;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Cursor;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.QuarantineKeyCodec;
+import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads quarantine entries for a replay from this node's store. */
+record LocalReplayableQuarantine(Store store, QuarantineService quarantine)
+    implements ReplayableQuarantine {
+
+  @Override
+  public List<QuarantineRow> rows(ReplayJob job, int limit) throws StoreException {
+    List<QuarantineRow> rows = new ArrayList<>();
+    try (StoreLease lease = store.lease();
+        Cursor cursor = scan(lease, job.source(), job.cursor().seq(), job.lastSeq())) {
+      while (rows.size() < limit && cursor.next()) {
+        QuarantineRow row = QuarantineKeyCodec.indexRowOf(cursor.key());
+        if (isWithin(row, job.from(), job.to())) {
+          rows.add(row);
+        }
+      }
+    }
+    return rows;
+  }
+
+  @Override
+  public long count(SourceRef source, long from, long to, long lastSeq) throws StoreException {
+    long count = 0;
+    try (StoreLease lease = store.lease();
+        Cursor cursor = scan(lease, source, 0, lastSeq)) {
+      while (cursor.next()) {
+        if (isWithin(QuarantineKeyCodec.indexRowOf(cursor.key()), from, to)) {
+          count++;
+        }
+      }
+    }
+    return count;
+  }
+
+  @Override
+  public ReleaseEligibility checkEligibility(HookId id, Requirement requirement, HookId replay)
+      throws StoreException {
+    return quarantine.checkEligibility(id, requirement, replay);
+  }
+
+  private static Cursor scan(StoreLease lease, SourceRef source, long seq, long lastSeq)
+      throws StoreException {
+    return lease.scan(
+        ColumnFamily.INDEX,
+        QuarantineKeyCodec.indexRowsFrom(source, seq),
+        QuarantineKeyCodec.indexRowsFrom(source, lastSeq + 1),
+        Direction.FORWARD);
+  }
+
+  /** Compares the arrival time encoded in the entry's id. */
+  private static boolean isWithin(QuarantineRow row, long from, long to) {
+    long at = row.id().unixMillis();
+    return from <= at && at <= to;
+  }
+}

@@ -1,0 +1,25 @@
+package dev.highwater.replay.job;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantineService;
+import dev.highwater.quarantine.QuarantineService.Requirement;
+import dev.highwater.quarantine.ReleaseEligibility;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import java.util.List;
+
+/** The quarantine entries that a replay reads, in the local store or in a cluster. Thread-safe. */
+public interface ReplayableQuarantine {
+
+  /** Reads the rows in the job's range from its cursor on, oldest first. */
+  List<QuarantineRow> rows(ReplayJob job, int limit) throws StoreException;
+
+  /** Counts the source's entries that arrived in the time range. */
+  long count(SourceRef source, long from, long to, long lastSeq) throws StoreException;
+
+  /** See {@link QuarantineService#checkEligibility}. */
+  ReleaseEligibility checkEligibility(HookId id, Requirement requirement, HookId replay)
+      throws StoreException;
+}

@@ -1,0 +1,148 @@
+package dev.highwater.cluster.replay;
+
+import static dev.highwater.cluster.replay.OperatorCalls.awaitReplay;
+import static dev.highwater.cluster.replay.OperatorCalls.awaitState;
+import static dev.highwater.cluster.replay.OperatorCalls.changeReplay;
+import static dev.highwater.cluster.replay.OperatorCalls.ids;
+import static dev.highwater.cluster.replay.OperatorCalls.startReplay;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.TestCluster;
+import dev.highwater.cluster.TestNode;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.hook.HookId;
+import dev.highwater.ingest.claim.ClaimUrlFactory;
+import dev.highwater.retention.archive.ArchiveReader;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Replays and claim checks when a node or the database is lost. */
+class ClusterReplayRecoveryTest {
+
+  private static final int LETTERS = 40;
+
+  private final TestCluster cluster =
+      new TestCluster("highwater.claims.external-url=http://localhost");
+  private final TestNode a = cluster.a();
+  private final TestNode b = cluster.b();
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void aCutOffNodeServesItsOwnClaimsWhileAPeerContinuesItsReplay() {
+    a.start();
+    b.start();
+    List<String> dead = deadLetters();
+    String job = startReplay(a, "{'source':'once','rate':1}");
+    await().until(() -> b.api().get(job).json().path("delivered").asInt() > 0);
+    TestNode runner =
+        cluster.node(
+            cluster
+                .database()
+                .strings("SELECT name FROM hw_member JOIN hw_replay ON runner = number")
+                .getFirst());
+    TestNode peer = runner.equals(a) ? b : a;
+    String own = claimPath(runner, runner.send("shop", "own"));
+    String foreign = claimPath(peer, peer.send("shop", "foreign"));
+    assertThat(runner.provider().get(foreign).is(200).body()).isEqualTo("foreign");
+    runner.provider().get(claimPath(runner, UUID.randomUUID().toString())).is(410);
+
+    runner.proxy().cut();
+    changeReplay(peer, job, "{'rate':1000}");
+
+    assertThat(runner.provider().get(own).is(200).body()).isEqualTo("own");
+    runner.provider().get(foreign).is(503);
+    await().until(() -> runner.api().get("/api/v1/hooks").body().contains("cannot connect"));
+    for (String route : List.of("hooks", "dead-letters", "replays")) {
+      runner.api().get("/api/v1/" + route).problem(503, "store_unavailable");
+    }
+    assertThat(awaitReplay(peer, job, "done").path("delivered").asInt()).isEqualTo(LETTERS);
+    dead.forEach(cluster.consumer()::awaitDelivery);
+  }
+
+  @Test
+  void aJobWaitsToBeResumedAfterItsStoreJoinsAndAfterTheDatabaseIsEmptied() {
+    a.set("highwater.wal=local").start();
+    List<String> dead = deadLetters();
+    String job = startReplay(a, "{'source':'once','kind':'stored','rate':1}");
+    cluster.consumer().awaitDelivery(dead.getFirst());
+
+    a.set("highwater.wal=dual").restart();
+    await().until(() -> a.api().get(job).json().path("note").asString().contains("resume it"));
+    cluster.database().empty();
+    await().until(() -> a.api().get(job).json().path("state").asString().equals("paused"));
+    await()
+        .ignoreExceptions()
+        .until(() -> cluster.database().number("SELECT count(*) FROM hw_hook") == LETTERS);
+    changeReplay(a, job, "{'state':'running','rate':1000}");
+
+    dead.forEach(id -> awaitState(a, id, "delivered"));
+    assertThat(a.api().get(job).json().path("due").asInt()).isEqualTo(LETTERS);
+  }
+
+  @Test
+  void anArchiveReplayRestoresEachHookOnceAndLeavesErasedOnesOut(@TempDir Path archive)
+      throws Exception {
+    a.set("highwater.archive.to=" + archive, "highwater.archive.segment-age=1s").start();
+    String kept = a.send("shop", "kept");
+    String purged = a.send("shop", "purged");
+    String erased = a.send("shop", "erased");
+    awaitArchived(3);
+    // Claiming the obligation again archives a second copy, as after a takeover.
+    cluster
+        .database()
+        .execute(
+            "UPDATE hw_delivery SET owner = 0, state = 0, redelivered_at = hw_now() WHERE sink = '@archive'");
+    awaitArchived(6);
+    cluster
+        .database()
+        .execute(
+            "WITH h AS (DELETE FROM hw_hook WHERE id = ?::uuid RETURNING id)"
+                + " DELETE FROM hw_delivery USING h WHERE hook_id = id",
+            purged);
+    assertThat(a.api().delete("/api/v1/hooks/" + erased).status()).isBetween(200, 204);
+
+    JsonNode done = awaitReplay(a, startReplay(a, "{'source':'shop','kind':'archived'}"), "done");
+
+    assertThat(done.path("delivered").asInt()).isEqualTo(2);
+    assertThat(done.path("skipped").asInt()).isEqualTo(1);
+    assertThat(List.of(kept, purged, erased))
+        .map(id -> cluster.consumer().deliveriesOf(id).size())
+        .containsExactly(2, 2, 1);
+    a.bean(Database.class).transaction(ReplayJobTable::forgetHandledHooks);
+    await().until(() -> cluster.database().number("SELECT count(*) FROM hw_replay_hook") == 0);
+  }
+
+  private void awaitArchived(int copies) {
+    await()
+        .until(
+            () ->
+                cluster.database().number("SELECT count(*) FROM hw_delivery WHERE state < 2") == 0);
+    await().until(() -> a.bean(ArchiveReader.class).count(0, Long.MAX_VALUE) == copies);
+  }
+
+  private static String claimPath(TestNode node, String id) {
+    return URI.create(Objects.requireNonNull(node.bean(ClaimUrlFactory.class).of(HookId.parse(id))))
+        .getPath();
+  }
+
+  private List<String> deadLetters() {
+    cluster.consumer().respondWith("once", 500);
+    List<String> sent = Stream.generate(() -> a.send("once", "{}")).limit(LETTERS).toList();
+    await().until(() -> ids(a, "dead-letters?source=once").size() == LETTERS);
+    cluster.consumer().respondWith("once", 204);
+    return sent;
+  }
+}
