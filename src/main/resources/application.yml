@@ -105,6 +105,8 @@ logging:
     org.springframework.boot.web.context.servlet: warn
     org.springframework.boot.web.servlet.RegistrationBean: warn
     org.springframework.boot.web.server.servlet.context: error
+    # Repeats the reason why a --verify command could not start.
+    org.springframework.context.annotation.AnnotationConfigApplicationContext: error
     org.springframework.web.servlet: warn
     # Logs the path and query of every request.
     org.springframework.security: warn

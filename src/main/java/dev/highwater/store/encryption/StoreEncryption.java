@@ -8,12 +8,14 @@ import dev.highwater.store.StoreFormat;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.RegistryKeyCodec;
+import dev.highwater.store.codec.SharedStateKey;
 import java.nio.file.Path;
 import java.util.Arrays;
 
 /** Checks a store's key when it opens, and says which of its rows are encrypted. */
 public final class StoreEncryption {
   private static final byte[] CLAIM_KEY = MetadataKeyCodec.claimKey();
+  private static final byte SHARED_STATE = SharedStateKey.prefix()[0];
 
   private StoreEncryption() {}
 
@@ -66,9 +68,9 @@ public final class StoreEncryption {
       return family == ColumnFamily.HOOKS || family == ColumnFamily.QUARANTINE;
     }
     return switch (key[0]) {
-      case RegistryKeyCodec.STORED_SOURCE, RegistryKeyCodec.CATCH_URL, MetadataKeyCodec.UNDO, 'v' ->
+      case RegistryKeyCodec.STORED_SOURCE, RegistryKeyCodec.CATCH_URL, MetadataKeyCodec.UNDO ->
           true;
-      default -> Arrays.equals(key, CLAIM_KEY);
+      default -> key[0] == SHARED_STATE || Arrays.equals(key, CLAIM_KEY);
     };
   }
 }

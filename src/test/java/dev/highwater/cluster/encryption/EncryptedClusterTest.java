@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestNode;
+import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,18 @@ class EncryptedClusterTest {
       // A node that never had the old key reads what was written with it.
       TestNode c = cluster.node("c").set(KEYS + key(2)).start();
       secrets.assertUsable(cluster, c);
+      String hook =
+          database
+              .strings(
+                  "SELECT encode(content, 'hex') FROM hw_hook WHERE id = ?::uuid", secrets.hookId())
+              .getFirst();
+      assertThat(hook).contains(oldKey);
+      assertThat(
+              c.bean(HookTable.class)
+                  .decode(HexFormat.of().parseHex(hook))
+                  .headers()
+                  .first("authorization"))
+          .isEqualTo("Bearer " + secrets.token());
 
       String dump = dump(database);
       assertThat(dump).as("the body").contains(hex("x".repeat(2000)));

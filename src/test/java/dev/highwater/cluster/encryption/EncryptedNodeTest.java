@@ -93,6 +93,7 @@ class EncryptedNodeTest {
       node.start();
       earlier.assertUsable(cluster, node);
       later.assertUsable(cluster, node);
+      node.api().get("/api/v1/hooks/" + earlier.hookId()).is(200);
     }
   }
 

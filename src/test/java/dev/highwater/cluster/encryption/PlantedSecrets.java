@@ -52,13 +52,12 @@ record PlantedSecrets(String token, String catchPath, String hookId, List<String
     return new PlantedSecrets(token, catchPath, id, all);
   }
 
-  /** The node can still read the catch URL, the source and the hook. */
+  /** The node can still read the catch URL and the source. */
   void assertUsable(TestCluster cluster, TestNode node) {
     var response =
         node.provider().call("POST", catchPath, "{}", "Authorization", "Bearer " + token).is(201);
     assertThat(cluster.consumer().awaitDelivery(response.json().path("id").asString()).headers())
         .containsEntry("authorization", "Bearer " + all.get(1));
-    node.api().get("/api/v1/hooks/" + hookId).is(200);
   }
 
   /** The secrets that occur in any file below the directory. */

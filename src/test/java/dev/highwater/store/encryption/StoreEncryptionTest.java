@@ -16,6 +16,7 @@ import dev.highwater.store.StoreFormat;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.RegistryKeyCodec;
+import dev.highwater.store.codec.SharedStateKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -72,6 +73,7 @@ class StoreEncryptionTest {
     for (byte[] key :
         List.of(
             ROW,
+            SharedStateKey.claimKey("peer"),
             MetadataKeyCodec.undo(1),
             RegistryKeyCodec.storedSource(source),
             RegistryKeyCodec.catchUrl(source, 1))) {
