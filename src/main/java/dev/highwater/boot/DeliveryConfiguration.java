@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.cluster.drain.HandoverInspector;
 import dev.highwater.cluster.status.RemoteSinkBacklogs;
 import dev.highwater.cluster.status.SinkBacklog;
 import dev.highwater.dispatch.AttemptObserver;
@@ -252,8 +253,10 @@ class DeliveryConfiguration {
       Dispatcher dispatcher,
       ReplayService replays,
       QuarantineQuota quarantine,
-      Archiver archiver) {
-    return new DrainInspector(queue, dispatcher, replays, quarantine, archiver);
+      Archiver archiver,
+      ObjectProvider<HandoverInspector> handover) {
+    return new DrainInspector(
+        queue, dispatcher, replays, quarantine, archiver, handover.getIfAvailable());
   }
 
   @Bean

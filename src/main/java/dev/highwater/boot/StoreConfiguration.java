@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.cluster.leave.ClusterLeaveService;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.store.BeforeStoreOpenTask;
 import dev.highwater.store.StoreException;
@@ -37,11 +38,22 @@ public class StoreConfiguration {
 
   @Bean(destroyMethod = "close")
   StoreService storeService(
-      StoreSettings settings, Clock wallClock, ObjectProvider<BeforeStoreOpenTask> preparations)
+      StoreSettings settings,
+      Clock wallClock,
+      ObjectProvider<BeforeStoreOpenTask> preparations,
+      ObjectProvider<ClusterLeaveService> leaving)
       throws StoreException {
     for (BeforeStoreOpenTask preparation : preparations.orderedStream().toList()) {
       preparation.prepare();
     }
+    // Absent from commands that only read the store.
+    ClusterLeaveService leave = leaving.getIfAvailable();
+    return leave == null
+        ? open(settings, wallClock)
+        : leave.openStore(() -> open(settings, wallClock));
+  }
+
+  private static StoreService open(StoreSettings settings, Clock wallClock) throws StoreException {
     var store = new StoreService(RocksEngine.factory(settings), settings, wallClock);
     store.start();
     return store;

@@ -3,6 +3,7 @@ package dev.highwater.cli;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,10 +15,12 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "drain",
     mixinStandardHelpOptions = true,
-    description = "Stop accepting hooks and deliver the backlog before removing a node.")
+    description =
+        "Stop accepting hooks and deliver or hand over the backlog before removing a node.")
 final class DrainCommand implements Callable<Integer> {
   private static final String PATH = "/api/v1/drain";
   private static final long POLL_INTERVAL_NANOS = 500_000_000;
+  private static final int POLLS_UNTIL_STALLED = 30;
 
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -38,11 +41,18 @@ final class DrainCommand implements Callable<Integer> {
     out.println("Draining. This continues if you exit; cancel with `drain --take-back`.");
     var bar = new ProgressBar(out);
     long peak = pending(drain);
+    int unchanged = 0;
     while (isUnderway(drain)) {
       peak = Math.max(peak, pending(drain));
       bar.show(progress(drain, peak), line(drain));
       LockSupport.parkNanos(POLL_INTERVAL_NANOS);
+      long before = pending(drain);
       drain = node.get(PATH);
+      unchanged = pending(drain) == before ? unchanged + 1 : 0;
+      if (unchanged == POLLS_UNTIL_STALLED && drain.has("peers")) {
+        out.println();
+        printAdvice(out, drain);
+      }
     }
     bar.end(progress(drain, peak), line(drain));
     boolean empty = drain.path("empty").asBoolean();
@@ -50,17 +60,31 @@ final class DrainCommand implements Callable<Integer> {
       out.println("The node is empty and can be removed.");
     } else if (drain.path("draining").asBoolean()) {
       out.println("The rest needs operator action:");
-      drain.path("advice").forEach(advice -> out.println("- " + advice.asString()));
+      printAdvice(out, drain);
     } else {
       out.println("The drain was cancelled.");
     }
     return empty ? 0 : 1;
   }
 
+  private static void printAdvice(PrintWriter out, JsonNode drain) {
+    drain.path("advice").forEach(advice -> out.println("- " + advice.asString()));
+  }
+
+  /** Whether a member may still be exchanging work with the database, which no count shows. */
+  private static boolean awaitsCluster(JsonNode drain) {
+    return drain.has("peers")
+        && (!drain.path("synced").asBoolean()
+            || Stream.of("paused", "kept", "deadLetters", "quarantined")
+                .allMatch(field -> drain.path(field).asLong() == 0));
+  }
+
   /** Whether the remaining work can still change without operator action. */
   private static boolean isUnderway(JsonNode drain) {
     return drain.path("draining").asBoolean()
+        && !drain.path("empty").asBoolean()
         && (drain.path("accepting").asBoolean()
+            || awaitsCluster(drain)
             || pending(drain) > 0
             || drain.path("replays").asLong() > 0
             || drain.path("unarchived").asBoolean());
@@ -77,6 +101,10 @@ final class DrainCommand implements Callable<Integer> {
   }
 
   private static String line(JsonNode drain) {
+    String archive = drain.path("unarchived").asBoolean() ? ", not all archived yet" : "";
+    if (drain.path("peers").asInt(0) > 0) {
+      return pending(drain) + " to hand over" + archive;
+    }
     long waiting = drain.path("paused").asLong() + drain.path("kept").asLong();
     long sinksDown = drain.path("silentSinks").asLong();
     return pending(drain)
@@ -87,6 +115,6 @@ final class DrainCommand implements Callable<Integer> {
         + " dead-lettered, "
         + drain.path("quarantined").asLong()
         + " in quarantine"
-        + (drain.path("unarchived").asBoolean() ? ", not all archived yet" : "");
+        + archive;
   }
 }

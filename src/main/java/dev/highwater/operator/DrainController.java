@@ -1,5 +1,6 @@
 package dev.highwater.operator;
 
+import dev.highwater.cluster.drain.HandoverStatus;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.operator.drain.DrainInspector;
 import dev.highwater.operator.drain.DrainService;
@@ -42,7 +43,8 @@ final class DrainController {
    *     starts, for load balancers
    * @param empty whether the node accepts nothing and can be removed without loss
    * @param receiving hooks being received or written
-   * @param due deliveries waiting only for their due time
+   * @param due deliveries waiting only for their due time; while draining to peers, all that
+   *     remains to hand over
    * @param behind ordered deliveries waiting for an earlier one
    * @param silentSinks sinks that are down and have pending deliveries
    * @param paused deliveries to paused sinks
@@ -51,6 +53,8 @@ final class DrainController {
    * @param quarantined quarantined requests; never delivered automatically
    * @param replays running replays, which may queue more deliveries
    * @param unarchived whether hooks are waiting to be archived
+   * @param peers in a cluster, the other members known to accept work
+   * @param synced in a cluster, whether the node and the database are up to date with each other
    * @param advice how to clear what does not drain automatically
    */
   @OpenApiName("Drain.Shown")
@@ -69,9 +73,12 @@ final class DrainController {
       long quarantined,
       long replays,
       boolean unarchived,
+      @Nullable Integer peers,
+      @Nullable Boolean synced,
       List<String> advice) {
     static DrainView of(DrainStatus status) {
       WriteQueueStatus.Drain drain = status.drain();
+      HandoverStatus handover = status.handover();
       var left = status.undelivered();
       return new DrainView(
           drain != null,
@@ -88,11 +95,29 @@ final class DrainController {
           status.quarantined(),
           status.replays(),
           status.unarchived(),
+          handover == null ? null : handover.peers(),
+          handover == null ? null : handover.synced(),
           adviceOn(status));
+    }
+
+    private static String adviceOn(HandoverStatus handover) {
+      if (!handover.synced()) {
+        return "Cluster: the node must synchronize with the database first; if that lasts, see GET "
+            + "/actuator/health.";
+      }
+      return handover.peers() > 0
+          ? "Cluster: peers take over only sinks that they have, and only within their backlog "
+              + "limits; see GET /actuator/health."
+          : "Cluster: no other node accepts work. Start one to hand the rest over, or cancel the "
+              + "drain and restart this node with wal: local to keep everything here.";
     }
 
     private static List<String> adviceOn(DrainStatus status) {
       List<String> advice = new ArrayList<>();
+      HandoverStatus handover = status.handover();
+      if (handover != null && status.drain() != null && !handover.isComplete()) {
+        advice.add(adviceOn(handover));
+      }
       if (status.sinksDown() > 0) {
         advice.add(
             "Sinks that are down: list them with GET /api/v1/sinks?troubled=true; probe one"
@@ -138,7 +163,8 @@ final class DrainController {
 
   /**
    * Starts a drain. Readiness fails immediately, and hooks get 503 after a grace period. Delivery
-   * continues. The drain lasts across restarts until it is cancelled.
+   * continues, in a cluster at the other nodes. The drain lasts across restarts until it is
+   * cancelled.
    */
   @OpenApiName("beginDrain")
   @PostMapping

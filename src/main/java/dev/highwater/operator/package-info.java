@@ -23,6 +23,7 @@
       "quarantine",
       "dispatch",
       "cluster::status",
+      "cluster::drain",
       "retention",
       "retention::archive",
       "replay",

@@ -1,5 +1,8 @@
 package dev.highwater.operator.drain;
 
+import dev.highwater.cluster.drain.HandoverInspector;
+import dev.highwater.cluster.drain.HandoverStatus;
+import dev.highwater.dispatch.BacklogCountsByCause;
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkStats;
@@ -10,6 +13,7 @@ import dev.highwater.queue.admission.QuarantineQuota;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.retention.archive.Archiver;
 import dev.highwater.store.StoreException;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the work remaining on this node, whether or not it is draining. Thread-safe. */
 public final class DrainInspector {
@@ -18,13 +22,16 @@ public final class DrainInspector {
   private final ReplayService replays;
   private final QuarantineQuota quarantine;
   private final Archiver archiver;
+  private final @Nullable HandoverInspector cluster;
 
   public DrainInspector(
       WriteQueueStatusReader queue,
       Dispatcher dispatcher,
       ReplayService replays,
       QuarantineQuota quarantine,
-      Archiver archiver) {
+      Archiver archiver,
+      @Nullable HandoverInspector cluster) {
+    this.cluster = cluster;
     this.queue = queue;
     this.dispatcher = dispatcher;
     this.replays = replays;
@@ -40,17 +47,51 @@ public final class DrainInspector {
   public DrainStatus inspect() throws StoreException {
     // Read in pipeline order, so a hook moving between stages is not missed.
     WriteQueueStatus status = queue.status();
+    HandoverStatus handover = cluster == null ? null : cluster.inspect();
+    // A member also writes for its peers, so a gap between the marks says nothing about its intake.
+    long receiving =
+        handover == null ? Math.max(status.records(), status.marks().gap()) : status.records();
+    if (handover != null && handover.peers() > 0 && status.drain() != null) {
+      // Peers take whatever remains, including paused sinks, dead letters and replays.
+      return new DrainStatus(
+          status.drain(),
+          status.accepting(),
+          receiving,
+          new BacklogCountsByCause(handover.remaining(), 0, 0, 0, 0),
+          0,
+          0,
+          0,
+          handover.unarchived(),
+          handover);
+    }
     long quarantined = quarantine.usage().rows();
     long running = replays.count(ReplayJob.State.RUNNING);
     return new DrainStatus(
         status.drain(),
         status.accepting(),
-        Math.max(status.records(), status.marks().gap()),
-        dispatcher.undelivered(),
+        receiving,
+        undelivered(handover),
         dispatcher.stats().sinks().stream().filter(DrainInspector::blocksDrain).count(),
         quarantined,
         running,
-        !archiver.stats().hasAllUpTo(status.marks().durableSeq()));
+        handover == null
+            ? !archiver.stats().hasAllUpTo(status.marks().durableSeq())
+            : handover.unarchived(),
+        handover);
+  }
+
+  /** The last member also counts what it cannot claim. */
+  private BacklogCountsByCause undelivered(@Nullable HandoverStatus handover)
+      throws StoreException {
+    BacklogCountsByCause local = dispatcher.undelivered();
+    return handover == null
+        ? local
+        : new BacklogCountsByCause(
+            local.due(),
+            local.behind(),
+            local.paused(),
+            Math.max(local.kept(), handover.missingSink()),
+            Math.max(local.deadLetters(), handover.deadLetters()));
   }
 
   private static boolean blocksDrain(SinkStats sink) {

@@ -1,5 +1,6 @@
 package dev.highwater.operator.drain;
 
+import dev.highwater.cluster.drain.HandoverStatus;
 import dev.highwater.dispatch.BacklogCountsByCause;
 import dev.highwater.queue.WriteQueueStatus;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param sinksDown sinks that are down and have pending deliveries
  * @param replays running replays, which may queue more deliveries
  * @param unarchived whether hooks are waiting to be archived
+ * @param handover null outside a cluster
  */
 public record DrainStatus(
     WriteQueueStatus.@Nullable Drain drain,
@@ -22,14 +24,15 @@ public record DrainStatus(
     long sinksDown,
     long quarantined,
     long replays,
-    boolean unarchived) {
+    boolean unarchived,
+    @Nullable HandoverStatus handover) {
 
   /** Whether no work remains and none can arrive. */
   public boolean isEmpty() {
     return drain != null
         && !drain.taking()
         && receiving == 0
-        && undelivered.isEmpty()
+        && (handover == null ? undelivered.isEmpty() : handover.isComplete())
         && quarantined == 0
         && replays == 0
         && !unarchived;

@@ -1,0 +1,270 @@
+package dev.highwater.cluster.leave;
+
+import dev.highwater.cluster.audit.LocalAuditLog;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.HookRow;
+import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.LocalHookReader;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.queue.rows.ConfiguredSinks;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.queue.rows.HookRows;
+import dev.highwater.queue.rows.SinkIdTable;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreBatch;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.AuditIndexKey;
+import dev.highwater.store.codec.AuditValue;
+import dev.highwater.store.codec.DedupeValue;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MemberValue;
+import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies a closed cluster's hooks, dedupe keys and audit log into the store. Confined to one
+ * thread.
+ */
+final class ClusterDataDownloader {
+
+  private static final Logger log = LoggerFactory.getLogger(ClusterDataDownloader.class);
+  private static final int MAX_SMALL_ROWS = 2_000;
+  private static final byte[] EMPTY = {};
+
+  private record EncodedHook(HookId id, long seq, List<String> sinks, byte[] content) {}
+
+  private record HookBatch(List<EncodedHook> hooks, Map<HookId, List<DeliveryRow>> deliveries) {}
+
+  private record KeyRow(UUID digest, byte[] key, HookId hookId, long expiresAt) {}
+
+  private record AuditRow(long id, int pool, long caller, byte[] entry) {}
+
+  private final Database database;
+  private final HookTable table;
+  private final Store store;
+  private final LocalStoreRewriter rewriter;
+
+  ClusterDataDownloader(
+      Database database, HookTable table, Store store, LocalStoreRewriter rewriter) {
+    this.database = database;
+    this.table = table;
+    this.store = store;
+    this.rewriter = rewriter;
+  }
+
+  void run() throws StoreException {
+    for (HookBatch next = read(this::nextHooks);
+        !next.hooks().isEmpty();
+        next = read(this::nextHooks)) {
+      storeHooks(next);
+    }
+    downloadKeys();
+    downloadAuditLog();
+  }
+
+  /** What is not downloaded gets deleted, so the database must still have all that was uploaded. */
+  private <T> T read(Database.Work<T> work) throws StoreException {
+    MemberValue member = Objects.requireNonNull(StoredMembership.read(store).member());
+    return database.transaction(
+        transaction -> {
+          if (!transaction.exists(
+              "SELECT FROM hw_closure, hw_member WHERE token = ? AND id = ? AND position >= ?",
+              rewriter.progress().token(),
+              member.id(),
+              member.position())) {
+            throw new StoreException(
+                "the database was replaced or has lost commits during the download");
+          }
+          return work.run(transaction);
+        });
+  }
+
+  private HookBatch nextHooks(Transaction transaction) throws SQLException {
+    List<EncodedHook> hooks =
+        transaction.query(
+            """
+  SELECT id, seq, sinks, content FROM (
+    SELECT *, sum(octet_length(content)) OVER (ORDER BY seq) - octet_length(content) AS before
+    FROM (SELECT * FROM hw_hook WHERE seq > ? ORDER BY seq LIMIT ?) page) sized
+  WHERE before < ? ORDER BY seq""",
+            row ->
+                new EncodedHook(
+                    Transaction.hookId(row, "id"),
+                    row.getLong("seq"),
+                    List.of((String[]) row.getArray("sinks").getArray()),
+                    row.getBytes("content")),
+            rewriter.progress().cursor(),
+            LocalStoreRewriter.MAX_ROWS,
+            LocalStoreRewriter.MAX_BYTES);
+    List<DeliveryRow> deliveries =
+        transaction.query(
+            "SELECT " + DeliveryRow.COLUMNS + " FROM hw_delivery d WHERE hook_id = ANY (?)",
+            DeliveryRow::read,
+            (Object) hooks.stream().map(EncodedHook::id).toArray(HookId[]::new));
+    return new HookBatch(
+        hooks, deliveries.stream().collect(Collectors.groupingBy(DeliveryRow::hookId)));
+  }
+
+  private void storeHooks(HookBatch next) throws StoreException {
+    if (!store.hasFreeSpace()) {
+      throw new StoreException(
+          "the disk is too full for the cluster's hooks; add space and start again");
+    }
+    try (StoreLease lease = store.lease()) {
+      boolean hasArchive = lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.archived()) != null;
+      for (EncodedHook hook : next.hooks()) {
+        Hook.Content content = contentOf(lease, hook);
+        if (content != null) {
+          storeHook(
+              lease,
+              new HookRow(content, hook.sinks()),
+              next.deliveries().getOrDefault(hook.id(), List.of()),
+              hasArchive);
+        }
+      }
+    }
+    rewriter.commit(next.hooks().getLast().seq());
+  }
+
+  /** Null if neither the database nor the store has a readable copy. */
+  private Hook.@Nullable Content contentOf(StoreLease lease, EncodedHook hook)
+      throws StoreException {
+    try {
+      return table.decode(hook.content());
+    } catch (UnreadableValueException e) {
+      for (long seq : HookCopyIndex.seqsOf(lease, hook.id())) {
+        Hook copy = LocalHookReader.hook(lease, seq);
+        if (copy != null) {
+          return copy.content();
+        }
+      }
+      log.error(
+          "Hook {} is corrupt in the database and was not downloaded: {}",
+          hook.id(),
+          e.getMessage());
+      return null;
+    }
+  }
+
+  private void storeHook(StoreLease lease, HookRow hook, List<DeliveryRow> rows, boolean hasArchive)
+      throws StoreException {
+    List<String> paths = hook.sinkPaths();
+    int[] sinkIds = new int[paths.size()];
+    for (int i = 0; i < sinkIds.length; i++) {
+      sinkIds[i] = sinkId(lease, paths.get(i));
+    }
+    boolean archived = hasArchive;
+    List<Delivery> deliveries = new ArrayList<>();
+    for (DeliveryRow row : rows) {
+      if (row.sink().equals(SinkPath.ARCHIVE)) {
+        archived &= !row.isOpen();
+      } else {
+        deliveries.add(row.toDelivery(0, sinkId(lease, row.sink())));
+      }
+    }
+    rewriter.add(lease, hook.content(), sinkIds, deliveries, archived);
+  }
+
+  /** A new id is written at once, so that the next allocation sees it. */
+  private static int sinkId(StoreLease lease, String path) throws StoreException {
+    var name = new ConfiguredSinks.Name(SinkPath.sourceOf(path), SinkPath.nameOf(path));
+    var allocation = SinkIdTable.allocate(lease, List.of(name));
+    if (!allocation.changes().isEmpty()) {
+      var batch = new StoreBatch();
+      allocation.changes().forEach(change -> HookRows.apply(batch, change));
+      lease.write(batch);
+    }
+    return Objects.requireNonNull(allocation.ids().get(name));
+  }
+
+  /** Keys can outlive their hooks. */
+  private void downloadKeys() throws StoreException {
+    for (List<KeyRow> page = keysAfter(new UUID(0, 0));
+        !page.isEmpty();
+        page = keysAfter(page.getLast().digest())) {
+      try (StoreLease lease = store.lease()) {
+        for (KeyRow row : page) {
+          byte[] found = lease.get(ColumnFamily.INDEX, HookKeyCodec.byId(row.hookId()));
+          // No hook remains below the first rewritten seq.
+          long seq =
+              found == null ? rewriter.progress().firstSeq() - 1 : HookKeyCodec.numberOf(found);
+          rewriter
+              .batch()
+              .put(
+                  ColumnFamily.INDEX,
+                  row.key(),
+                  new DedupeValue(row.expiresAt(), seq, row.hookId()).encode());
+          rewriter
+              .batch()
+              .put(
+                  ColumnFamily.INDEX, HookKeyCodec.dedupeExpiry(row.expiresAt(), row.key()), EMPTY);
+        }
+      }
+      rewriter.commit();
+    }
+  }
+
+  private List<KeyRow> keysAfter(UUID digest) throws StoreException {
+    return read(
+        transaction ->
+            transaction.query(
+                "SELECT * FROM hw_dedupe_key WHERE digest > ? ORDER BY digest LIMIT ?",
+                row ->
+                    new KeyRow(
+                        row.getObject("digest", UUID.class),
+                        row.getBytes("key"),
+                        Transaction.hookId(row, "hook_id"),
+                        row.getLong("expires_at")),
+                digest,
+                MAX_SMALL_ROWS));
+  }
+
+  /** Replaces this node's entries, which are all uploaded, by those of every node. */
+  private void downloadAuditLog() throws StoreException {
+    StoreBatch batch = rewriter.batch();
+    batch.deleteRange(
+        ColumnFamily.DEFAULT, AuditValue.key(0), HookKeyCodec.after(AuditValue.key(0)[0]));
+    long number = 0;
+    for (List<AuditRow> page = auditAfter(-1);
+        !page.isEmpty();
+        page = auditAfter(page.getLast().id())) {
+      for (AuditRow row : page) {
+        batch.put(ColumnFamily.DEFAULT, AuditValue.key(++number), row.entry());
+        if (row.pool() != LocalAuditLog.NO_POOL) {
+          batch.put(
+              ColumnFamily.DEFAULT,
+              new AuditIndexKey(row.pool(), row.caller(), number).encode(),
+              EMPTY);
+        }
+      }
+      rewriter.commit();
+    }
+  }
+
+  private List<AuditRow> auditAfter(long id) throws StoreException {
+    return read(
+        transaction ->
+            transaction.query(
+                "SELECT id, pool, caller, entry FROM hw_audit WHERE id > ? ORDER BY id LIMIT ?",
+                row -> new AuditRow(row.getLong(1), row.getInt(2), row.getLong(3), row.getBytes(4)),
+                id,
+                MAX_SMALL_ROWS));
+  }
+}

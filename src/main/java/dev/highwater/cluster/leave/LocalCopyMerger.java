@@ -1,0 +1,84 @@
+package dev.highwater.cluster.leave;
+
+import dev.highwater.cluster.rows.LocalHookReader;
+import dev.highwater.hook.Delivery;
+import dev.highwater.hook.Hook;
+import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ArchivePositionValue;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.LeaveProgressValue;
+import dev.highwater.store.codec.MetadataKeyCodec;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** For a forced leave: merges the local copies of each hook. Confined to one thread. */
+final class LocalCopyMerger {
+
+  private final Store store;
+  private final LocalStoreRewriter rewriter;
+
+  LocalCopyMerger(Store store, LocalStoreRewriter rewriter) {
+    this.store = store;
+    this.rewriter = rewriter;
+  }
+
+  void run() throws StoreException {
+    for (long reached = mergeBatch(); reached != 0; reached = mergeBatch()) {
+      rewriter.commit(reached);
+    }
+  }
+
+  /** Returns the last seq read, or 0 at the end. */
+  private long mergeBatch() throws StoreException {
+    LeaveProgressValue progress = rewriter.progress();
+    long seq = 0;
+    try (StoreLease lease = store.lease();
+        var rows =
+            new CorruptionTolerantHookCursor(
+                lease, progress.cursor() + 1, progress.firstSeq(), Direction.FORWARD)) {
+      byte[] archive = lease.get(ColumnFamily.DEFAULT, MetadataKeyCodec.archived());
+      long archivedUpTo = archive == null ? 0 : ArchivePositionValue.decode(archive).upTo();
+      for (int read = 0;
+          read < LocalStoreRewriter.MAX_ROWS
+              && rewriter.batch().size() < LocalStoreRewriter.MAX_BYTES
+              && rows.next();
+          read++) {
+        seq = HookKeyCodec.seqOfHook(rows.key());
+        Hook hook = LocalHookReader.decode(seq, rows.value());
+        if (hook != null) {
+          merge(lease, hook, seq <= archivedUpTo);
+        }
+      }
+    }
+    return seq;
+  }
+
+  /**
+   * The newest readable copy decides the position, since ordered deliveries were imported in order.
+   */
+  private void merge(StoreLease lease, Hook hook, boolean archived) throws StoreException {
+    Set<Long> copies = new TreeSet<>(HookCopyIndex.seqsOf(lease, hook.content().id()));
+    copies.add(hook.seq());
+    Map<Integer, Delivery> bySink = new TreeMap<>();
+    for (long seq : copies) {
+      if (seq > hook.seq() && LocalHookReader.hook(lease, seq) != null) {
+        return;
+      }
+      for (Delivery delivery : LocalHookReader.deliveries(lease, seq)) {
+        bySink.merge(
+            delivery.sinkId(),
+            delivery,
+            (older, newer) -> newer.state() == Delivery.State.TRANSFERRED ? older : newer);
+      }
+    }
+    rewriter.add(lease, hook.content(), hook.sinkIds(), bySink.values(), archived);
+  }
+}
