@@ -39,13 +39,13 @@ CREATE TRIGGER uploaded_finished AFTER INSERT ON hw_delivery FOR EACH ROW
 CREATE FUNCTION hw_queue_hook() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO hw_finished (hook_id, finished_at, bytes)
-  VALUES (NEW.id, NEW.received_at, CASE cardinality(NEW.sinks) WHEN 0 THEN NEW.body_bytes ELSE 0 END);
+  VALUES (NEW.id, NEW.received_at, NEW.body_bytes);
   RETURN NULL;
 END $$;
 
--- A hook that matched no sink, or was uploaded, may never have a delivery. Uploads are told by age.
+-- A hook that matched no sink never has a delivery.
 CREATE TRIGGER without_deliveries AFTER INSERT ON hw_hook FOR EACH ROW
-  WHEN (cardinality(NEW.sinks) = 0 OR NEW.received_at < hw_now() - 5000)
+  WHEN (cardinality(NEW.sinks) = 0)
   EXECUTE FUNCTION hw_queue_hook();
 
 -- Truncating a table's empty end takes an exclusive lock, which would stall intake.

@@ -1,6 +1,7 @@
 package dev.highwater;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +80,8 @@ class KillIT {
           .as("seqs continue after a restart")
           .isGreaterThanOrEqualTo(Math.max(lastSeq, sender.accepted()));
       var load = sender.load(highwater.webhookUrl("load"), CLIENTS);
+      // On a slow machine the kill would otherwise precede the first response.
+      await().until(() -> load.responseCount() > 0);
       assertThat(highwater.hasEndedWithin(Duration.ofMillis(millis))).isFalse();
       long used = highwater.queue("durableSeq");
       highwater.kill();

@@ -84,7 +84,7 @@ public final class Database implements AutoCloseable {
     boolean committing = false;
     try (Connection connection = borrowed) {
       var transaction = new Transaction(connection);
-      transaction.update(settings);
+      transaction.prepend(settings);
       T result = work.run(transaction);
       committing = true;
       commit(connection);

@@ -21,6 +21,7 @@ import org.postgresql.PGConnection;
  */
 public final class Transaction {
   private final Connection connection;
+  private String prefix = "";
 
   /** Reads the current row. */
   @FunctionalInterface
@@ -32,20 +33,38 @@ public final class Transaction {
     this.connection = connection;
   }
 
+  /**
+   * Sends these statements ahead of the next one, in the same round trip. They take no parameters.
+   */
+  void prepend(String statements) {
+    prefix = statements + ";\n";
+  }
+
+  /** Leaves the statement at the result of the caller's SQL. */
+  private void execute(PreparedStatement statement, @Nullable Object[] parameters)
+      throws SQLException {
+    long skipped = prefix.chars().filter(c -> c == ';').count();
+    prefix = "";
+    bind(statement, parameters);
+    statement.execute();
+    for (long i = 0; i < skipped; i++) {
+      statement.getMoreResults();
+    }
+  }
+
   /** Returns the number of rows changed. */
   public int update(String sql, @Nullable Object... parameters) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bind(statement, parameters);
-      statement.execute();
+    try (PreparedStatement statement = connection.prepareStatement(prefix + sql)) {
+      execute(statement, parameters);
       return statement.getUpdateCount();
     }
   }
 
   public <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... parameters)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bind(statement, parameters);
-      try (ResultSet rows = statement.executeQuery()) {
+    try (PreparedStatement statement = connection.prepareStatement(prefix + sql)) {
+      execute(statement, parameters);
+      try (ResultSet rows = statement.getResultSet()) {
         List<T> result = new ArrayList<>();
         while (rows.next()) {
           result.add(reader.read(rows));

@@ -148,6 +148,13 @@ final class HookUploader {
     }
     table.insert(transaction, missing, member.number(), position);
     DeliveryTable.upload(transaction, deliveries, position);
+    // Retention follows outcomes, and these hooks may never have one.
+    transaction.update(
+        """
+        INSERT INTO hw_finished (hook_id, finished_at, bytes)
+        SELECT id, received_at, 0 FROM hw_hook h
+        WHERE id = ANY (?) AND NOT EXISTS (SELECT FROM hw_delivery WHERE hook_id = h.id)""",
+        (Object) missing.stream().map(hook -> hook.row().id()).toArray(HookId[]::new));
     return contents.stream().filter(content -> !erased.contains(content.id())).toList();
   }
 
