@@ -44,7 +44,7 @@ CREATE TABLE hw_replay_outcome (
   delivered boolean NOT NULL
 );
 
-CREATE FUNCTION hw_record_replay_outcome() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION hw_record_replay_outcome() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO hw_replay_outcome (replay, delivered) VALUES (NEW.replay, NEW.state = 3);
   RETURN NULL;

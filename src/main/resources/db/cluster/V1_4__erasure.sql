@@ -14,7 +14,7 @@ CREATE TABLE hw_tombstone (
 CREATE INDEX hw_tombstone_by_age ON hw_tombstone (created_at);
 
 -- Tombstones last 30 days, and expire at midnight UTC.
-CREATE FUNCTION hw_tombstone_horizon() RETURNS bigint LANGUAGE sql STABLE
+CREATE OR REPLACE FUNCTION hw_tombstone_horizon() RETURNS bigint LANGUAGE sql STABLE
   AS $$ SELECT (hw_now() / 86400000 - 30) * 86400000 $$;
 
 -- A new database may replace one whose tombstones have expired.

@@ -24,7 +24,7 @@ CREATE TABLE hw_retention (
 );
 INSERT INTO hw_retention DEFAULT VALUES;
 
-CREATE FUNCTION hw_queue_finished_delivery() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION hw_queue_finished_delivery() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO hw_finished (hook_id, finished_at, bytes)
   VALUES (NEW.hook_id, NEW.due, CASE NEW.sink WHEN '@archive' THEN 0 ELSE NEW.body_bytes END);
@@ -36,7 +36,7 @@ CREATE TRIGGER finished AFTER UPDATE OF state ON hw_delivery FOR EACH ROW
 CREATE TRIGGER uploaded_finished AFTER INSERT ON hw_delivery FOR EACH ROW
   WHEN (NEW.state >= 2) EXECUTE FUNCTION hw_queue_finished_delivery();
 
-CREATE FUNCTION hw_queue_hook() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION hw_queue_hook() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO hw_finished (hook_id, finished_at, bytes)
   VALUES (NEW.id, NEW.received_at, NEW.body_bytes);

@@ -25,7 +25,7 @@ CREATE TABLE hw_takeover (
   revoked_at bigint NOT NULL DEFAULT hw_now()
 );
 
-CREATE FUNCTION hw_record_takeover() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION hw_record_takeover() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO hw_takeover (member_name, revoked_by) VALUES (NEW.name, NEW.revoked_by);
   DELETE FROM hw_takeover WHERE number IN (

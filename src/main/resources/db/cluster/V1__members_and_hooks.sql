@@ -1,6 +1,6 @@
 -- Members, hooks, deliveries and dedupe keys. Times are Unix milliseconds.
 
-CREATE FUNCTION hw_now() RETURNS bigint LANGUAGE sql STABLE
+CREATE OR REPLACE FUNCTION hw_now() RETURNS bigint LANGUAGE sql STABLE
   AS $$ SELECT (extract(epoch FROM now()) * 1000)::bigint $$;
 
 CREATE TABLE hw_cluster (
@@ -111,7 +111,7 @@ CREATE TABLE hw_notice (
   PRIMARY KEY (member, number)
 );
 
-CREATE FUNCTION hw_notify_former_owner() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE OR REPLACE FUNCTION hw_notify_former_owner() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO hw_notice (member, hook_id)
   SELECT number, OLD.hook_id FROM hw_member WHERE number = OLD.owner AND incarnation IS NOT NULL;
@@ -124,7 +124,7 @@ CREATE TRIGGER owner_changed AFTER UPDATE OF owner ON hw_delivery FOR EACH ROW
 
 -- Claims dedupe keys in sorted order and returns those it did not get: with the hook that holds
 -- the key, or with null if an unfinished transaction does. A frozen node must not block the rest.
-CREATE FUNCTION hw_claim_keys(
+CREATE OR REPLACE FUNCTION hw_claim_keys(
   digests uuid[], hook_ids uuid[], windows bigint[], keys bytea[], singly boolean)
 RETURNS TABLE (lost uuid, holder uuid) LANGUAGE plpgsql SET lock_timeout = '200ms' AS $$
 DECLARE

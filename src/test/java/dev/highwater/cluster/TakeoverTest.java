@@ -1,6 +1,7 @@
 package dev.highwater.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.member.MemberSession;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deliveries that change owner, and a database that loses commits. */
 class TakeoverTest extends TwoNodeFixture {
@@ -144,15 +147,32 @@ class TakeoverTest extends TwoNodeFixture {
     assertThat(b.send("shop", "lost", "x-id", "lost")).isEqualTo(lost);
   }
 
-  @Test
-  void anEmptiedDatabaseIsFilledAgainByAllNodes() {
+  @ParameterizedTest
+  @ValueSource(strings = {"DROP DATABASE", "DROP TABLE", "TRUNCATE"})
+  void anEmptiedDatabaseIsFilledAgainByAllNodes(String command) {
     consumer.respondWith("shop", body -> body.equals("done") ? 204 : 500);
     String done = a.send("shop", "done", "x-id", "done");
     String atA = a.send("shop", "at a");
     String atB = b.send("shop", "at b");
     consumer.awaitDelivery(done);
 
-    database.empty();
+    if (command.equals("DROP DATABASE")) {
+      database.empty();
+    } else {
+      disconnect(a);
+      disconnect(b);
+      database.execute(
+          command
+              + " "
+              + String.join(
+                  ", ",
+                  database.strings(
+                      "SELECT tablename FROM pg_tables WHERE tablename LIKE 'hw%' AND (? OR tablename <> 'hw_schema_history')",
+                      command.startsWith("DROP")))
+              + " CASCADE");
+      reconnect(a);
+      reconnect(b);
+    }
 
     awaitOwner(atA, "a");
     awaitOwner(atB, "b");
@@ -173,6 +193,50 @@ class TakeoverTest extends TwoNodeFixture {
 
     await().until(() -> stats(a).pending() == 0);
     assertThat(database.number("SELECT count(*) FROM hw_hook WHERE id = ?::uuid", id)).isZero();
+  }
+
+  @Test
+  void aHookThatIsCorruptInTheDatabaseBlocksNoOther() {
+    consumer.respondWith("shop", 500);
+    String corrupt = a.send("shop", "corrupt");
+    String sound = a.send("shop", "sound");
+    disconnect(a);
+    database.execute("UPDATE hw_hook SET content = content || 'x' WHERE id = ?::uuid", corrupt);
+    database.execute("UPDATE hw_delivery SET detail = 'x' WHERE hook_id = ?::uuid", sound);
+
+    revoke("a");
+
+    awaitOwner(sound, "b");
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 1", corrupt);
+    b.api().delete("/api/v1/hooks/" + corrupt);
+  }
+
+  @Test
+  void aStoreOlderThanTheTombstonesNeitherUploadsNorDropsWhatARestoredDatabaseLacks() {
+    consumer.respondWith("only-a", 500);
+    String id = a.send("only-a", "erased or lost");
+    a.stop();
+    disconnect(b);
+    database.execute("DELETE FROM hw_delivery WHERE hook_id = ?::uuid", id);
+    database.execute("DELETE FROM hw_hook WHERE id = ?::uuid", id);
+    database.execute(
+        "UPDATE hw_cluster SET epoch = gen_random_uuid(), tombstones_since = hw_now()");
+
+    assertThatThrownBy(a::start).hasStackTraceContaining("too old to know");
+
+    assertThat(database.number("SELECT count(*) FROM hw_hook WHERE id = ?::uuid", id)).isZero();
+    database.execute("UPDATE hw_cluster SET tombstones_since = 0");
+    a.start();
+    awaitOwner(id, "a");
+  }
+
+  @Test
+  void aTableThatGrowsFromEmptyIsAnalyzedWithoutAutovacuum() {
+    database.execute("CREATE TABLE hw_burst (n integer) WITH (autovacuum_enabled = false)");
+
+    database.execute("INSERT INTO hw_burst SELECT generate_series(1, 1000)");
+
+    awaitCount(1, "pg_class WHERE relname = 'hw_burst' AND reltuples = 1000");
   }
 
   private String leaseHolder() {

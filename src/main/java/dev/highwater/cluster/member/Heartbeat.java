@@ -116,12 +116,11 @@ public final class Heartbeat {
     watchedAt = ended;
     liveMembers = peers.size() + 1;
     firstSeen.keySet().retainAll(peers);
+    endAbandonedTransactions();
     for (Peer peer : peers) {
       long silent =
           TimeUnit.NANOSECONDS.toMillis(began - firstSeen.computeIfAbsent(peer, _ -> ended));
-      if (silent >= peer.takeoverAfterMillis() / 2) {
-        endAbandonedTransactions();
-      }
+
       // The peer's own setting decides, because its leases last that long.
       if (silent >= peer.takeoverAfterMillis()) {
         revoke(peer, silent);

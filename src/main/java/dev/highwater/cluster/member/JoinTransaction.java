@@ -84,6 +84,12 @@ final class JoinTransaction {
                 && row.heartbeat() < last.heartbeat());
     String finding = finding(row, storeBehind, databaseBehind);
     if (storeBehind) {
+      // The disk that the old member vouches for is gone, so nobody may rely on it any longer.
+      transaction.update(
+          "UPDATE hw_member SET incarnation = NULL, revoked_at = hw_now(), revoked_by = ? WHERE number = ? AND incarnation IS NOT NULL",
+          name,
+          row.number());
+      transaction.update("DELETE FROM hw_lease WHERE member = ?", row.number());
       stored = new MemberValue(unusedId, 0, stored.epoch(), stored.contactAt());
       row = lock(transaction, unusedId);
     }
@@ -134,7 +140,7 @@ final class JoinTransaction {
             membership,
             new MemberValue(stored.id(), position, stored.epoch(), stored.contactAt()),
             row.heartbeat() + 1),
-        firstJoin || storeBehind,
+        firstJoin || storeBehind || membership.olderThanTombstones(),
         finding);
   }
 

@@ -4,6 +4,7 @@ import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.ConditionalOnCluster;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.cluster.database.StaleStatisticsRefresher;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.queue.DurableMarks;
 import dev.highwater.queue.WriterService;
@@ -58,6 +59,18 @@ class MemberConfiguration {
   @Bean
   PollingTask heartbeatTask(Heartbeat heartbeat) {
     return new PollingTask("heartbeat", Heartbeat.PUBLISH_DELAY, heartbeat::step);
+  }
+
+  @Bean
+  PollingTask statisticsTask(MemberSession session, Database database) {
+    return new PollingTask(
+        "statistics",
+        Duration.ofMillis(500),
+        () -> {
+          session.require();
+          StaleStatisticsRefresher.refresh(database);
+          return false;
+        });
   }
 
   @Bean

@@ -11,9 +11,12 @@ import dev.highwater.cluster.rows.LocalCopyUpdate;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.SinkStats;
+import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.DeliveryCodec;
+import dev.highwater.store.codec.UnreadableValueException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -24,9 +27,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Claims deliveries that have no live owner and imports them. Owned by the ownership thread. */
 final class DeliveryClaimer {
+  private static final Logger log = LoggerFactory.getLogger(DeliveryClaimer.class);
+
   static final int MAX_ROWS = 500;
   static final long MAX_BYTES = 4 * 1024 * 1024;
 
@@ -192,8 +199,7 @@ final class DeliveryClaimer {
                         position));
               }
               found.putAll(
-                  hooks.read(
-                      transaction, claimed.stream().map(one -> one.row().hookId()).toList()));
+                  readSound(transaction, claimed.stream().map(one -> one.row().hookId()).toList()));
               LocalCopyUpdate update = updates.create(member);
               for (Claimed one : claimed) {
                 HookRow hook = found.get(one.row().hookId());
@@ -204,6 +210,8 @@ final class DeliveryClaimer {
                       ordered
                           ? LocalCopyUpdate.Reason.CLAIMED_IN_ORDER
                           : LocalCopyUpdate.Reason.CLAIMED);
+                } else {
+                  deadLetterCorrupt(transaction, one.row());
                 }
               }
               return update;
@@ -217,6 +225,48 @@ final class DeliveryClaimer {
             || found.values().stream().mapToLong(hook -> hook.content().body().length).sum()
                 >= MAX_BYTES / 5;
     return large ? OptionalLong.of(claimed.getLast().seq()) : OptionalLong.empty();
+  }
+
+  /** Leaves out corrupt hooks, which must not block the others. */
+  private Map<HookId, HookRow> readSound(Transaction transaction, List<HookId> ids)
+      throws SQLException {
+    try {
+      return hooks.read(transaction, ids);
+    } catch (UnreadableValueException e) {
+      if (ids.size() == 1) {
+        log.error(
+            "Hook {} is corrupt in the database; its delivery becomes a dead letter: {}",
+            ids.getFirst(),
+            e.getMessage());
+        return Map.of();
+      }
+      Map<HookId, HookRow> sound =
+          new HashMap<>(readSound(transaction, ids.subList(0, ids.size() / 2)));
+      sound.putAll(readSound(transaction, ids.subList(ids.size() / 2, ids.size())));
+      return sound;
+    }
+  }
+
+  private static void deadLetterCorrupt(Transaction transaction, DeliveryRow row)
+      throws SQLException {
+    var dead =
+        new Delivery(
+            0,
+            0,
+            Delivery.State.DEAD,
+            row.attempts(),
+            row.due(),
+            0,
+            "the hook is corrupt in the database",
+            row.replay(),
+            List.of(),
+            row.redeliveredAt());
+    transaction.update(
+        "UPDATE hw_delivery SET state = ?, due = hw_now(), detail = ? WHERE hook_id = ? AND sink = ?",
+        row.sink().equals(SinkPath.ARCHIVE) ? DeliveryRow.DISCARDED : DeliveryRow.DEAD,
+        DeliveryCodec.encode(dead),
+        row.hookId(),
+        row.sink());
   }
 
   /** Not while this member holds pending rows: imports would queue behind later hooks. */

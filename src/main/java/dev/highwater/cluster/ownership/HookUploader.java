@@ -16,6 +16,7 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
@@ -94,17 +95,7 @@ final class HookUploader {
         .commitDurably(
             member,
             (transaction, _, position) -> {
-              List<Hook.Content> uploaded = upload(transaction, member, position, hooks);
-              // Where another hook has taken the key meanwhile, both stay.
-              DedupeKeyTable.claimAll(
-                  transaction,
-                  uploaded.stream()
-                      .flatMap(
-                          hook ->
-                              Stream.ofNullable(
-                                  DedupeKeyTable.KeyClaim.of(
-                                      hook.withDedupeWindowFrom(queue.stamp()))))
-                      .toList());
+              upload(transaction, member, position, hooks);
               LocalCopyReleaser.compare(transaction, member, hooks, update);
               return update;
             })
@@ -114,11 +105,31 @@ final class HookUploader {
   }
 
   /**
-   * Inserts what is missing of the hooks and their deliveries, and returns those that are not
-   * erased.
+   * For a store that is older than the tombstones. If the database has also lost commits, a missing
+   * hook may have been erased or lost, so neither uploading nor deleting it is safe.
    */
-  List<Hook.Content> upload(
-      Transaction transaction, Membership member, long position, List<Hook> hooks)
+  void requireInDatabase(Transaction transaction, List<Hook> unfinished)
+      throws SQLException, StoreException {
+    Set<HookId> present =
+        table.lockExisting(
+            transaction, unfinished.stream().map(hook -> hook.content().id()).toList());
+    try (StoreLease lease = store.lease()) {
+      for (Hook hook : unfinished) {
+        if (!present.contains(hook.content().id())
+            && lease.get(ColumnFamily.INDEX, ClusterKeyCodec.unreplicated(hook.seq())) == null) {
+          throw new StoreException(
+              "this store has undelivered hooks that the database lacks, and is too old to know whether they were"
+                  + " erased; to deliver them, start once with wal: local and highwater.cluster.force-leave,"
+                  + " otherwise use an empty data directory");
+        }
+      }
+    }
+  }
+
+  /**
+   * Inserts what is missing of the hooks, their deliveries and their keys, unless they are erased.
+   */
+  void upload(Transaction transaction, Membership member, long position, List<Hook> hooks)
       throws SQLException, StoreException {
     // Members upload in turns, since several may hold the same hook.
     transaction.update("SELECT pg_advisory_xact_lock('hw_hook'::regclass::integer, 0)");
@@ -155,7 +166,17 @@ final class HookUploader {
         SELECT id, received_at, 0 FROM hw_hook h
         WHERE id = ANY (?) AND NOT EXISTS (SELECT FROM hw_delivery WHERE hook_id = h.id)""",
         (Object) missing.stream().map(hook -> hook.row().id()).toArray(HookId[]::new));
-    return contents.stream().filter(content -> !erased.contains(content.id())).toList();
+    // Where another hook has taken a key meanwhile, both stay.
+    long now = queue.stamp();
+    DedupeKeyTable.claimAll(
+        transaction,
+        contents.stream()
+            .filter(content -> !erased.contains(content.id()))
+            .flatMap(
+                content ->
+                    Stream.ofNullable(
+                        DedupeKeyTable.KeyClaim.of(content.withDedupeWindowFrom(now))))
+            .toList());
   }
 
   private LocalHook read(Hook hook, Membership member) throws StoreException {

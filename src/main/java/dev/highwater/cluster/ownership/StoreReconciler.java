@@ -30,9 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the whole store with the database, one batch per step: it uploads dedupe keys, uploads
- * or checks each hook, and gives up deliveries that the database credits to this member but the
- * store lacks. Progress through the hooks is kept in the member row. Owned by the ownership thread.
+ * Compares the whole store with the database, one batch per step: it uploads or checks each hook,
+ * uploads the remaining dedupe keys, and gives up deliveries that the database credits to this
+ * member but the store lacks. Progress through the hooks is kept in the member row. Owned by the
+ * ownership thread.
  */
 final class StoreReconciler {
   private static final Logger log = LoggerFactory.getLogger(StoreReconciler.class);
@@ -80,11 +81,7 @@ final class StoreReconciler {
                             row -> row.getLong(1),
                             member.id())
                         .orElse(0L));
-    this.nextKey = uploads && comparedSeq == 0 ? HookKeyCodec.first(HookKeyCodec.DEDUPE) : null;
-    if (member.mustUpload() && !uploads) {
-      log.warn(
-          "This store is older than the cluster's record of erasures; it uploads only hooks that were never replicated");
-    }
+    this.nextKey = uploads ? HookKeyCodec.first(HookKeyCodec.DEDUPE) : null;
   }
 
   Membership member() {
@@ -92,10 +89,11 @@ final class StoreReconciler {
   }
 
   void step() throws StoreException {
-    if (nextKey != null) {
-      uploadKeys(nextKey);
-    } else if (comparedSeq < lastSeq) {
+    // Hooks come first: a key without its hook would acknowledge a duplicate that has one copy.
+    if (comparedSeq < lastSeq) {
       compareHooks();
+    } else if (nextKey != null) {
+      uploadKeys(nextKey);
     } else if (!releaseMissing()) {
       parts.session().finishReconciling(member);
       log.info("Reconciled {} hooks and {} dedupe keys with the cluster's database", hooks, keys);
@@ -160,6 +158,8 @@ final class StoreReconciler {
                   member.number());
               if (uploads) {
                 parts.uploader().upload(transaction, member, position, batch);
+              } else if (member.mustUpload()) {
+                parts.uploader().requireInDatabase(transaction, batch);
               }
               LocalCopyUpdate update = parts.updates().create(member);
               LocalCopyReleaser.compare(transaction, member, batch, update);

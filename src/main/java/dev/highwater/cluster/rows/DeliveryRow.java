@@ -5,6 +5,7 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.store.codec.DeliveryCodec;
+import dev.highwater.store.codec.HookKeyCodec;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ public record DeliveryRow(
     Delivery last =
         detail == null
             ? Delivery.pending(seq, sinkId, due)
-            : DeliveryCodec.decode(seq, sinkId, detail);
+            : LocalHookReader.delivery(HookKeyCodec.delivery(seq, sinkId), detail);
     if (last.redeliveredAt() != redeliveredAt) {
       last = last.redelivered(due, replay);
     }

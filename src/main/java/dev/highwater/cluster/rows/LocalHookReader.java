@@ -61,7 +61,7 @@ public final class LocalHookReader {
     try {
       return DeliveryCodec.decode(seq, sinkId, value);
     } catch (UnreadableValueException e) {
-      log.error("Replication treats a corrupt delivery as pending: {}", e.getMessage());
+      log.error("Ignoring the recorded attempts of a corrupt delivery: {}", e.getMessage());
       return Delivery.pending(seq, sinkId, 0);
     }
   }
