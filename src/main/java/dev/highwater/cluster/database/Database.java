@@ -47,6 +47,7 @@ public final class Database implements AutoCloseable {
           set_config('synchronous_commit', 'on', true), set_config('application_name', '%3$s', true),
           set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
           set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true),
+          set_config('max_parallel_workers_per_gather', '0', true),
           set_config('jit', 'off', true), set_config('client_min_messages', 'warning', true)"""
             .formatted(timeout, timeout / 2, TRANSACTION_NAME);
   }

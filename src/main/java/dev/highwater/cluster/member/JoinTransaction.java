@@ -68,6 +68,7 @@ final class JoinTransaction {
     if (cluster == null) {
       // The tables were truncated.
       transaction.update("INSERT INTO hw_cluster DEFAULT VALUES ON CONFLICT DO NOTHING");
+      transaction.update("INSERT INTO hw_retention DEFAULT VALUES ON CONFLICT DO NOTHING");
       return run(transaction, found, last, unusedId);
     }
     for (JoinCheck check : checks) {

@@ -126,7 +126,7 @@ public final class MemberSession {
 
   private StoreUnavailableException unavailable() {
     return new StoreUnavailableException(
-        Objects.requireNonNullElse(failure, "this node is rejoining the cluster"));
+        Objects.requireNonNullElse(failure, "this node is reconnecting to the cluster's database"));
   }
 
   /** Why the database is unavailable; null if it is not. */
