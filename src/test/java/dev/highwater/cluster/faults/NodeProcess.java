@@ -1,0 +1,107 @@
+package dev.highwater.cluster.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.HighwaterProcess;
+import dev.highwater.cluster.TcpProxy;
+import dev.highwater.cluster.TestCluster;
+import dev.highwater.cluster.TestDatabase;
+import dev.highwater.cluster.TestPostgres;
+import dev.highwater.store.DiskFaultInjector;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
+import org.springframework.util.FileSystemUtils;
+
+/** A node in its own process, with a disk and a database connection that can be made to fail. */
+final class NodeProcess implements AutoCloseable {
+  private final String name;
+  private final Path home;
+  private final TcpProxy proxy;
+  private final DiskFaultInjector disk;
+  private HighwaterProcess process;
+
+  /** Read by the workload; everything else belongs to the test's thread. */
+  private volatile @Nullable URI webhooks;
+
+  /** Launches it without waiting. */
+  NodeProcess(String name, Path parent, TestDatabase database, String sources) throws IOException {
+    this.name = name;
+    home = Files.createDirectory(parent.resolve(name));
+    disk = DiskFaultInjector.build(home).orElseGet(() -> Assumptions.abort("gcc is needed"));
+    proxy = new TcpProxy(database.address());
+    HighwaterProcess.configure(
+        home,
+        """
+        wal: dual
+        cluster: {url: "%s", username: %s, password: %s, node: %s, takeover-after: 3s}
+        encryption: {keys: ["%s"]}
+        queue: {commit-deadline: 3s}
+        store: {ballast: 0}
+        sources:
+        %s
+        """
+            .formatted(
+                database.via(proxy).url(),
+                TestPostgres.USER,
+                TestPostgres.PASSWORD,
+                name,
+                TestCluster.ENCRYPTION_KEY,
+                sources.indent(2)));
+    process = HighwaterProcess.launch(home, disk.environment());
+  }
+
+  String name() {
+    return name;
+  }
+
+  TcpProxy proxy() {
+    return proxy;
+  }
+
+  DiskFaultInjector disk() {
+    return disk;
+  }
+
+  /** The base of its webhook URLs, or null while it is down. */
+  @Nullable URI webhooks() {
+    return webhooks;
+  }
+
+  void launch() throws IOException {
+    process = HighwaterProcess.launch(home, disk.environment());
+  }
+
+  void awaitReady() {
+    process.awaitReady();
+    webhooks = process.webhookUrl("");
+  }
+
+  long backlog() throws IOException {
+    return process.health("dispatch").get("details").get("backlog").asLong();
+  }
+
+  void kill() {
+    process.close();
+    webhooks = null;
+  }
+
+  void killAndDeleteData() throws IOException {
+    kill();
+    assertThat(FileSystemUtils.deleteRecursively(home.resolve("data"))).isTrue();
+  }
+
+  void signal(String signal) throws IOException {
+    Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start();
+    assertThat(kill.onExit().join().exitValue()).as("kill -" + signal).isZero();
+  }
+
+  @Override
+  public void close() {
+    kill();
+    proxy.close();
+  }
+}

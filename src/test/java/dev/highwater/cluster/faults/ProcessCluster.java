@@ -1,0 +1,184 @@
+package dev.highwater.cluster.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.cluster.TestDatabase;
+import dev.highwater.cluster.TestPostgres;
+import dev.highwater.cluster.faults.History.Attempt;
+import dev.highwater.cluster.faults.History.TestSink;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** Three node processes, their PostgreSQL server and a consumer. Used by the test's thread. */
+final class ProcessCluster implements AutoCloseable {
+  private final Path home;
+  private final List<NodeProcess> nodes = new ArrayList<>();
+  private final List<TestPostgres> servers = new ArrayList<>();
+  private final TestConsumer consumer;
+  private TestPostgres primary;
+  private TestDatabase database;
+  private int attemptsRecorded;
+
+  /** Read by the consumer's threads. */
+  private volatile boolean holding;
+
+  ProcessCluster(Path home, long seed) {
+    this.home = home;
+    primary = TestPostgres.startPrivate();
+    servers.add(primary);
+    database = primary.createDatabase();
+    consumer = new TestConsumer();
+    var random = new Random(seed);
+    for (TestSink sink : TestSink.values()) {
+      consumer.respondWith(
+          sink.path(), _ -> (sink.held && holding) || random.nextInt(25) == 0 ? 500 : 204);
+    }
+  }
+
+  void start() throws IOException {
+    for (String name : List.of("a", "b", "c")) {
+      nodes.add(new NodeProcess(name, home, database, sources()));
+    }
+    awaitMembers();
+  }
+
+  private String sources() {
+    var yaml = new StringBuilder();
+    Workload.SOURCES.forEach(
+        (source, sinks) -> {
+          yaml.append(source).append(":\n  type: none\n  dedupe: {header: x-id}\n");
+          yaml.append(source.equals(Workload.LOCAL) ? "  on-outage: local\n" : "")
+              .append("  sinks:\n");
+          sinks.forEach(
+              sink ->
+                  yaml.append(
+                      """
+          - name: %s
+            type: http
+            url: "%s"
+            retry: {base: 50ms, max: 500ms, attempts: endless}
+            breaker: {wait: 300ms, max-wait: 300ms}
+            %s
+          """
+                          .formatted(
+                              sink.path(),
+                              consumer.url(sink.path()),
+                              sink.ordered ? "order-by: header:x-group" : "")
+                          .indent(4)));
+        });
+    return yaml.toString();
+  }
+
+  List<NodeProcess> nodes() {
+    return nodes;
+  }
+
+  NodeProcess node(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  TestDatabase database() {
+    return database;
+  }
+
+  TestPostgres primary() {
+    return primary;
+  }
+
+  /** Sets whether the held sinks fail. */
+  void holdSinks(boolean hold) {
+    holding = hold;
+  }
+
+  TestPostgres startStandby(boolean synchronous) {
+    servers.add(primary.startStandby(synchronous));
+    return servers.getLast();
+  }
+
+  /** Replaces the stopped primary. */
+  void promote(TestPostgres standby) throws IOException {
+    saveDatabaseLog();
+    primary.close();
+    standby.promote();
+    primary = standby;
+    database = standby.database(database.name());
+    nodes.forEach(node -> node.proxy().forwardTo(standby.address()));
+  }
+
+  /** Waits until each node, and no former one, is a member that has reconciled in this epoch. */
+  void awaitMembers() {
+    nodes.forEach(NodeProcess::awaitReady);
+    await()
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        database.strings(
+                            """
+        SELECT name || CASE WHEN reconcile_seq IS NULL AND reconcile_epoch = epoch THEN '' ELSE ' reconciling' END
+        FROM hw_member, hw_cluster WHERE incarnation IS NOT NULL ORDER BY name"""))
+                    .containsExactly("a", "b", "c"));
+  }
+
+  /** The pending deliveries in the database and in the nodes' stores. */
+  List<String> pending() throws IOException {
+    List<String> pending =
+        new ArrayList<>(
+            database.strings(
+                "SELECT (hook_id, sink, owner, position)::text FROM hw_delivery WHERE state = 0 LIMIT 10"));
+    if (pending.isEmpty()) {
+      for (NodeProcess node : nodes) {
+        long backlog = node.backlog();
+        if (backlog != 0) {
+          pending.add(backlog + " at " + node.name());
+        }
+      }
+    }
+    return pending;
+  }
+
+  /** Adds the attempts since the last call. */
+  void recordAttempts(History history) {
+    var all = consumer.attempts();
+    for (var attempt : all.subList(attemptsRecorded, all.size())) {
+      TestSink sink =
+          Stream.of(TestSink.values())
+              .filter(candidate -> candidate.path().equals(attempt.path()))
+              .findFirst()
+              .orElseThrow();
+      history.attempts.add(
+          new Attempt(sink, attempt.hookId(), attempt.body(), attempt.status() == 204));
+    }
+    attemptsRecorded = all.size();
+  }
+
+  /** Saves the history, the server's log and its tables next to the nodes' logs and stores. */
+  void saveEvidence(History history) throws IOException {
+    recordAttempts(history);
+    history.writeTo(home.resolve("history.txt"));
+    saveDatabaseLog();
+    for (String table : List.of("hw_member", "hw_lease", "hw_notice", "hw_hook", "hw_delivery")) {
+      Files.write(
+          home.resolve(table + ".txt"),
+          database.strings("SELECT to_jsonb(t) - 'content' - 'detail' FROM " + table + " t"));
+    }
+  }
+
+  private void saveDatabaseLog() throws IOException {
+    Files.writeString(home.resolve("postgres-" + servers.indexOf(primary) + ".txt"), primary.log());
+  }
+
+  @Override
+  public void close() {
+    nodes.forEach(NodeProcess::close);
+    servers.forEach(TestPostgres::close);
+    consumer.close();
+  }
+}
