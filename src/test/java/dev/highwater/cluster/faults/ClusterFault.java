@@ -129,8 +129,8 @@ enum ClusterFault implements FaultRound.Injection {
     @Override
     public void inject(FaultRound round, NodeProcess victim) throws IOException {
       round.cluster().database().empty();
-      // The hooks of earlier rounds are delivered, and their keys are not sent again.
-      round.awaitRepair(round.began());
+      // Older hooks are lost too, but their keys are not sent again.
+      round.awaitRepair(round.cluster().backlogSince());
     }
   },
 
@@ -139,6 +139,14 @@ enum ClusterFault implements FaultRound.Injection {
     @Override
     public void inject(FaultRound round, NodeProcess victim) throws IOException {
       TestDatabase database = round.cluster().database();
+      long member =
+          await()
+              .until(
+                  () ->
+                      database.number(
+                          "SELECT coalesce(max(number), 0) FROM hw_member JOIN hw_delivery ON owner = number WHERE name = ? AND incarnation IS NOT NULL AND state = 0 AND sink LIKE '%/held'",
+                          victim.name()),
+                  number -> number > 0);
       // A sequence shows the taker's number before its transaction has ended.
       database.execute(
 """
@@ -152,10 +160,7 @@ BEGIN
 END $$;
 CREATE CONSTRAINT TRIGGER delay_first_taker AFTER UPDATE ON hw_delivery INITIALLY %s FOR EACH ROW
   WHEN (OLD.owner = %d AND NEW.owner NOT IN (0, OLD.owner)) EXECUTE FUNCTION delay_first_taker()"""
-              .formatted(
-                  round.random().nextBoolean() ? "DEFERRED" : "IMMEDIATE",
-                  database.number(
-                      "SELECT max(number) FROM hw_member WHERE name = ?", victim.name())));
+              .formatted(round.random().nextBoolean() ? "DEFERRED" : "IMMEDIATE", member));
       victim.killAndDeleteData();
       List<String> names =
           await("a taker")

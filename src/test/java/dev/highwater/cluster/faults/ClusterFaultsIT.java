@@ -38,22 +38,23 @@ class ClusterFaultsIT {
       String step = "startup";
       try {
         cluster.start();
+        int rounds = 0;
         for (ClusterFault fault : schedule()) {
           step = fault.name();
           var round = new FaultRound(cluster, history, random.split());
           round.run(fault, fault.losesDisk());
           System.out.printf("%s %s: responses %s%n", Instant.now(), fault, round.responses());
-          await()
-              .pollInSameThread()
-              .untilAsserted(
-                  () -> {
-                    cluster.recordAttempts(history);
-                    assertThat(HistoryChecker.undelivered(history).stream().limit(5))
-                        .as("undelivered")
-                        .isEmpty();
-                  });
-          assertThat(HistoryChecker.check(history).stream().limit(5)).isEmpty();
+          assertThat(
+                  HistoryChecker.check(history).stream()
+                      .filter(violation -> violation.rule() != Rule.DELIVERED)
+                      .limit(5))
+              .isEmpty();
+          // Otherwise the next fault meets the backlog and the copies that this one has left.
+          if (++rounds % 3 == 0) {
+            deliverAndCheck(cluster, history);
+          }
         }
+        deliverAndCheck(cluster, history);
         step = "the run without safeguards";
         removeSafeguards(cluster);
       } catch (RuntimeException | AssertionError e) {
@@ -67,6 +68,12 @@ class ClusterFaultsIT {
       }
     }
     FileSystemUtils.deleteRecursively(home);
+  }
+
+  private static void deliverAndCheck(ProcessCluster cluster, History history) {
+    cluster.deliverBacklog();
+    cluster.recordAttempts(history);
+    assertThat(HistoryChecker.check(history).stream().limit(5)).isEmpty();
   }
 
   /** Each chosen fault once in random order, repeated to fill the rounds. */
@@ -130,6 +137,8 @@ class ClusterFaultsIT {
     var history = new History();
     for (int i = 0; i < 10; i++) {
       new FaultRound(cluster, history, random.split()).run(fault, true);
+      cluster.deliverBacklog();
+      cluster.recordAttempts(history);
       long violations =
           HistoryChecker.check(history).stream()
               .filter(violation -> violation.rule() == rule)

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One fault under load: build a backlog, inject the fault, recover, and deliver everything. No hook
- * is left with one copy when the next round starts.
+ * One fault under load: add to the backlog, inject the fault, and recover. No hook is left with one
+ * copy when the next round starts.
  */
 record FaultRound(ProcessCluster cluster, History history, SplittableRandom random, long began) {
   /** Injects a fault, waits until it has had its effect, and removes it. */
@@ -36,11 +36,33 @@ record FaultRound(ProcessCluster cluster, History history, SplittableRandom rand
       cluster.awaitMembers();
       awaitAccepted();
     }
-    cluster.holdSinks(false);
-    await()
-        .pollInSameThread()
-        .untilAsserted(() -> assertThat(cluster.pending()).as("pending deliveries").isEmpty());
+    await().pollInSameThread().untilAsserted(this::assertTwoCopies);
     cluster.recordAttempts(history);
+  }
+
+  private void assertTwoCopies() {
+    String[] ids =
+        history.requests.stream()
+            .filter(request -> request.sent() > began && request.acknowledged())
+            .map(Request::id)
+            .toArray(String[]::new);
+    assertThat(
+            cluster
+                .database()
+                .strings(
+                    "SELECT unnest(?)::uuid EXCEPT SELECT id FROM hw_hook LIMIT 5", (Object) ids))
+        .as("hooks that the database lacks")
+        .isEmpty();
+    assertThat(
+            cluster
+                .database()
+                .strings(
+"""
+SELECT (hook_id, sink, owner)::text FROM hw_delivery d WHERE state = 0 AND NOT EXISTS (
+  SELECT FROM hw_member WHERE number = owner AND incarnation IS NOT NULL AND durable_position >= d.position)
+LIMIT 5"""))
+        .as("deliveries that no node has fsynced")
+        .isEmpty();
   }
 
   /** Prefers the holder of an ordered sink's lease, whose loss matters most. */

@@ -48,7 +48,7 @@ final class HistoryChecker {
     this.history = history;
   }
 
-  /** Call it when no request is running and nothing is left to deliver. */
+  /** Call it when no request is running. Whatever is still pending counts as not delivered. */
   static List<Violation> check(History history) {
     var checker = new HistoryChecker(history);
     checker.checkAttempts();
@@ -60,7 +60,7 @@ final class HistoryChecker {
   }
 
   /** The acknowledged requests that some sink has not yet confirmed. */
-  static List<Request> undelivered(History history) {
+  private static List<Request> undelivered(History history) {
     Set<Delivered> delivered = firstDeliveries(history);
     return history.requests.stream()
         .filter(Request::acknowledged)

@@ -11,6 +11,7 @@ import dev.highwater.cluster.faults.History.TestSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,6 +26,7 @@ final class ProcessCluster implements AutoCloseable {
   private TestPostgres primary;
   private TestDatabase database;
   private int attemptsRecorded;
+  private long backlogSince = System.nanoTime();
 
   /** Read by the consumer's threads. */
   private volatile boolean holding;
@@ -127,8 +129,23 @@ final class ProcessCluster implements AutoCloseable {
                     .containsExactly("a", "b", "c"));
   }
 
+  /** Lets all sinks succeed and waits until nothing is pending. */
+  void deliverBacklog() {
+    holdSinks(false);
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInSameThread()
+        .untilAsserted(() -> assertThat(pending()).as("pending deliveries").isEmpty());
+    backlogSince = System.nanoTime();
+  }
+
+  /** Every hook sent before this time has been delivered. */
+  long backlogSince() {
+    return backlogSince;
+  }
+
   /** The pending deliveries in the database and in the nodes' stores. */
-  List<String> pending() throws IOException {
+  private List<String> pending() throws IOException {
     List<String> pending =
         new ArrayList<>(
             database.strings(
