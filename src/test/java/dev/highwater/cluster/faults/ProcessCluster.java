@@ -117,7 +117,9 @@ final class ProcessCluster implements AutoCloseable {
   /** Waits until each node, and no former one, is a member that has reconciled in this epoch. */
   void awaitMembers() {
     nodes.forEach(NodeProcess::awaitReady);
+    // After a database loss, each node uploads the hooks of all earlier rounds.
     await()
+        .atMost(Duration.ofMinutes(5))
         .ignoreExceptions()
         .untilAsserted(
             () ->
