@@ -84,6 +84,7 @@ const rowTable = (rows) =>
         cell: ({ name, role, address }) =>
           h('span', { title: [role, address].filter(Boolean).join(' at ') }, name ?? '–'),
       },
+      rows.some(({ node }) => node) && { label: 'Node', cell: ({ node }) => node ?? '–' },
       {
         label: 'Action',
         kind: 'all',

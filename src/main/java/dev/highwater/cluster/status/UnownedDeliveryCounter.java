@@ -125,15 +125,22 @@ final class UnownedDeliveryCounter {
    */
   private static List<Group> readGroups(Transaction transaction, Cursor after, long limit)
       throws SQLException {
+    // As a subquery, this scan's cost makes the planner give up the index on the deliveries.
+    int[] live =
+        transaction
+            .query(
+                "SELECT number FROM hw_member WHERE incarnation IS NOT NULL", row -> row.getInt(1))
+            .stream()
+            .mapToInt(Integer::intValue)
+            .toArray();
     return transaction.query(
         """
         SELECT state, sink, max(seq) AS seq, count(*) AS deliveries, sum(body_bytes) AS bytes, min(due) AS due,
           count(*) FILTER (WHERE owner <> 0 OR (
-            SELECT member = ANY (live) FROM hw_hook WHERE id = hook_id) IS NOT TRUE) AS only_in_database
+            SELECT member = ANY (?) FROM hw_hook WHERE id = hook_id) IS NOT TRUE) AS only_in_database
         FROM (SELECT hook_id, owner, state, sink, seq, body_bytes, due FROM hw_delivery
             WHERE owner = ? AND state < 2 AND (state, sink, seq) > (?::smallint, ?, ?)
-            ORDER BY state, sink, seq LIMIT ?) page,
-          (SELECT ARRAY(SELECT number FROM hw_member WHERE incarnation IS NOT NULL) AS live) members
+            ORDER BY state, sink, seq LIMIT ?) page
         GROUP BY state, sink ORDER BY state, sink""",
         row -> {
           var last =
@@ -147,6 +154,7 @@ final class UnownedDeliveryCounter {
                   : SinkBacklog.dead(rows, bytes);
           return new Group(last, new SinkCount(backlog, row.getLong("only_in_database")));
         },
+        live,
         after.owner(),
         after.state(),
         after.sink(),

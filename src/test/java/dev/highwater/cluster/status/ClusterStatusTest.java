@@ -69,7 +69,8 @@ class ClusterStatusTest {
         .api()
         .post(
             "/api/v1/tenants/default/sources/" + source,
-            "{\"type\":\"none\",\"sinks\":[{\"name\":\"out\",\"type\":\"log\"}]}")
+            "{\"type\":\"none\",\"sinks\":[{\"name\":\"out\",\"type\":\"http\",\"url\":\"%s\"}]}"
+                .formatted(cluster.consumer().url(source)))
         .is(201);
     try (var client = HttpClient.newHttpClient();
         var lines = client.send(events, HttpResponse.BodyHandlers.ofLines()).body()) {
