@@ -3,8 +3,8 @@ package dev.highwater.ingest;
 import dev.highwater.hook.BasePath;
 import dev.highwater.ingest.claim.ClaimCheckReader;
 import dev.highwater.ingest.tomcat.ConnectionDrainer;
+import dev.highwater.ingest.tomcat.KeepAliveShutdownFlag;
 import dev.highwater.ingest.tomcat.PublicPortCustomizer;
-import dev.highwater.ingest.tomcat.ShutdownFlag;
 import dev.highwater.queue.HookSubmitter;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.rows.SinkIds;
@@ -36,7 +36,9 @@ class IngestConfiguration {
 
   @Bean
   PublicPortCustomizer publicPort(
-      IntakeProperties properties, ShutdownFlag shutdownFlag, @Lazy IngestObserver observer) {
+      IntakeProperties properties,
+      KeepAliveShutdownFlag shutdownFlag,
+      @Lazy IngestObserver observer) {
     // Lazy, because the web server is created before the beans that the observer needs.
     return new PublicPortCustomizer(properties, shutdownFlag, observer);
   }
@@ -50,8 +52,8 @@ class IngestConfiguration {
   }
 
   @Bean
-  ShutdownFlag shutdownFlag() {
-    return new ShutdownFlag();
+  KeepAliveShutdownFlag shutdownFlag() {
+    return new KeepAliveShutdownFlag();
   }
 
   @Bean

@@ -254,7 +254,7 @@ final class WriteGroup {
 
   /** Adds the local half of a committed transaction. */
   void addCommitted(PendingWrite.PendingCommitted write) throws StoreException {
-    var rows = new CommittedGroupBuilder(lease, at, nextSeq, batch, footprints, dueRows);
+    var rows = new CommittedWriteAppender(lease, at, nextSeq, batch, footprints, dueRows);
     try {
       write.write().addTo(rows);
     } catch (RuntimeException e) {

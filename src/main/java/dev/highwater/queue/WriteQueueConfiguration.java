@@ -185,7 +185,7 @@ class WriteQueueConfiguration {
 
   @Bean
   UnsyncedWriter repeatableWrites(Store store, DurableMarks marks) {
-    return new FenceCheckingWriter(store, marks);
+    return new FenceAwareUnsyncedWriter(store, marks);
   }
 
   @Bean

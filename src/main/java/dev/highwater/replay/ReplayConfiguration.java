@@ -16,7 +16,7 @@ import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.ReplayEstimator;
 import dev.highwater.replay.job.ReplayJobCache;
 import dev.highwater.replay.job.ReplayRunner;
-import dev.highwater.replay.job.StoredReplayScanner;
+import dev.highwater.replay.job.StoredHookReplayScanner;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
@@ -60,7 +60,7 @@ class ReplayConfiguration {
         wallClock,
         at -> HookId.of(at, random.nextLong(), random.nextLong()),
         new ReplayEstimator(
-            new StoredReplayScanner(store),
+            new StoredHookReplayScanner(store),
             new QuarantineReplayScanner(store, quarantine, queue),
             sinkIds,
             archive));
@@ -81,7 +81,7 @@ class ReplayConfiguration {
     var runner =
         new ReplayRunner(
             replays,
-            new StoredReplayScanner(store),
+            new StoredHookReplayScanner(store),
             new ReplayRunner.ScanDependencies(
                 new QuarantineReplayScanner(store, quarantine, queue),
                 quarantine,

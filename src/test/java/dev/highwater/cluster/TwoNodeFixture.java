@@ -3,8 +3,8 @@ package dev.highwater.cluster;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.member.MemberSession;
-import dev.highwater.cluster.ownership.LocalClusterBacklog;
 import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.cluster.ownership.ReplicationBacklog;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.hook.HookId;
@@ -49,7 +49,7 @@ abstract class TwoNodeFixture {
     reconnect(b);
     awaitCount(0, "hw_delivery WHERE state = 0");
     for (TestNode node : List.of(a, b)) {
-      await().until(() -> backlog(node), new LocalClusterBacklog(0, 0, 0)::equals);
+      await().until(() -> backlog(node), new ReplicationBacklog(0, 0, 0)::equals);
       await().until(() -> stats(node).pending(), pending -> pending == 0);
     }
   }
@@ -74,7 +74,7 @@ abstract class TwoNodeFixture {
                     && node.bean(OwnershipCoordinator.class).isReconciled());
   }
 
-  static LocalClusterBacklog backlog(TestNode node) throws StoreException {
+  static ReplicationBacklog backlog(TestNode node) throws StoreException {
     return node.bean(OwnershipCoordinator.class).backlog();
   }
 

@@ -200,7 +200,7 @@ public final class WritePathRig implements AutoCloseable {
     gate.restore(store);
     this.inspector =
         new WriteQueueStatusReader(marks, fence, writer, gate, syncer, budget, stamps, store);
-    this.repeatable = new FenceCheckingWriter(store, marks);
+    this.repeatable = new FenceAwareUnsyncedWriter(store, marks);
     this.persister =
         new DurableMarkPersister(marks, new DurableMarkFile(storeSettings.durableMark()));
     syncer.addListener(writer);

@@ -27,7 +27,7 @@ import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.ReplayEstimator;
 import dev.highwater.replay.job.ReplayJobCache;
 import dev.highwater.replay.job.ReplayRunner;
-import dev.highwater.replay.job.StoredReplayScanner;
+import dev.highwater.replay.job.StoredHookReplayScanner;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.retention.archive.ArchiveRig;
 import dev.highwater.sink.BrokerDedupeId;
@@ -159,7 +159,7 @@ final class ReplayRig implements AutoCloseable {
             path.clock(),
             at -> HookId.of(at, random.nextLong(), random.nextLong()),
             new ReplayEstimator(
-                new StoredReplayScanner(path.store), quarantineScanner, ids, archive));
+                new StoredHookReplayScanner(path.store), quarantineScanner, ids, archive));
     letters =
         new LocalDeadLetterService(
             path.store, path.inspector, path.writer, sources, ids, dispatcher, obligations);
@@ -167,7 +167,7 @@ final class ReplayRig implements AutoCloseable {
     runner =
         new ReplayRunner(
             replays,
-            new StoredReplayScanner(path.store),
+            new StoredHookReplayScanner(path.store),
             new ReplayRunner.ScanDependencies(quarantineScanner, quarantine, archive, this::scan),
             expiry,
             ids,

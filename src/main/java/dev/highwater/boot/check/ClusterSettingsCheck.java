@@ -7,7 +7,7 @@ import dev.highwater.boot.HighwaterProperties;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SchemaMigrator;
-import dev.highwater.cluster.encryption.ReadOnlyKeyCheck;
+import dev.highwater.cluster.encryption.DryRunKeyCheck;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.encryption.Keyring;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class ClusterSettingsCheck {
             settings -> {
               try (var database = new Database(settings.cluster())) {
                 new SchemaMigrator(database).check();
-                ReadOnlyKeyCheck.run(database, settings.keyring());
+                DryRunKeyCheck.run(database, settings.keyring());
               } catch (StoreException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);
               }

@@ -38,6 +38,6 @@ class ClusterArchiveConfiguration {
     return new PollingTask(
         "archive-obligations",
         Duration.ofSeconds(1),
-        new ArchiveObligationFinisher(database, session, store, archiver, locations));
+        new ArchivedHookReporter(database, session, store, archiver, locations));
   }
 }

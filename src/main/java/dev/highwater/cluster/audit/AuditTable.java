@@ -28,7 +28,7 @@ final class AuditTable {
   }
 
   /** The entry's time; 0 if it is corrupt. */
-  static long timeOf(LocalAuditLog.Row row) {
+  static long timeOf(LocalAuditReader.Row row) {
     try {
       return AuditValue.decode("an audit entry", row.value()).at();
     } catch (UnreadableValueException e) {
@@ -37,14 +37,14 @@ final class AuditTable {
   }
 
   /** Adds the entries that the table lacks. */
-  void add(Transaction transaction, List<LocalAuditLog.Row> rows) throws SQLException {
+  void add(Transaction transaction, List<LocalAuditReader.Row> rows) throws SQLException {
     // Ids and counts need one writer at a time. Unlike a table lock, this leaves vacuum alone.
     transaction.update("SELECT pg_advisory_xact_lock('hw_audit'::regclass::oid::bigint)");
     Set<Integer> pools = new TreeSet<>();
-    for (LocalAuditLog.Row row : rows) {
+    for (LocalAuditReader.Row row : rows) {
       int pool = row.key().pool();
       long caller = row.key().caller();
-      if (insert(transaction, row) && pool != LocalAuditLog.NO_POOL) {
+      if (insert(transaction, row) && pool != LocalAuditReader.NO_POOL) {
         pools.add(pool);
         if (addToCount(transaction, pool, caller, 1) > quotaOfPool.applyAsInt(pool)) {
           evictOldest(transaction, pool, caller);
@@ -56,7 +56,7 @@ final class AuditTable {
     }
   }
 
-  private boolean insert(Transaction transaction, LocalAuditLog.Row row) throws SQLException {
+  private boolean insert(Transaction transaction, LocalAuditReader.Row row) throws SQLException {
     long firstId = timeOf(row) * IDS_PER_MILLISECOND;
     String identity = node + " " + row.key().number() + " " + HexFormat.of().formatHex(row.value());
     // Takes the first free id, so entries sort by time however late they are uploaded.

@@ -14,7 +14,10 @@ import org.springframework.context.annotation.Configuration;
 class ClusterAuditConfiguration {
   @Bean
   ClusterAuditLog clusterAuditLog(
-      Database database, MemberSession session, LocalAuditLog local, ClusterProperties properties) {
+      Database database,
+      MemberSession session,
+      LocalAuditReader local,
+      ClusterProperties properties) {
     return new ClusterAuditLog(database, session, local, properties.nodeName());
   }
 

@@ -27,7 +27,7 @@ public final class ClusterAuditLog {
 
   private final Database database;
   private final MemberSession session;
-  private final LocalAuditLog local;
+  private final LocalAuditReader local;
   private final AuditTable table;
   private final PollingTask task = new PollingTask("audit-upload", INTERVAL, this::upload);
 
@@ -39,12 +39,12 @@ public final class ClusterAuditLog {
   public record Row(long id, String node, byte[] value) {}
 
   private record Position(long number, long at) {
-    static Position of(LocalAuditLog.Row row) {
+    static Position of(LocalAuditReader.Row row) {
       return new Position(row.key().number(), AuditTable.timeOf(row));
     }
   }
 
-  ClusterAuditLog(Database database, MemberSession session, LocalAuditLog local, String node) {
+  ClusterAuditLog(Database database, MemberSession session, LocalAuditReader local, String node) {
     this.database = database;
     this.session = session;
     this.local = local;
@@ -100,7 +100,7 @@ public final class ClusterAuditLog {
                 row -> new Position(row.getLong("number"), row.getLong("at")),
                 member)
             .orElse(new Position(0, 0));
-    List<LocalAuditLog.Row> rows = rowsAfter(position);
+    List<LocalAuditReader.Row> rows = rowsAfter(position);
     if (rows.isEmpty()) {
       return false;
     }
@@ -116,8 +116,8 @@ public final class ClusterAuditLog {
     return last.number() < local.newest();
   }
 
-  private List<LocalAuditLog.Row> rowsAfter(Position position) throws StoreException {
-    List<LocalAuditLog.Row> rows = local.readFrom(position.number(), BATCH_SIZE);
+  private List<LocalAuditReader.Row> rowsAfter(Position position) throws StoreException {
+    List<LocalAuditReader.Row> rows = local.readFrom(position.number(), BATCH_SIZE);
     if (!rows.isEmpty() && rows.getFirst().key().number() > position.number()) {
       return rows;
     }

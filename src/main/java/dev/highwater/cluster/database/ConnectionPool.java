@@ -36,7 +36,7 @@ final class ConnectionPool implements AutoCloseable {
     this.borrowTimeout = borrowTimeout;
     var config = new HikariConfig();
     config.setPoolName(name);
-    config.setDataSource(new SuppliedDataSource(this::connectWithRetries));
+    config.setDataSource(new DataSourceAdapter(this::connectWithRetries));
     config.setMaximumPoolSize(size);
     config.setMinimumIdle(0);
     config.setAutoCommit(false);

@@ -123,7 +123,7 @@ public final class SchemaMigrator {
 
   private static Flyway flywayOn(Connection connection) {
     return Flyway.configure(SchemaMigrator.class.getClassLoader())
-        .dataSource(new SuppliedDataSource(() -> withoutTransactionControl(connection)))
+        .dataSource(new DataSourceAdapter(() -> withoutTransactionControl(connection)))
         .locations(LOCATION)
         .table("hw_schema_history")
         // The schema may hold another application's tables.

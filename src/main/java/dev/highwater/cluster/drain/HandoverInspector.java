@@ -5,8 +5,8 @@ import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
-import dev.highwater.cluster.ownership.LocalClusterBacklog;
 import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.cluster.ownership.ReplicationBacklog;
 import dev.highwater.cluster.quarantine.QuarantineMirror;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.InstalledSinks;
@@ -65,7 +65,7 @@ public final class HandoverInspector {
     } catch (DatabaseException | StoreUnavailableException e) {
       return HandoverStatus.UNKNOWN;
     }
-    LocalClusterBacklog backlog = ownership.backlog();
+    ReplicationBacklog backlog = ownership.backlog();
     Predicate<OpenRows> archive = rows -> rows.sink().equals(SinkPath.ARCHIVE);
     Predicate<OpenRows> pending = archive.negate().and(rows -> rows.state() == DeliveryRow.PENDING);
     return new HandoverStatus(
@@ -99,7 +99,7 @@ public final class HandoverInspector {
             row -> new OpenRows(row.getString(1), row.getInt(2), row.getLong(3)),
             member.number(),
             peers == 0,
-            LocalClusterBacklog.MAX_COUNT);
+            ReplicationBacklog.MAX_COUNT);
     return new Owned(
         peers, rows, transaction.exists("SELECT FROM hw_notice WHERE member = ?", member.number()));
   }

@@ -1,6 +1,6 @@
 package dev.highwater.cluster.leave;
 
-import dev.highwater.cluster.audit.LocalAuditLog;
+import dev.highwater.cluster.audit.LocalAuditReader;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.rows.DeliveryRow;
@@ -247,7 +247,7 @@ final class ClusterDataDownloader {
         page = auditAfter(page.getLast().id())) {
       for (AuditRow row : page) {
         batch.put(ColumnFamily.DEFAULT, AuditValue.key(++number), row.entry());
-        if (row.pool() != LocalAuditLog.NO_POOL) {
+        if (row.pool() != LocalAuditReader.NO_POOL) {
           batch.put(
               ColumnFamily.DEFAULT,
               new AuditIndexKey(row.pool(), row.caller(), number).encode(),

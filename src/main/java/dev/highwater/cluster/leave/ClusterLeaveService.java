@@ -3,7 +3,7 @@ package dev.highwater.cluster.leave;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.encryption.DatabaseCipher;
-import dev.highwater.cluster.encryption.ReadOnlyKeyCheck;
+import dev.highwater.cluster.encryption.DryRunKeyCheck;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.queue.recovery.FenceMarkerFile;
 import dev.highwater.queue.recovery.WriteQueueRecovery;
@@ -122,7 +122,7 @@ public final class ClusterLeaveService {
       }
       try (StoreService store = opener.open()) {
         // Also loads the database's retired keys, which older hooks need.
-        ReadOnlyKeyCheck.run(database, store.keyring());
+        DryRunKeyCheck.run(database, store.keyring());
         LocalStoreRewriter rewriter = rewriter(store, Stage.DOWNLOADING);
         new ClusterDataDownloader(
                 database, new HookTable(new DatabaseCipher(store.keyring())), store, rewriter)

@@ -1,12 +1,12 @@
 package dev.highwater.cluster.leave;
 
-import dev.highwater.cluster.audit.LocalAuditLog;
+import dev.highwater.cluster.audit.LocalAuditReader;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.member.ReplicatedState;
-import dev.highwater.cluster.ownership.LocalClusterBacklog;
 import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.cluster.ownership.ReplicationBacklog;
 import dev.highwater.cluster.quarantine.QuarantineMirror;
 import dev.highwater.store.StoreException;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class LeaveSynchronizer {
   private final OwnershipCoordinator ownership;
   private final List<ReplicatedState> states;
   private final QuarantineMirror quarantine;
-  private final LocalAuditLog audit;
+  private final LocalAuditReader audit;
 
   LeaveSynchronizer(
       MemberSession session,
@@ -38,7 +38,7 @@ public final class LeaveSynchronizer {
       OwnershipCoordinator ownership,
       List<ReplicatedState> states,
       QuarantineMirror quarantine,
-      LocalAuditLog audit) {
+      LocalAuditReader audit) {
     this.session = session;
     this.database = database;
     this.ownership = ownership;
@@ -66,7 +66,7 @@ public final class LeaveSynchronizer {
     if (!ownership.isReconciled()) {
       return false;
     }
-    LocalClusterBacklog backlog = ownership.backlog();
+    ReplicationBacklog backlog = ownership.backlog();
     return backlog.unreplicated() == 0
         && backlog.outbox() == 0
         && (audit.newest() == 0

@@ -162,7 +162,7 @@ public final class MemberSession {
    */
   public boolean wasMember() throws StoreException {
     try (StoreLease lease = store.lease()) {
-      MemberValue stored = PositionedWrite.read(lease);
+      MemberValue stored = MemberPositionWrite.read(lease);
       return stored != null && !stored.epoch().equals(MemberValue.NEVER_RECONCILED);
     }
   }
@@ -218,7 +218,7 @@ public final class MemberSession {
                   member.id(), position, last.stored().epoch(), last.stored().contactAt());
       confirmed = new Confirmed(member, stored, last.heartbeat() + 1);
       return new Committed<>(
-          result.getValue(), submit(new PositionedWrite(stored, false, result.getValue())));
+          result.getValue(), submit(new MemberPositionWrite(stored, false, result.getValue())));
     } finally {
       lock.unlock();
     }
@@ -319,7 +319,7 @@ public final class MemberSession {
     requireStored(!marks.read().fenced());
     MemberValue found;
     try (StoreLease lease = store.lease()) {
-      found = PositionedWrite.read(lease);
+      found = MemberPositionWrite.read(lease);
     }
     JoinTransaction.Joined result;
     try {
@@ -347,14 +347,14 @@ public final class MemberSession {
     durablePosition.set(0);
     publishedPosition = 0;
     failure = null;
-    requireStored(await(submit(new PositionedWrite(next.stored(), true, LocalWrite.NOTHING))));
+    requireStored(await(submit(new MemberPositionWrite(next.stored(), true, LocalWrite.NOTHING))));
     unusedId = UUID.randomUUID();
     joined = true;
     log.info("Joined the cluster as member {}", next.membership().id());
     return next;
   }
 
-  private CompletableFuture<Boolean> submit(PositionedWrite write) {
+  private CompletableFuture<Boolean> submit(MemberPositionWrite write) {
     long position = write.value().position();
     CompletableFuture<Boolean> durable =
         writer

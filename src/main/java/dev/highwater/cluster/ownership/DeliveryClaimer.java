@@ -112,9 +112,9 @@ final class DeliveryClaimer {
   }
 
   /** Claims from the queues in turns, and returns whether more is ready. */
-  boolean claim(Membership member, List<OpenDeliveryQueue> queues) throws StoreException {
+  boolean claim(Membership member, List<OwnerSinkQueue> queues) throws StoreException {
     long began = System.nanoTime();
-    Map<OpenDeliveryQueue, Long> cursors = new LinkedHashMap<>();
+    Map<OwnerSinkQueue, Long> cursors = new LinkedHashMap<>();
     queues.forEach(queue -> cursors.put(queue, 0L));
     while (!cursors.isEmpty() && System.nanoTime() - began < SLICE_NANOS) {
       for (var turns = cursors.entrySet().iterator(); turns.hasNext(); ) {
@@ -131,7 +131,7 @@ final class DeliveryClaimer {
   }
 
   /** How many rows this node's own limits allow. Any node can keep a dead letter. */
-  private int capacityFor(OpenDeliveryQueue queue) {
+  private int capacityFor(OwnerSinkQueue queue) {
     String path = queue.sink();
     if (queue.isPending() && !sinks.contains(path)) {
       return 0;
@@ -163,7 +163,7 @@ final class DeliveryClaimer {
   }
 
   /** Returns the last seq claimed if the batch was large, so that more is likely. */
-  private OptionalLong claimBatch(Membership member, OpenDeliveryQueue queue, long after, int limit)
+  private OptionalLong claimBatch(Membership member, OwnerSinkQueue queue, long after, int limit)
       throws StoreException {
     boolean ordered = queue.isPending() && sinks.isOrdered(queue.sink());
     List<Claimed> claimed = new ArrayList<>();

@@ -32,7 +32,7 @@ final class DeliveryHandover {
   private Set<String> unleased = Set.of();
 
   private record Holdings(
-      List<OpenDeliveryQueue> queues,
+      List<OwnerSinkQueue> queues,
       Set<String> leases,
       boolean acceptsWork,
       boolean peerAcceptsWork) {}
@@ -64,14 +64,14 @@ final class DeliveryHandover {
         held.leases().stream()
             .filter(sink -> leaving || !sinks.isOrdered(sink))
             .collect(Collectors.toSet());
-    List<OpenDeliveryQueue> unwanted =
+    List<OwnerSinkQueue> unwanted =
         held.queues().stream().filter(queue -> isUnwanted(queue, held)).toList();
 
     // Block first: with its earlier deliveries gone, a later one would be delivered out of order.
     unleased =
         unwanted.stream()
-            .filter(OpenDeliveryQueue::isPending)
-            .map(OpenDeliveryQueue::sink)
+            .filter(OwnerSinkQueue::isPending)
+            .map(OwnerSinkQueue::sink)
             .collect(Collectors.toSet());
     gate.blockSinks(
         Stream.concat(gate.blockedSinks().stream(), unleased.stream()).collect(Collectors.toSet()));
@@ -98,7 +98,7 @@ final class DeliveryHandover {
     gate.blockSinks(unleased);
   }
 
-  private boolean isUnwanted(OpenDeliveryQueue queue, Holdings held) {
+  private boolean isUnwanted(OwnerSinkQueue queue, Holdings held) {
     String sink = queue.sink();
     if (sink.equals(SinkPath.ARCHIVE)) {
       // Archiving here is quicker than a hand-over, and peers may have no archive.
@@ -115,7 +115,7 @@ final class DeliveryHandover {
             "SELECT number FROM hw_member WHERE incarnation IS NOT NULL AND accepts_work",
             row -> row.getInt(1));
     return new Holdings(
-        OpenDeliveryQueue.ownedBy(transaction, member),
+        OwnerSinkQueue.ownedBy(transaction, member),
         Set.copyOf(
             transaction.query(
                 "SELECT sink FROM hw_lease WHERE member = ?",
@@ -125,11 +125,11 @@ final class DeliveryHandover {
         accepting.stream().anyMatch(number -> number != member.number()));
   }
 
-  private static void release(Transaction transaction, List<OpenDeliveryQueue> queues)
+  private static void release(Transaction transaction, List<OwnerSinkQueue> queues)
       throws SQLException {
     int left = DeliveryClaimer.MAX_ROWS;
     for (int i = 0; i < queues.size() && left > 0; i++) {
-      OpenDeliveryQueue queue = queues.get(i);
+      OwnerSinkQueue queue = queues.get(i);
       left -=
           transaction.update(
               """

@@ -58,7 +58,7 @@ final class HookUploader {
   }
 
   long unreplicatedHooks() throws StoreException {
-    return ClusterIndexReader.count(store, ClusterKeyCodec.unreplicated(floor));
+    return LocalClusterIndexReader.count(store, ClusterKeyCodec.unreplicated(floor));
   }
 
   /** Uploads a batch of hooks accepted during an outage, and returns whether there were any. */
@@ -66,7 +66,7 @@ final class HookUploader {
     // A fence may still roll back the hooks above the durable mark.
     long durableSeq = queue.marks().durableSeq();
     Set<Long> marked =
-        ClusterIndexReader.read(
+        LocalClusterIndexReader.read(
                 store,
                 ClusterKeyCodec.unreplicated(floor),
                 DeliveryClaimer.MAX_ROWS,

@@ -111,7 +111,7 @@ final class LocalCopyReleaser {
   }
 
   long standbyCopies() throws StoreException {
-    return ClusterIndexReader.count(store, ClusterKeyCodec.standby(0));
+    return LocalClusterIndexReader.count(store, ClusterKeyCodec.standby(0));
   }
 
   /** Checks the next standby copies and returns whether more are likely to be free. */
@@ -120,7 +120,7 @@ final class LocalCopyReleaser {
       return false;
     }
     NavigableMap<Long, byte[]> page =
-        ClusterIndexReader.read(
+        LocalClusterIndexReader.read(
             store, ClusterKeyCodec.standby(standbyCursor), MAX_HOOKS, Long.MAX_VALUE);
     standbyCursor = page.size() == MAX_HOOKS ? page.lastKey() + 1 : 0;
     Set<HookId> ids =

@@ -52,14 +52,14 @@ final class OutboxFlusher {
   }
 
   long waiting() throws StoreException {
-    return ClusterIndexReader.count(store, ClusterKeyCodec.outbox(floor));
+    return LocalClusterIndexReader.count(store, ClusterKeyCodec.outbox(floor));
   }
 
   /** Reports one batch and returns whether it was full. */
   synchronized boolean flush() throws StoreException {
     Membership member = session.require();
     NavigableMap<Long, byte[]> batches =
-        ClusterIndexReader.read(store, ClusterKeyCodec.outbox(floor), MAX_ROWS, MAX_BYTES);
+        LocalClusterIndexReader.read(store, ClusterKeyCodec.outbox(floor), MAX_ROWS, MAX_BYTES);
     if (batches.isEmpty()) {
       return false;
     }

@@ -32,7 +32,7 @@ public final class OwnershipCoordinator {
    */
   private static final long CONTACT_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  private record Poll(boolean hasNotices, List<OpenDeliveryQueue> claimable) {}
+  private record Poll(boolean hasNotices, List<OwnerSinkQueue> claimable) {}
 
   private final MemberSession session;
   private final StoreReconciler.Factory reconciling;
@@ -80,8 +80,8 @@ public final class OwnershipCoordinator {
     return claimer.takenOver();
   }
 
-  public LocalClusterBacklog backlog() throws StoreException {
-    return new LocalClusterBacklog(
+  public ReplicationBacklog backlog() throws StoreException {
+    return new ReplicationBacklog(
         releaser.standbyCopies(), reconciling.uploader().unreplicatedHooks(), outbox.waiting());
   }
 
@@ -133,7 +133,7 @@ public final class OwnershipCoordinator {
   }
 
   private Poll poll(Transaction transaction, Membership member) throws SQLException {
-    List<OpenDeliveryQueue> queues = new ArrayList<>(OpenDeliveryQueue.claimable(transaction));
+    List<OwnerSinkQueue> queues = new ArrayList<>(OwnerSinkQueue.claimable(transaction));
     if (!queues.isEmpty()) {
       Set<String> barred = new HashSet<>(gate.blockedSinks());
       barred.addAll(
@@ -141,7 +141,7 @@ public final class OwnershipCoordinator {
               "SELECT sink FROM hw_lease WHERE member <> ? AND sink = ANY (?)",
               row -> row.getString(1),
               member.number(),
-              queues.stream().map(OpenDeliveryQueue::sink).toArray(String[]::new)));
+              queues.stream().map(OwnerSinkQueue::sink).toArray(String[]::new)));
       queues.removeIf(queue -> queue.isPending() && barred.contains(queue.sink()));
     }
     return new Poll(

@@ -37,8 +37,8 @@ class ClusterQuarantineConfiguration {
   }
 
   @Bean
-  QuarantineCommitTracker quarantineCommitTracker(Database database) {
-    return new QuarantineCommitTracker(database);
+  QuarantineLossDetector quarantineCommitTracker(Database database) {
+    return new QuarantineLossDetector(database);
   }
 
   @Bean
@@ -49,7 +49,7 @@ class ClusterQuarantineConfiguration {
 
   @Bean
   QuarantineUploader quarantineUploader(
-      QuarantineCommitTracker commits,
+      QuarantineLossDetector commits,
       QuarantineTable table,
       LocalQuarantineStore local,
       QuarantineService entries,
@@ -60,7 +60,7 @@ class ClusterQuarantineConfiguration {
   @Bean
   QuarantineMirror quarantineMirror(
       Database database,
-      QuarantineCommitTracker commits,
+      QuarantineLossDetector commits,
       QuarantineTable table,
       QuarantineUploader uploader,
       LocalQuarantineStore local,
@@ -79,9 +79,9 @@ class ClusterQuarantineConfiguration {
   }
 
   @Bean
-  QuarantineReplicator quarantineReplicator(
+  QuarantineIntakeService quarantineReplicator(
       MemberSession session,
-      QuarantineCommitTracker commits,
+      QuarantineLossDetector commits,
       QuarantineTable table,
       LocalQuarantineStore local,
       QuarantineUploader uploader,
@@ -90,13 +90,13 @@ class ClusterQuarantineConfiguration {
       SourceDirectory sources,
       QueueProperties settings,
       ObjectProvider<QueueObserver> observer) {
-    return new QuarantineReplicator(
+    return new QuarantineIntakeService(
         session,
         commits,
         table,
         local,
         uploader,
-        new QuarantineReplicator.Admission(
+        new QuarantineIntakeService.Admission(
             writer,
             quota,
             sources,
@@ -105,7 +105,7 @@ class ClusterQuarantineConfiguration {
   }
 
   @Bean
-  PollingTask quarantineReplicatorTask(QuarantineReplicator replicator) {
+  PollingTask quarantineReplicatorTask(QuarantineIntakeService replicator) {
     return replicator.task();
   }
 

@@ -35,7 +35,7 @@ public final class QuarantineMirror implements ReplicatedState {
   private static final Logger log = LoggerFactory.getLogger(QuarantineMirror.class);
 
   private final Database database;
-  private final QuarantineCommitTracker commits;
+  private final QuarantineLossDetector commits;
   private final QuarantineTable table;
   private final QuarantineUploader uploader;
   private final LocalQuarantineStore local;
@@ -60,7 +60,7 @@ public final class QuarantineMirror implements ReplicatedState {
 
   QuarantineMirror(
       Database database,
-      QuarantineCommitTracker commits,
+      QuarantineLossDetector commits,
       QuarantineTable table,
       QuarantineUploader uploader,
       LocalQuarantineStore local,

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class QuarantineUploader {
   private static final Logger log = LoggerFactory.getLogger(QuarantineUploader.class);
 
-  private final QuarantineCommitTracker commits;
+  private final QuarantineLossDetector commits;
   private final QuarantineTable table;
   private final LocalQuarantineStore local;
   private final QuarantineService entries;
@@ -44,7 +44,7 @@ final class QuarantineUploader {
   private @Nullable QuarantineRow cursor;
 
   QuarantineUploader(
-      QuarantineCommitTracker commits,
+      QuarantineLossDetector commits,
       QuarantineTable table,
       LocalQuarantineStore local,
       QuarantineService entries,

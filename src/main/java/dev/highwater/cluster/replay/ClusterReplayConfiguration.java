@@ -78,7 +78,7 @@ class ClusterReplayConfiguration {
             session,
             replays,
             new ClusterReplayScanner(hooks),
-            new ClusterReplaySteps(replays, hooks, erasures, quarantine),
+            new ClusterReplayStepWriter(replays, hooks, erasures, quarantine),
             new QuarantineReplayScanner(new ClusterReplayableQuarantine(quarantine), queue),
             archive,
             dispatcher.stats(),

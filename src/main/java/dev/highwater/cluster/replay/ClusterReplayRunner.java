@@ -18,7 +18,7 @@ import dev.highwater.replay.job.ArchiveReplayer;
 import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.QuarantineReplayer;
 import dev.highwater.replay.job.ReplayThrottle;
-import dev.highwater.replay.job.StoredReplayScanner;
+import dev.highwater.replay.job.StoredHookReplayScanner;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.store.StoreException;
@@ -62,7 +62,7 @@ final class ClusterReplayRunner {
   private final MemberSession session;
   private final ClusterReplayService replays;
   private final ClusterReplayScanner scanner;
-  private final ClusterReplaySteps steps;
+  private final ClusterReplayStepWriter steps;
   private final QuarantineReplayer quarantineReplayer;
   private final ArchiveReplayer archiveReplayer;
   private final DispatchStats stats;
@@ -78,7 +78,7 @@ final class ClusterReplayRunner {
       MemberSession session,
       ClusterReplayService replays,
       ClusterReplayScanner scanner,
-      ClusterReplaySteps steps,
+      ClusterReplayStepWriter steps,
       QuarantineReplayScanner quarantine,
       ArchiveReader archive,
       DispatchStats stats,
@@ -215,10 +215,10 @@ final class ClusterReplayRunner {
   }
 
   /** Numbers the sinks by their position in the job, which is the same at every node. */
-  private static List<StoredReplayScanner.Target> targets(
+  private static List<StoredHookReplayScanner.Target> targets(
       ReplayJob job, List<SinkDefinition> sinks) {
     return IntStream.range(0, job.sinks().size())
-        .mapToObj(i -> new StoredReplayScanner.Target(i, sinks.get(i).filter()))
+        .mapToObj(i -> new StoredHookReplayScanner.Target(i, sinks.get(i).filter()))
         .toList();
   }
 

@@ -4,7 +4,7 @@ import dev.highwater.cluster.ConditionalOnCluster;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.HookTable;
-import dev.highwater.ingest.claim.ClaimedHookLookup;
+import dev.highwater.ingest.claim.ClaimCheckHookLookup;
 import dev.highwater.store.Store;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -20,8 +20,8 @@ class ClusterSearchConfiguration {
   }
 
   @Bean
-  ClaimedHookLookup claimedHookLookup(
+  ClaimCheckHookLookup claimedHookLookup(
       Store store, Database database, MemberSession session, HookTable hooks) {
-    return new ClusterClaimedHookLookup(store, database, session, hooks);
+    return new ClusterClaimCheckHookLookup(store, database, session, hooks);
   }
 }

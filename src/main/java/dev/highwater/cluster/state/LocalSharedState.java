@@ -47,12 +47,13 @@ final class LocalSharedState {
   /** Takes a batch, while no lease is held. */
   @FunctionalInterface
   interface Uploader<E extends Exception> {
-    void upload(List<SharedStateUpload> batch) throws StoreException, E;
+    void upload(List<SharedStateUploadBatch> batch) throws StoreException, E;
   }
 
   @FunctionalInterface
   private interface UploadReader {
-    @Nullable SharedStateUpload read(StoreLease view, byte[] key, byte[] row) throws StoreException;
+    @Nullable SharedStateUploadBatch read(StoreLease view, byte[] key, byte[] row)
+        throws StoreException;
   }
 
   LocalSharedState(Store store, WriterService writer, List<SharedStateMapper> mappers) {
@@ -74,7 +75,7 @@ final class LocalSharedState {
     scan(SharedStateKey.prefix(), this::readVersioned, uploader);
   }
 
-  private @Nullable SharedStateUpload readVersioned(
+  private @Nullable SharedStateUploadBatch readVersioned(
       StoreLease view, byte[] versionKey, byte[] versionRow) throws StoreException {
     var key = SharedStateKey.decode(versionKey);
     var version = SharedStateVersion.decode(versionRow);
@@ -83,14 +84,14 @@ final class LocalSharedState {
       return null;
     }
     if (version.isTombstone()) {
-      return new SharedStateUpload(new SharedStateEntry(key, version, null), false);
+      return new SharedStateUploadBatch(new SharedStateEntry(key, version, null), false);
     }
     LocalItem item = readItem(view, mapper, key, version.revision());
     if (item == null) {
       toRepair.add(key);
       // A fence may have rolled back both rows since the scan began, which is no deletion.
       return version.equals(versionOf(view, key))
-          ? new SharedStateUpload(new SharedStateEntry(key, version, null), true)
+          ? new SharedStateUploadBatch(new SharedStateEntry(key, version, null), true)
           : null;
     }
     boolean intact = item.value() != null && item.revision() == version.revision();
@@ -98,7 +99,7 @@ final class LocalSharedState {
       toRepair.add(key);
     }
     return intact
-        ? new SharedStateUpload(new SharedStateEntry(key, version, item.value()), false)
+        ? new SharedStateUploadBatch(new SharedStateEntry(key, version, item.value()), false)
         : null;
   }
 
@@ -124,8 +125,8 @@ final class LocalSharedState {
         uploader);
   }
 
-  private static @Nullable SharedStateUpload madeAlone(StoreLease view, @Nullable LocalItem item)
-      throws StoreException {
+  private static @Nullable SharedStateUploadBatch madeAlone(
+      StoreLease view, @Nullable LocalItem item) throws StoreException {
     if (item == null || item.value() == null) {
       return null;
     }
@@ -136,7 +137,7 @@ final class LocalSharedState {
     var base =
         new SharedStateVersion(
             generationOf(view, item.key()), known == null ? 0 : known.number(), item.revision());
-    return new SharedStateUpload(new SharedStateEntry(item.key(), base, item.value()), true);
+    return new SharedStateUploadBatch(new SharedStateEntry(item.key(), base, item.value()), true);
   }
 
   private <E extends Exception> void scan(byte[] prefix, UploadReader reader, Uploader<E> uploader)
@@ -146,7 +147,7 @@ final class LocalSharedState {
     end[end.length - 1]++;
     int rows;
     do {
-      List<SharedStateUpload> batch = new ArrayList<>();
+      List<SharedStateUploadBatch> batch = new ArrayList<>();
       try (StoreLease lease = store.lease();
           Cursor cursor = lease.scan(ColumnFamily.DEFAULT, from, end, Direction.FORWARD)) {
         for (rows = 0; rows < SharedStateTable.BATCH_SIZE && cursor.next(); rows++) {
@@ -188,14 +189,14 @@ final class LocalSharedState {
   /** Makes the entries durable and puts them into effect, unless this node already has them. */
   void apply(List<SharedStateEntry> entries) throws StoreException {
     // All are submitted before the first wait, so that they share fsyncs.
-    Map<SharedStateWrite, CompletableFuture<Boolean>> submitted = new LinkedHashMap<>();
+    Map<LocalSharedStateWrite, CompletableFuture<Boolean>> submitted = new LinkedHashMap<>();
     try {
       for (SharedStateEntry entry : missingAmong(entries)) {
         // A newer release may share kinds that this one does not know.
         SharedStateMapper mapper = mappers.get(entry.key().kind());
         if (mapper != null) {
           toRepair.add(entry.key());
-          var write = new SharedStateWrite(entry, mapper.prepare(entry));
+          var write = new LocalSharedStateWrite(entry, mapper.prepare(entry));
           submitted.put(write, writer.submitCommitted(write));
         }
       }

@@ -163,7 +163,7 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
     SharedStateVersion current = table.versions(transaction, List.of(source)).get(source);
     try {
       command.checkClusterBacklog(
-          PendingSinkQueries.countBySink(transaction, source.scope(), MAX_COUNTED_DELIVERIES),
+          BackloggedSinkQueries.countBySink(transaction, source.scope(), MAX_COUNTED_DELIVERIES),
           current != null && current.isTombstone());
     } catch (RejectedCommandException e) {
       throw new RejectedChangeException(e, true);

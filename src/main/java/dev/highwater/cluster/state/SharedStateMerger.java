@@ -24,12 +24,12 @@ final class SharedStateMerger {
    *
    * @throws StoreException if this node and another have different stored sources of one name
    */
-  void merge(Transaction transaction, List<SharedStateUpload> uploads)
+  void merge(Transaction transaction, List<SharedStateUploadBatch> uploads)
       throws SQLException, StoreException {
     table.lock(transaction);
     List<SharedStateKey> keys = uploads.stream().map(upload -> upload.entry().key()).toList();
     Map<SharedStateKey, SharedStateVersion> versions = table.versions(transaction, keys);
-    for (SharedStateUpload upload : uploads) {
+    for (SharedStateUploadBatch upload : uploads) {
       SharedStateEntry entry = upload.entry();
       SharedStateVersion current = versions.get(entry.key());
       if (isAccepted(upload, current)) {
@@ -42,7 +42,7 @@ final class SharedStateMerger {
   }
 
   private static boolean isAccepted(
-      SharedStateUpload upload, @Nullable SharedStateVersion current) {
+      SharedStateUploadBatch upload, @Nullable SharedStateVersion current) {
     SharedStateVersion offered = upload.entry().version();
     if (current == null) {
       return true;
@@ -55,7 +55,7 @@ final class SharedStateMerger {
         : !current.supersedes(offered);
   }
 
-  private void store(Transaction transaction, SharedStateUpload upload)
+  private void store(Transaction transaction, SharedStateUploadBatch upload)
       throws SQLException, StoreException {
     SharedStateEntry entry = upload.entry();
     SharedStateVersion version = entry.version();

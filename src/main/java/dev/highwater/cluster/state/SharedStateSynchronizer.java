@@ -143,7 +143,7 @@ final class SharedStateSynchronizer implements ReplicatedState {
     uploaded = true;
   }
 
-  private void upload(Membership member, List<SharedStateUpload> batch) throws StoreException {
+  private void upload(Membership member, List<SharedStateUploadBatch> batch) throws StoreException {
     database.transaction(
         transaction -> {
           if (!checkToken(transaction, member)) {

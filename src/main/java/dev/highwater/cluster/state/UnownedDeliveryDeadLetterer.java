@@ -6,7 +6,7 @@ import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.PollingTask;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.SinkPath;
-import dev.highwater.cluster.state.PendingSinkQueries.UnownedSink;
+import dev.highwater.cluster.state.BackloggedSinkQueries.UnownedSink;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
@@ -52,7 +52,7 @@ final class UnownedDeliveryDeadLetterer implements PollingTask.Step {
     List<UnownedSink> sinks =
         database.transaction(
             transaction ->
-                PendingSinkQueries.unownedOfStoredSources(transaction, after, BATCH_SIZE));
+                BackloggedSinkQueries.unownedOfStoredSources(transaction, after, BATCH_SIZE));
     after = sinks.size() == BATCH_SIZE ? sinks.getLast().path() : "";
     boolean more = false;
     for (UnownedSink sink : sinks) {

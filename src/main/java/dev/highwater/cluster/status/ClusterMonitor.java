@@ -5,8 +5,8 @@ import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.Heartbeat;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
-import dev.highwater.cluster.ownership.LocalClusterBacklog;
 import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.cluster.ownership.ReplicationBacklog;
 import dev.highwater.cluster.status.ClusterStatus.MissingSinks;
 import dev.highwater.cluster.status.ClusterStatus.Snapshot;
 import dev.highwater.dispatch.DispatchStats;
@@ -136,7 +136,7 @@ public final class ClusterMonitor {
   }
 
   private NodeReport localReport(List<SinkStats> sinks) throws StoreException {
-    LocalClusterBacklog backlog = ownership.backlog();
+    ReplicationBacklog backlog = ownership.backlog();
     return new NodeReport(
         queue.status().drain() != null,
         !ownership.isReconciled(),

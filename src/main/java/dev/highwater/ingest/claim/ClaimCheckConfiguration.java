@@ -38,7 +38,7 @@ class ClaimCheckConfiguration {
       Store store,
       WriteQueueStatusReader queue,
       MultiTenantFlag tenancy,
-      ObjectProvider<ClaimedHookLookup> cluster) {
+      ObjectProvider<ClaimCheckHookLookup> cluster) {
     long bytes = properties.within(Runtime.getRuntime().maxMemory()).maxBytes().toBytes();
     return new StoreClaimCheckReader(
         key,

@@ -43,7 +43,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   private final Store store;
   private final Supplier<WatermarkSnapshot> marks;
   private final IntakeLimiter limiter;
-  private final @Nullable ClaimedHookLookup cluster;
+  private final @Nullable ClaimCheckHookLookup cluster;
   private final ThreadPoolExecutor reader = onDemandThread("highwater-claims");
 
   /** Separate, so that a slow database does not delay bodies that this node holds. */
@@ -62,7 +62,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
       Store store,
       Supplier<WatermarkSnapshot> marks,
       IntakeLimiter limiter,
-      @Nullable ClaimedHookLookup cluster) {
+      @Nullable ClaimCheckHookLookup cluster) {
     this.key = key;
     this.store = store;
     this.marks = marks;
@@ -100,7 +100,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   }
 
   private Result lookUp(HookId id) {
-    ClaimedHookLookup lookup = cluster;
+    ClaimCheckHookLookup lookup = cluster;
     if (lookup == null) {
       return readOn(reader, id, () -> find(id));
     }

@@ -12,7 +12,8 @@ import org.springframework.context.SmartLifecycle;
  *
  * <p>Spring's graceful shutdown, which follows, waits only for requests that have reached a servlet
  * and drops every other connection, even one whose request has arrived. So it must find none left.
- * Each response closes its connection by now ({@link ShutdownFlag}). Runs on the stopping thread.
+ * Each response closes its connection by now ({@link KeepAliveShutdownFlag}). Runs on the stopping
+ * thread.
  */
 public final class ConnectionDrainer implements SmartLifecycle {
   private static final Logger log = LoggerFactory.getLogger(ConnectionDrainer.class);

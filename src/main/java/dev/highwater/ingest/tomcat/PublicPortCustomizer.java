@@ -51,12 +51,12 @@ public final class PublicPortCustomizer
   private static final int MAX_TRAILER_BYTES = 4096;
 
   private final IntakeProperties properties;
-  private final ShutdownFlag shutdownFlag;
+  private final KeepAliveShutdownFlag shutdownFlag;
   private final IngestObserver observer;
   private volatile @Nullable PublicNioEndpoint endpoint;
 
   public PublicPortCustomizer(
-      IntakeProperties properties, ShutdownFlag shutdownFlag, IngestObserver observer) {
+      IntakeProperties properties, KeepAliveShutdownFlag shutdownFlag, IngestObserver observer) {
     this.properties = properties;
     this.shutdownFlag = shutdownFlag;
     this.observer = observer;

@@ -31,12 +31,14 @@ final class PublicPortValve extends ValveBase {
 
   private static final long MAX_DISCARD_NANOS = 2_000_000_000L;
 
-  private final ShutdownFlag shutdownFlag;
+  private final KeepAliveShutdownFlag shutdownFlag;
   private final Supplier<PublicNioEndpoint> endpoint;
   private final IngestObserver observer;
 
   PublicPortValve(
-      ShutdownFlag shutdownFlag, Supplier<PublicNioEndpoint> endpoint, IngestObserver observer) {
+      KeepAliveShutdownFlag shutdownFlag,
+      Supplier<PublicNioEndpoint> endpoint,
+      IngestObserver observer) {
     super(true);
     this.shutdownFlag = shutdownFlag;
     this.endpoint = endpoint;

@@ -2,7 +2,7 @@ package dev.highwater.operator.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.highwater.cluster.audit.LocalAuditLog;
+import dev.highwater.cluster.audit.LocalAuditReader;
 import dev.highwater.operator.audit.AuditPage.StoredEntry;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.WriteCommandResult;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe, but recording waits for an fsync and must not run on the writer or syncer thread.
  */
-public final class AuditLogStore implements AuditRecorder, AuditReader, LocalAuditLog {
+public final class AuditLogStore implements AuditRecorder, AuditReader, LocalAuditReader {
   private final Store store;
   private final WriterService writer;
   private final AuditQuotas quotas;

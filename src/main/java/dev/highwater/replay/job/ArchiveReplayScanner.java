@@ -69,7 +69,7 @@ public final class ArchiveReplayScanner {
    *
    * @param limit maximum deliveries; one hook's deliveries are never split
    */
-  Result next(List<StoredReplayScanner.Target> targets, int limit) throws IOException {
+  Result next(List<StoredHookReplayScanner.Target> targets, int limit) throws IOException {
     long end = System.nanoTime() + MAX_TIME.toNanos();
     long before = hooks.scanned();
     List<Item> items = new ArrayList<>();
@@ -98,14 +98,14 @@ public final class ArchiveReplayScanner {
     return new Progress(hooks.position(), hooks.scanned() - before);
   }
 
-  private int[] sinksOf(Hook hook, List<StoredReplayScanner.Target> targets) {
+  private int[] sinksOf(Hook hook, List<StoredHookReplayScanner.Target> targets) {
     Hook.Content content = hook.content();
     if (!filter.matches(content.headers(), content.body())) {
       return new int[0];
     }
     return targets.stream()
         .filter(target -> target.filter().matches(content.headers(), content.body()))
-        .mapToInt(StoredReplayScanner.Target::sinkId)
+        .mapToInt(StoredHookReplayScanner.Target::sinkId)
         .toArray();
   }
 

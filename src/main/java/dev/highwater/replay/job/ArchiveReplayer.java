@@ -84,7 +84,8 @@ public final class ArchiveReplayer {
    * @return the number of deliveries processed
    * @throws IOException if a segment is corrupt or the archive stays unreachable
    */
-  public int advance(ReplayJob job, List<StoredReplayScanner.Target> targets, int limit, long now)
+  public int advance(
+      ReplayJob job, List<StoredHookReplayScanner.Target> targets, int limit, long now)
       throws IOException, StoreException {
     if (!acquireSlot(job.id(), now)) {
       return 0;
@@ -129,7 +130,7 @@ public final class ArchiveReplayer {
   private ScanResult scan(
       @Nullable ArchiveReplayScanner search,
       ReplayJob job,
-      List<StoredReplayScanner.Target> targets,
+      List<StoredHookReplayScanner.Target> targets,
       int limit)
       throws IOException {
     ArchiveReplayScanner scanner =

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Determines the seq range and size of a new replay job. Thread-safe. */
 public final class ReplayEstimator {
-  private final StoredReplayScanner search;
+  private final StoredHookReplayScanner search;
   private final QuarantineReplayScanner quarantineScanner;
   private final SinkIds sinkIds;
   private final ArchiveReader archive;
@@ -23,7 +23,7 @@ public final class ReplayEstimator {
   public record Extent(long firstSeq, long lastSeq, long total) {}
 
   public ReplayEstimator(
-      StoredReplayScanner search,
+      StoredHookReplayScanner search,
       QuarantineReplayScanner quarantineScanner,
       SinkIds sinkIds,
       ArchiveReader archive) {

@@ -44,7 +44,7 @@ public final class ReplayRunner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final LocalReplayService replays;
-  private final StoredReplayScanner search;
+  private final StoredHookReplayScanner search;
   private final QuarantineReplayer quarantineReplayer;
   private final ArchiveReplayer archiveReplayer;
   private final DeadLetterExpiry expiry;
@@ -66,7 +66,7 @@ public final class ReplayRunner {
 
   public ReplayRunner(
       LocalReplayService replays,
-      StoredReplayScanner search,
+      StoredHookReplayScanner search,
       ScanDependencies dependencies,
       DeadLetterExpiry expiry,
       SinkIds sinkIds,
@@ -83,7 +83,7 @@ public final class ReplayRunner {
     this.obligations = obligations;
     this.nanoTime = nanoTime;
     var steps =
-        new LocalReplaySteps(
+        new LocalReplayStepWriter(
             replays, dependencies.quarantine(), obligations, this::deadLettersRemoved);
     this.quarantineReplayer =
         new QuarantineReplayer(
@@ -190,10 +190,10 @@ public final class ReplayRunner {
   }
 
   /** Returns the number of deliveries processed. */
-  private int step(ReplayJob job, List<StoredReplayScanner.Target> targets, int limit)
+  private int step(ReplayJob job, List<StoredHookReplayScanner.Target> targets, int limit)
       throws StoreException {
     var epoch = new StaleReadDetector(queue);
-    StoredReplayScanner.Result found =
+    StoredHookReplayScanner.Result found =
         job.kind() == ReplayJob.Kind.STORED
             ? search.stored(job, targets, limit)
             : search.deadLetters(job, targets, limit);
@@ -216,11 +216,11 @@ public final class ReplayRunner {
     replays.autoPause(job.id(), reason);
   }
 
-  private List<StoredReplayScanner.Target> targets(ReplayJob job, List<SinkDefinition> sinks) {
+  private List<StoredHookReplayScanner.Target> targets(ReplayJob job, List<SinkDefinition> sinks) {
     return sinks.stream()
         .map(
             sink ->
-                new StoredReplayScanner.Target(
+                new StoredHookReplayScanner.Target(
                     sinkIds.idOf(job.source(), sink.name()), sink.filter()))
         .toList();
   }

@@ -21,7 +21,7 @@ public final class StoredHookReplayStep implements ReplayStep {
   private static final int BYTES_PER_DELIVERY = 400;
 
   private final ReplayJob job;
-  private final StoredReplayScanner.Result step;
+  private final StoredHookReplayScanner.Result step;
   private final StaleReadDetector epoch;
   private final RedeliveryRetentionGuard obligations;
   private List<NewlyDueCount> due = List.of();
@@ -36,7 +36,7 @@ public final class StoredHookReplayStep implements ReplayStep {
    */
   public StoredHookReplayStep(
       ReplayJob job,
-      StoredReplayScanner.Result step,
+      StoredHookReplayScanner.Result step,
       StaleReadDetector epoch,
       RedeliveryRetentionGuard obligations) {
     this.job = job;

@@ -66,8 +66,8 @@ class AuditTableTest {
 
   @Test
   void entriesFromBeforeTheQuotasStay() throws Exception {
-    upload("a", LocalAuditLog.NO_POOL, 0, 1, 2, 3, 4, 5, 6);
-    assertThat(entries(LocalAuditLog.NO_POOL)).hasSize(6);
+    upload("a", LocalAuditReader.NO_POOL, 0, 1, 2, 3, 4, 5, 6);
+    assertThat(entries(LocalAuditReader.NO_POOL)).hasSize(6);
   }
 
   private static void upload(String node, int pool, long caller, long... times)
@@ -76,7 +76,7 @@ class AuditTableTest {
         LongStream.of(times)
             .mapToObj(
                 at ->
-                    new LocalAuditLog.Row(
+                    new LocalAuditReader.Row(
                         new AuditIndexKey(pool, caller, at),
                         new AuditValue(at, "ann", "admin", "::1", "POST", "/x", 200).encode()))
             .toList();

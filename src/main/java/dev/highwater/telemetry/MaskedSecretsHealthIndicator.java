@@ -10,12 +10,12 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * The component {@code sources}: names the stored sources that hold a mask instead of a value. It
  * is always up, because the other sources must keep receiving hooks.
  */
-final class MaskedSourcesHealthIndicator implements HealthIndicator {
+final class MaskedSecretsHealthIndicator implements HealthIndicator {
   private static final int MAX_NAMES = 100;
 
   private final StoredSourceService sources;
 
-  MaskedSourcesHealthIndicator(StoredSourceService sources) {
+  MaskedSecretsHealthIndicator(StoredSourceService sources) {
     this.sources = sources;
   }
 

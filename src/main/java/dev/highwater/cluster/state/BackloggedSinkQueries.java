@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Finds the sinks that have pending deliveries, with one index lookup per sink and owner. */
-final class PendingSinkQueries {
+final class BackloggedSinkQueries {
   /** Parameters: the path to start after, whether live owners count, the path to end before. */
   private static final String PENDING =
       """
@@ -25,7 +25,7 @@ final class PendingSinkQueries {
   /** Pending deliveries of one sink at one owner, which is 0 or a revoked member. */
   record UnownedSink(int owner, String path) {}
 
-  private PendingSinkQueries() {}
+  private BackloggedSinkQueries() {}
 
   /** Counts a source's pending deliveries by sink name, each up to the cap. */
   static Map<String, Long> countBySink(Transaction transaction, String source, int cap)

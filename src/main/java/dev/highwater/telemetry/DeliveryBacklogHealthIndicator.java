@@ -11,11 +11,11 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * The {@code dispatch} health component: the backlog. Always UP, because hooks stay stored while a
  * sink is down.
  */
-final class DispatchHealthIndicator implements HealthIndicator {
+final class DeliveryBacklogHealthIndicator implements HealthIndicator {
   private final Dispatcher dispatcher;
   private final WriteQueueStatusReader queue;
 
-  DispatchHealthIndicator(Dispatcher dispatcher, WriteQueueStatusReader queue) {
+  DeliveryBacklogHealthIndicator(Dispatcher dispatcher, WriteQueueStatusReader queue) {
     this.dispatcher = dispatcher;
     this.queue = queue;
   }

@@ -7,11 +7,11 @@ import dev.highwater.store.StoreLease;
 import dev.highwater.store.StoreUnavailableException;
 
 /** Applies repeatable writes unless the queue is fenced. A failed write latches the fence. */
-final class FenceCheckingWriter implements UnsyncedWriter {
+final class FenceAwareUnsyncedWriter implements UnsyncedWriter {
   private final Store store;
   private final DurableMarks marks;
 
-  FenceCheckingWriter(Store store, DurableMarks marks) {
+  FenceAwareUnsyncedWriter(Store store, DurableMarks marks) {
     this.store = store;
     this.marks = marks;
   }

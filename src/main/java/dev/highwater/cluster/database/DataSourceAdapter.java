@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Hands connections from a function to libraries that want a {@code DataSource}. */
-final class SuppliedDataSource extends PGSimpleDataSource {
+final class DataSourceAdapter extends PGSimpleDataSource {
   private static final long serialVersionUID = 1L;
 
   private final transient ConnectionSupplier supplier;
@@ -16,7 +16,7 @@ final class SuppliedDataSource extends PGSimpleDataSource {
     Connection get() throws SQLException;
   }
 
-  SuppliedDataSource(ConnectionSupplier supplier) {
+  DataSourceAdapter(ConnectionSupplier supplier) {
     this.supplier = supplier;
   }
 

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * Tells the database which hooks this member has archived, so that nobody takes them over and
  * retention may purge them. Runs on one thread. A crash before that archives some hooks twice.
  */
-final class ArchiveObligationFinisher implements PollingTask.Step {
-  private static final Logger log = LoggerFactory.getLogger(ArchiveObligationFinisher.class);
+final class ArchivedHookReporter implements PollingTask.Step {
+  private static final Logger log = LoggerFactory.getLogger(ArchivedHookReporter.class);
 
   private static final int BATCH_SIZE = 1_000;
 
@@ -42,7 +42,7 @@ final class ArchiveObligationFinisher implements PollingTask.Step {
 
   private record Obligation(HookId hookId, long position) {}
 
-  ArchiveObligationFinisher(
+  ArchivedHookReporter(
       Database database,
       MemberSession session,
       Store store,

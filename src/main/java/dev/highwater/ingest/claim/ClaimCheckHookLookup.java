@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Finds a claimed hook in a cluster, where a node may hold several copies of it or none.
  * Thread-safe.
  */
-public interface ClaimedHookLookup {
+public interface ClaimCheckHookLookup {
 
   /** Returns a copy in this node's store, or null. */
   Hook.@Nullable Content findLocal(HookId id) throws StoreException;

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Finds the next dead letters or stored hooks for a replay, in bounded scans. Runs on any thread;
  * the writer rechecks each candidate.
  */
-public final class StoredReplayScanner {
-  private static final Logger log = LoggerFactory.getLogger(StoredReplayScanner.class);
+public final class StoredHookReplayScanner {
+  private static final Logger log = LoggerFactory.getLogger(StoredHookReplayScanner.class);
 
   /** Maximum rows read per scan, matching or not. */
   private static final int MAX_ROWS = 1_000;
@@ -53,7 +53,7 @@ public final class StoredReplayScanner {
       long passed,
       boolean last) {}
 
-  public StoredReplayScanner(Store store) {
+  public StoredHookReplayScanner(Store store) {
     this.store = store;
   }
 

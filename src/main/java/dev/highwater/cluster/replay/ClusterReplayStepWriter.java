@@ -31,7 +31,7 @@ import java.util.Set;
  * Commits what a job's scan found, in one transaction with its cursor. Each method returns how many
  * items count against the job's rate. Thread-safe.
  */
-final class ClusterReplaySteps {
+final class ClusterReplayStepWriter {
 
   /** Excludes pending deliveries, which keep their schedule. */
   private static final Set<PriorOutcome> ARCHIVE_ELIGIBLE =
@@ -43,7 +43,7 @@ final class ClusterReplaySteps {
   private final ErasureFilter erasures;
   private final ClusterQuarantineService quarantine;
 
-  ClusterReplaySteps(
+  ClusterReplayStepWriter(
       ClusterReplayService replays,
       HookTable hooks,
       ErasureFilter erasures,

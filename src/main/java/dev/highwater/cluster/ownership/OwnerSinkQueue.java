@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** The pending deliveries, or the dead letters, that one member or none holds for one sink. */
-record OpenDeliveryQueue(int owner, int state, String sink) {
+record OwnerSinkQueue(int owner, int state, String sink) {
   /** Jumps through the index, so the cost follows the number of queues and not their length. */
   private static final String DISTINCT =
       """
@@ -28,18 +28,18 @@ record OpenDeliveryQueue(int owner, int state, String sink) {
       DISTINCT.formatted(
           "SELECT 0 UNION ALL SELECT number FROM hw_member WHERE incarnation IS NULL");
 
-  static List<OpenDeliveryQueue> ownedBy(Transaction transaction, Membership member)
+  static List<OwnerSinkQueue> ownedBy(Transaction transaction, Membership member)
       throws SQLException {
-    return transaction.query(OWN, OpenDeliveryQueue::read, member.number());
+    return transaction.query(OWN, OwnerSinkQueue::read, member.number());
   }
 
   /** Those without a live owner, pending deliveries first. */
-  static List<OpenDeliveryQueue> claimable(Transaction transaction) throws SQLException {
-    return transaction.query(CLAIMABLE, OpenDeliveryQueue::read);
+  static List<OwnerSinkQueue> claimable(Transaction transaction) throws SQLException {
+    return transaction.query(CLAIMABLE, OwnerSinkQueue::read);
   }
 
-  private static OpenDeliveryQueue read(ResultSet row) throws SQLException {
-    return new OpenDeliveryQueue(row.getInt(1), row.getInt(2), row.getString(3));
+  private static OwnerSinkQueue read(ResultSet row) throws SQLException {
+    return new OwnerSinkQueue(row.getInt(1), row.getInt(2), row.getString(3));
   }
 
   boolean isPending() {

@@ -11,7 +11,8 @@ import dev.highwater.store.StoreException;
  * Stores a shared item with its version. A full disk does not refuse it, so a full node still
  * catches up.
  */
-record SharedStateWrite(SharedStateEntry entry, ReplicatedWrite write) implements CommittedWrite {
+record LocalSharedStateWrite(SharedStateEntry entry, ReplicatedWrite write)
+    implements CommittedWrite {
   @Override
   public void addTo(Group group) throws StoreException {
     for (Change change : write.changes(group.view())) {

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * member position, so they have a counter of their own. A node need not store it, because it
  * compares all entries at startup. Thread-safe; runs one transaction at a time.
  */
-final class QuarantineCommitTracker {
+final class QuarantineLossDetector {
   private final Database database;
   private final AtomicLong losses = new AtomicLong();
 
   /** Written under this object's lock. */
   private volatile long version;
 
-  QuarantineCommitTracker(Database database) {
+  QuarantineLossDetector(Database database) {
     this.database = database;
   }
 

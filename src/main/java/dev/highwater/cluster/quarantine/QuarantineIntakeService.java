@@ -35,13 +35,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An entry that was committed but not fsynced gets 504, and the mirror copies it later.
  */
-final class QuarantineReplicator implements QuarantineIntake, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(QuarantineReplicator.class);
+final class QuarantineIntakeService implements QuarantineIntake, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(QuarantineIntakeService.class);
   private static final int MAX_GROUP = 32;
   private static final int MAX_ATTEMPTS = 2;
 
   private final MemberSession session;
-  private final QuarantineCommitTracker commits;
+  private final QuarantineLossDetector commits;
   private final QuarantineTable table;
   private final LocalQuarantineStore local;
   private final QuarantineUploader uploader;
@@ -70,9 +70,9 @@ final class QuarantineReplicator implements QuarantineIntake, AutoCloseable {
     UNKNOWN
   }
 
-  QuarantineReplicator(
+  QuarantineIntakeService(
       MemberSession session,
-      QuarantineCommitTracker commits,
+      QuarantineLossDetector commits,
       QuarantineTable table,
       LocalQuarantineStore local,
       QuarantineUploader uploader,

@@ -11,16 +11,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Reads and counts rows of the {@link ClusterKeyCodec} indexes. */
-final class ClusterIndexReader {
-  private ClusterIndexReader() {}
+final class LocalClusterIndexReader {
+  private LocalClusterIndexReader() {}
 
-  /** Counts from that key to the end of its kind, up to {@link LocalClusterBacklog#MAX_COUNT}. */
+  /** Counts from that key to the end of its kind, up to {@link ReplicationBacklog#MAX_COUNT}. */
   static long count(Store store, byte[] from) throws StoreException {
     long rows = 0;
     try (StoreLease lease = store.lease();
         var cursor =
             lease.scan(ColumnFamily.INDEX, from, HookKeyCodec.after(from[0]), Direction.FORWARD)) {
-      while (rows < LocalClusterBacklog.MAX_COUNT && cursor.next()) {
+      while (rows < ReplicationBacklog.MAX_COUNT && cursor.next()) {
         rows++;
       }
     }

@@ -8,6 +8,6 @@ package dev.highwater.cluster.ownership;
  * @param unreplicated hooks that the database does not have yet
  * @param outbox batches of outcomes that the database does not have yet
  */
-public record LocalClusterBacklog(long standby, long unreplicated, long outbox) {
+public record ReplicationBacklog(long standby, long unreplicated, long outbox) {
   public static final int MAX_COUNT = 100_000;
 }

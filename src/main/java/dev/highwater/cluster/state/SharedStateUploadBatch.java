@@ -6,4 +6,4 @@ package dev.highwater.cluster.state;
  * @param madeAlone whether the item was created, changed or deleted with {@code wal: local}. The
  *     entry then has the version that the change was based on, with number 0 if there was none
  */
-record SharedStateUpload(SharedStateEntry entry, boolean madeAlone) {}
+record SharedStateUploadBatch(SharedStateEntry entry, boolean madeAlone) {}

@@ -28,7 +28,7 @@ import org.springframework.context.event.EventListener;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(MetricsProperties.class)
-class TelemetryConfiguration {
+class MetricsAndHealthConfiguration {
   /** Not a bean, because Spring would use it as the default task executor. */
   private final MeterRegistrationExecutor registrationExecutor = new MeterRegistrationExecutor();
 
@@ -48,14 +48,14 @@ class TelemetryConfiguration {
   }
 
   @Bean
-  DispatchHealthIndicator dispatchHealthIndicator(
+  DeliveryBacklogHealthIndicator dispatchHealthIndicator(
       Dispatcher dispatcher, WriteQueueStatusReader queue) {
-    return new DispatchHealthIndicator(dispatcher, queue);
+    return new DeliveryBacklogHealthIndicator(dispatcher, queue);
   }
 
   @Bean
-  MaskedSourcesHealthIndicator sourcesHealthIndicator(StoredSourceService sources) {
-    return new MaskedSourcesHealthIndicator(sources);
+  MaskedSecretsHealthIndicator sourcesHealthIndicator(StoredSourceService sources) {
+    return new MaskedSecretsHealthIndicator(sources);
   }
 
   @Bean

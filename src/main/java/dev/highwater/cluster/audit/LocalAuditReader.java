@@ -5,7 +5,7 @@ import dev.highwater.store.codec.AuditIndexKey;
 import java.util.List;
 
 /** A node's own audit log, as the upload reads it. Thread-safe. */
-public interface LocalAuditLog {
+public interface LocalAuditReader {
   /** The pool of entries from a version without quotas, which are never evicted. */
   int NO_POOL = -1;
 

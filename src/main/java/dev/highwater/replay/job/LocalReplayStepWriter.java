@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Turns archive and quarantine scans into commands for the local writer. Thread-safe. */
-final class LocalReplaySteps {
+final class LocalReplayStepWriter {
 
   private final LocalReplayService replays;
   private final QuarantineService quarantine;
   private final RedeliveryRetentionGuard obligations;
   private final Consumer<NewlyDueCount> removedDeadLetters;
 
-  LocalReplaySteps(
+  LocalReplayStepWriter(
       LocalReplayService replays,
       QuarantineService quarantine,
       RedeliveryRetentionGuard obligations,

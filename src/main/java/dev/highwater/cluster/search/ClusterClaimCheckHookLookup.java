@@ -7,7 +7,7 @@ import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
-import dev.highwater.ingest.claim.ClaimedHookLookup;
+import dev.highwater.ingest.claim.ClaimCheckHookLookup;
 import dev.highwater.queue.rows.HookCopyIndex;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.Store;
@@ -24,16 +24,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads a claim check's hook from a local copy or from the database. Thread-safe. */
-final class ClusterClaimedHookLookup implements ClaimedHookLookup {
+final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
 
-  private static final Logger log = LoggerFactory.getLogger(ClusterClaimedHookLookup.class);
+  private static final Logger log = LoggerFactory.getLogger(ClusterClaimCheckHookLookup.class);
 
   private final Store store;
   private final Database database;
   private final MemberSession session;
   private final HookTable hooks;
 
-  ClusterClaimedHookLookup(Store store, Database database, MemberSession session, HookTable hooks) {
+  ClusterClaimCheckHookLookup(
+      Store store, Database database, MemberSession session, HookTable hooks) {
     this.store = store;
     this.database = database;
     this.session = session;

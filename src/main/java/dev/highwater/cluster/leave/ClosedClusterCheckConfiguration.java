@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Configuration;
 /** Keeps a node from joining a closed cluster. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnCluster
-class ClusterClosureConfiguration {
+class ClosedClusterCheckConfiguration {
 
   @Bean
   JoinCheck closureCheck(Store store, ObjectProvider<LeavingDeliveryGate> leaving) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param afterJoin whether this is the write of a join, which has dealt with any gap
  */
-record PositionedWrite(MemberValue value, boolean afterJoin, LocalWrite write)
+record MemberPositionWrite(MemberValue value, boolean afterJoin, LocalWrite write)
     implements CommittedWrite {
   /** Null if the store was never a member. */
   static @Nullable MemberValue read(StoreLease lease) throws StoreException {

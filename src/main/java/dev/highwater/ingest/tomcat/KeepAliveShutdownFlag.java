@@ -8,7 +8,7 @@ import org.springframework.context.ApplicationListener;
  * Set when shutdown begins. From then on each response closes its connection, so that a client gets
  * a refused connection instead of losing a request on a keep-alive one. Thread-safe.
  */
-public final class ShutdownFlag
+public final class KeepAliveShutdownFlag
     implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
   private volatile boolean set;
 

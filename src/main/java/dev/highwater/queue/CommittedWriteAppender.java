@@ -20,7 +20,7 @@ import java.util.Map;
  * Adds the rows of a {@link CommittedWrite} to a group and records how to undo them. Writer thread
  * only.
  */
-final class CommittedGroupBuilder implements CommittedWrite.Group {
+final class CommittedWriteAppender implements CommittedWrite.Group {
   private final StoreLease lease;
   private final long at;
   private final StoreBatch batch;
@@ -29,7 +29,7 @@ final class CommittedGroupBuilder implements CommittedWrite.Group {
   private final List<Change> undo = new ArrayList<>();
   private long nextSeq;
 
-  CommittedGroupBuilder(
+  CommittedWriteAppender(
       StoreLease lease,
       long at,
       long nextSeq,
