@@ -239,6 +239,24 @@ class TakeoverTest extends TwoNodeFixture {
     awaitCount(1, "pg_class WHERE relname = 'hw_burst' AND reltuples = 1000");
   }
 
+  @Test
+  void aHookUploadedWithoutDeliveriesIsQueuedForRetention() {
+    consumer.respondWith("only-a", 500);
+    String id = a.send("only-a", "discarded");
+    await().until(() -> stats(a).pending() == 1);
+    database.execute("DELETE FROM hw_delivery WHERE hook_id = ?::uuid", id);
+    database.execute("DELETE FROM hw_hook WHERE id = ?::uuid", id);
+    revoke("a");
+    await().until(() -> stats(a).pending() == 0);
+
+    database.execute("UPDATE hw_cluster SET epoch = gen_random_uuid()");
+
+    awaitCount(
+        1,
+        "(SELECT hook_id FROM hw_finished UNION SELECT unnest(hook_ids) FROM hw_retention_batch) q WHERE hook_id = ?::uuid",
+        id);
+  }
+
   private String leaseHolder() {
     return database
         .strings("SELECT name FROM hw_lease JOIN hw_member ON number = member")

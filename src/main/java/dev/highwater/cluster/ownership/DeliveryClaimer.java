@@ -90,6 +90,7 @@ final class DeliveryClaimer {
   private final LocalCopyUpdate.Factory updates;
   private final DispatchProperties limits;
   private final Store store;
+  private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize(System::nanoTime);
   private final AtomicLong takenOver = new AtomicLong();
 
   DeliveryClaimer(
@@ -119,11 +120,12 @@ final class DeliveryClaimer {
     while (!cursors.isEmpty() && System.nanoTime() - began < SLICE_NANOS) {
       for (var turns = cursors.entrySet().iterator(); turns.hasNext(); ) {
         var turn = turns.next();
-        int capacity = capacityFor(turn.getKey());
+        int capacity = Math.min(batchSize.rows(), capacityFor(turn.getKey()));
         OptionalLong reached =
             capacity == 0
                 ? OptionalLong.empty()
-                : claimBatch(member, turn.getKey(), turn.getValue(), capacity);
+                : batchSize.measure(
+                    () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity));
         reached.ifPresentOrElse(turn::setValue, turns::remove);
       }
     }
@@ -221,7 +223,7 @@ final class DeliveryClaimer {
       takenOver.addAndGet(claimed.size());
     }
     boolean large =
-        claimed.size() >= MAX_ROWS / 5
+        claimed.size() >= batchSize.rows() / 2
             || found.values().stream().mapToLong(hook -> hook.content().body().length).sum()
                 >= MAX_BYTES / 5;
     return large ? OptionalLong.of(claimed.getLast().seq()) : OptionalLong.empty();

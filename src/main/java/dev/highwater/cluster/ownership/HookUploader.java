@@ -36,6 +36,7 @@ final class HookUploader {
   private final HookTable table;
   private final InstalledSinks sinks;
   private final LocalCopyUpdate.Factory updates;
+  private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize(System::nanoTime);
 
   /** No hook below this seq is marked as unreplicated. */
   private volatile long floor;
@@ -57,6 +58,10 @@ final class HookUploader {
     this.updates = updates;
   }
 
+  AdaptiveBatchSize batchSize() {
+    return batchSize;
+  }
+
   long unreplicatedHooks() throws StoreException {
     return LocalClusterIndexReader.count(store, ClusterKeyCodec.unreplicated(floor));
   }
@@ -67,10 +72,7 @@ final class HookUploader {
     long durableSeq = queue.marks().durableSeq();
     Set<Long> marked =
         LocalClusterIndexReader.read(
-                store,
-                ClusterKeyCodec.unreplicated(floor),
-                DeliveryClaimer.MAX_ROWS,
-                Long.MAX_VALUE)
+                store, ClusterKeyCodec.unreplicated(floor), batchSize.rows(), Long.MAX_VALUE)
             .headMap(durableSeq, true)
             .keySet();
     if (marked.isEmpty()) {
@@ -81,7 +83,7 @@ final class HookUploader {
     long bytes = 0;
     long last = 0;
     try (StoreLease lease = store.lease()) {
-      for (var seqs = marked.iterator(); seqs.hasNext() && bytes < DeliveryClaimer.MAX_BYTES; ) {
+      for (var seqs = marked.iterator(); seqs.hasNext() && bytes < batchSize.bytes(); ) {
         last = seqs.next();
         update.uploaded(last);
         Hook hook = LocalHookReader.hook(lease, last);
@@ -91,14 +93,16 @@ final class HookUploader {
         }
       }
     }
-    session
-        .commitDurably(
-            member,
-            (transaction, _, position) -> {
-              upload(transaction, member, position, hooks);
-              LocalCopyReleaser.compare(transaction, member, hooks, update);
-              return update;
-            })
+    batchSize
+        .measure(
+            () ->
+                session.commitDurably(
+                    member,
+                    (transaction, _, position) -> {
+                      upload(transaction, member, position, hooks);
+                      LocalCopyReleaser.compare(transaction, member, hooks, update);
+                      return update;
+                    }))
         .notifyDispatch();
     floor = last + 1;
     return true;

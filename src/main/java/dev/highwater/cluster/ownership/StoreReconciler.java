@@ -53,6 +53,7 @@ final class StoreReconciler {
 
   private final Factory parts;
   private final Membership member;
+  private final AdaptiveBatchSize batchSize;
   private final boolean uploads;
   private final long lastSeq;
   private final long lastPosition;
@@ -67,6 +68,7 @@ final class StoreReconciler {
   StoreReconciler(Factory parts, Membership member) throws StoreException {
     this.parts = parts;
     this.member = member;
+    this.batchSize = parts.uploader().batchSize();
     this.uploads = member.mustUpload() && !member.olderThanTombstones();
     this.lastSeq = parts.queue().marks().durableSeq();
     this.lastPosition = parts.session().durablePosition();
@@ -121,7 +123,7 @@ final class StoreReconciler {
                 from,
                 HookKeyCodec.after(HookKeyCodec.DEDUPE),
                 Direction.FORWARD)) {
-      for (int read = 0; read < 4 * MAX_ROWS && rows.next(); read++) {
+      for (int read = 0; read < 4 * batchSize.rows() && rows.next(); read++) {
         next = HookKeyCodec.justAfter(rows.key());
         DedupeValue value = DedupeValue.inWindow(rows.value(), now);
         if (value != null && value.seq() <= lastSeq) {
@@ -130,14 +132,16 @@ final class StoreReconciler {
       }
     }
     if (!claims.isEmpty()) {
-      parts
-          .session()
-          .commitDurably(
-              member,
-              (transaction, _, _) -> {
-                DedupeKeyTable.claimAll(transaction, claims);
-                return LocalWrite.NOTHING;
-              });
+      batchSize.measure(
+          () ->
+              parts
+                  .session()
+                  .commitDurably(
+                      member,
+                      (transaction, _, _) -> {
+                        DedupeKeyTable.claimAll(transaction, claims);
+                        return LocalWrite.NOTHING;
+                      }));
     }
     keys += claims.size();
     nextKey = next;
@@ -146,25 +150,28 @@ final class StoreReconciler {
   private void compareHooks() throws StoreException {
     List<Hook> batch = new ArrayList<>();
     long reached = uploads ? readAll(batch) : readUnfinished(batch);
-    parts
-        .session()
-        .commitDurably(
-            member,
-            (transaction, _, position) -> {
-              // The previous batch is durable by now.
-              transaction.update(
-                  "UPDATE hw_member SET reconcile_seq = ? WHERE number = ?",
-                  comparedSeq,
-                  member.number());
-              if (uploads) {
-                parts.uploader().upload(transaction, member, position, batch);
-              } else if (member.mustUpload()) {
-                parts.uploader().requireInDatabase(transaction, batch);
-              }
-              LocalCopyUpdate update = parts.updates().create(member);
-              LocalCopyReleaser.compare(transaction, member, batch, update);
-              return update;
-            })
+    batchSize
+        .measure(
+            () ->
+                parts
+                    .session()
+                    .commitDurably(
+                        member,
+                        (transaction, _, position) -> {
+                          // The previous batch is durable by now.
+                          transaction.update(
+                              "UPDATE hw_member SET reconcile_seq = ? WHERE number = ?",
+                              comparedSeq,
+                              member.number());
+                          if (uploads) {
+                            parts.uploader().upload(transaction, member, position, batch);
+                          } else if (member.mustUpload()) {
+                            parts.uploader().requireInDatabase(transaction, batch);
+                          }
+                          LocalCopyUpdate update = parts.updates().create(member);
+                          LocalCopyReleaser.compare(transaction, member, batch, update);
+                          return update;
+                        }))
         .notifyDispatch();
     hooks += batch.size();
     comparedSeq = reached;
@@ -180,7 +187,7 @@ final class StoreReconciler {
       while (rows.next()) {
         long seq = HookKeyCodec.seqOfHook(rows.key());
         bytes += add(batch, LocalHookReader.decode(seq, rows.value()));
-        if (batch.size() == MAX_ROWS || bytes >= DeliveryClaimer.MAX_BYTES) {
+        if (batch.size() >= batchSize.rows() || bytes >= batchSize.bytes()) {
           return seq;
         }
       }
@@ -203,8 +210,8 @@ final class StoreReconciler {
         long seq = HookKeyCodec.seqOfDelivery(rows.key());
         if (seq != previous
             && (read >= 100 * MAX_ROWS
-                || batch.size() == MAX_ROWS
-                || bytes >= DeliveryClaimer.MAX_BYTES)) {
+                || batch.size() >= batchSize.rows()
+                || bytes >= batchSize.bytes())) {
           return previous;
         }
         previous = seq;

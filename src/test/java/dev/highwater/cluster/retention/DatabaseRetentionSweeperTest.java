@@ -65,7 +65,6 @@ class DatabaseRetentionSweeperTest {
     deliveries("discarded", "y", DISCARDED, 90);
     deliveries("unarchived", "@archive", PENDING, 120);
     hooks("unmatched", 1, 10, "{}");
-    hooks("uploaded-without-deliveries", 1, 10, "{x}");
 
     assertThat(sweep()).containsExactly("dead", "recent", "unarchived", "waiting");
     assertThat(tables.number("SELECT count(*) FROM hw_delivery")).isEqualTo(8);
