@@ -2,7 +2,7 @@ package dev.highwater.boot;
 
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.Dispatcher;
-import dev.highwater.dispatch.RemovedSinkLookup;
+import dev.highwater.dispatch.ExplicitSinkRemovals;
 import dev.highwater.source.LiveMemberCount;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
@@ -17,14 +17,14 @@ final class DispatchLifecycle implements SmartLifecycle {
   static final int PHASE = DEFAULT_PHASE - 3072;
 
   private final Dispatcher dispatcher;
-  private final RemovedSinkLookup removed;
+  private final ExplicitSinkRemovals removed;
   private final DeliveryGate gate;
   private final LiveMemberCount members;
   private final Duration stopTimeout;
 
   DispatchLifecycle(
       Dispatcher dispatcher,
-      RemovedSinkLookup removed,
+      ExplicitSinkRemovals removed,
       DeliveryGate gate,
       LiveMemberCount members,
       Duration stopTimeout) {

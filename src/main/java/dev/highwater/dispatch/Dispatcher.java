@@ -132,7 +132,7 @@ public final class Dispatcher implements DurableMarkListener {
 
   /** Starts outside a cluster, with no explicitly removed sinks. */
   public void start() throws StoreException {
-    start(RemovedSinkLookup.NONE, DeliveryGate.OPEN, LiveMemberCount.ONE);
+    start(ExplicitSinkRemovals.NONE, DeliveryGate.OPEN, LiveMemberCount.ONE);
   }
 
   /**
@@ -143,7 +143,7 @@ public final class Dispatcher implements DurableMarkListener {
    * @throws IllegalArgumentException if a sink is misconfigured
    * @throws StoreException if the due rows cannot be read
    */
-  public void start(RemovedSinkLookup removed, DeliveryGate gate, LiveMemberCount members)
+  public void start(ExplicitSinkRemovals removed, DeliveryGate gate, LiveMemberCount members)
       throws StoreException {
     if (!started.compareAndSet(false, true)) {
       throw new IllegalStateException("the dispatcher was already started");
@@ -195,7 +195,7 @@ public final class Dispatcher implements DurableMarkListener {
     return rows.unused(used);
   }
 
-  private void open(List<SinksAwaitingInstall> prepared, RemovedSinkLookup removed)
+  private void open(List<SinksAwaitingInstall> prepared, ExplicitSinkRemovals removed)
       throws StoreException {
     // Listen first, so that rows the count does not see are not missed.
     lanes.listen();

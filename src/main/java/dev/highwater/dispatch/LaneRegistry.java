@@ -346,7 +346,7 @@ final class LaneRegistry {
 
   /** Dead-letters the orphaned rows of explicitly removed sinks, and warns about the rest. */
   synchronized void resolveOrphans(
-      Map<Integer, RegistryKeyCodec.SinkName> names, RemovedSinkLookup removed) {
+      Map<Integer, RegistryKeyCodec.SinkName> names, ExplicitSinkRemovals removed) {
     for (var entry : orphaned.entrySet()) {
       int id = entry.getKey();
       RegistryKeyCodec.SinkName name = names.get(id);

@@ -126,10 +126,10 @@ public final class DispatchRig implements AutoCloseable {
   }
 
   Dispatcher start() throws StoreException {
-    return start(RemovedSinkLookup.NONE);
+    return start(ExplicitSinkRemovals.NONE);
   }
 
-  Dispatcher start(RemovedSinkLookup removed) throws StoreException {
+  Dispatcher start(ExplicitSinkRemovals removed) throws StoreException {
     storeHandle = new RevocableStore(store);
     Dispatcher created = newDispatcher();
     dispatcher = created;

@@ -34,7 +34,7 @@ final class AttemptLauncher {
   private final AttemptConcurrencyLimiter budget;
   private final RoundRobinLaneQueue fairQueue;
   private final LaneScanner scans;
-  private final DeliveryLoader loader;
+  private final DueHookLoader loader;
   private final OrderRowReader orderReader;
   private final AttemptExecutor attempts;
   private final OutcomeClassifier classifier;
@@ -53,7 +53,7 @@ final class AttemptLauncher {
       AttemptConcurrencyLimiter budget,
       RoundRobinLaneQueue fairQueue,
       LaneScanner scans,
-      DeliveryLoader loader,
+      DueHookLoader loader,
       AttemptExecutor attempts,
       OutcomeClassifier classifier,
       OutcomeWriter outcomes,
@@ -81,7 +81,7 @@ final class AttemptLauncher {
     if (rows.isEmpty()) {
       return false;
     }
-    List<DeliveryLoader.Result> found;
+    List<DueHookLoader.Result> found;
     try {
       found = loader.read(rows);
       scans.readSucceeded();
@@ -105,7 +105,7 @@ final class AttemptLauncher {
       // The gate may open meanwhile, and no row may overtake one that it refused.
       if (sinkInstance == null || isChanging || refused.contains(lane)) {
         toRequeue.add(row);
-      } else if (!(found.get(i) instanceof DeliveryLoader.Result.Erased) && !gate.allows(row)) {
+      } else if (!(found.get(i) instanceof DueHookLoader.Result.Erased) && !gate.allows(row)) {
         refused.add(lane);
         toRequeue.add(row);
       } else if (!start(row, sinkInstance, found.get(i))) {
@@ -121,23 +121,23 @@ final class AttemptLauncher {
   }
 
   /** Returns false if the row must be put back. */
-  private boolean start(DueDelivery row, SinkInstance sinkInstance, DeliveryLoader.Result found) {
+  private boolean start(DueDelivery row, SinkInstance sinkInstance, DueHookLoader.Result found) {
     switch (found) {
-      case DeliveryLoader.Result.Loaded loaded -> {
+      case DueHookLoader.Result.Loaded loaded -> {
         if (!start(row, sinkInstance, loaded)) {
           return false;
         }
       }
-      case DeliveryLoader.Result.Corrupt unreadable -> {
+      case DueHookLoader.Result.Corrupt unreadable -> {
         log.error("Dead-lettering {} because its hook is corrupt: {}", row, unreadable.reason());
         settle(row, classifier.unreadable(unreadable.reason()));
       }
-      case DeliveryLoader.Result.Missing missing -> {
+      case DueHookLoader.Result.Missing missing -> {
         log.error("Dropping {} because its hook is missing", row);
         settle(row, new DeliveryStateChange.Lost());
       }
-      case DeliveryLoader.Result.Erased gone -> settle(row, new DeliveryStateChange.Erased());
-      case DeliveryLoader.Result.Failed failed -> {
+      case DueHookLoader.Result.Erased gone -> settle(row, new DeliveryStateChange.Erased());
+      case DueHookLoader.Result.Failed failed -> {
         log.error("Postponing {} because its hook could not be read", row, failed.cause());
         settle(row, classifier.postponed(row, UNREADABLE_WAIT));
       }
@@ -147,7 +147,7 @@ final class AttemptLauncher {
   }
 
   private boolean start(
-      DueDelivery row, SinkInstance sinkInstance, DeliveryLoader.Result.Loaded loaded) {
+      DueDelivery row, SinkInstance sinkInstance, DueHookLoader.Result.Loaded loaded) {
     long now = stamp.getAsLong();
     if (row.at() > now) {
       bringForward(row, now);
@@ -195,7 +195,7 @@ final class AttemptLauncher {
   }
 
   private @Nullable OrderingRowUpdate admit(
-      DueDelivery row, OrderRule.Keyed rule, DeliveryLoader.Result.Loaded loaded)
+      DueDelivery row, OrderRule.Keyed rule, DueHookLoader.Result.Loaded loaded)
       throws StoreException {
     DeliveryLane lane = row.lane();
     OrderKey key = rule.keyOf(loaded.hook().content());

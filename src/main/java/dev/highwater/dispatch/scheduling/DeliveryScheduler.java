@@ -90,7 +90,7 @@ public final class DeliveryScheduler {
     this.scans = new LaneScanner(queue, new DueRowReader(store, queue.marks(), queue.stamp()));
     this.attempts = new AttemptExecutor(limits.slots(), wallClock, observer, wake);
     this.classifier = new OutcomeClassifier(queue.stamp(), random);
-    var loader = new DeliveryLoader(store, queue.erasures());
+    var loader = new DueHookLoader(store, queue.erasures());
     this.outcomes =
         new OutcomeWriter(
             queue.writes(), queue.stamp(), counters, queue.erasures(), loader::erased);

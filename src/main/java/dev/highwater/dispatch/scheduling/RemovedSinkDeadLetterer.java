@@ -30,7 +30,7 @@ final class RemovedSinkDeadLetterer {
   private static final int MAX_UNWRITTEN = 512;
 
   private final LaneScanner scans;
-  private final DeliveryLoader loader;
+  private final DueHookLoader loader;
   private final OutcomeClassifier classifier;
   private final OutcomeWriter outcomes;
   private final ArrayDeque<DeliveryLane> lanes = new ArrayDeque<>();
@@ -38,7 +38,7 @@ final class RemovedSinkDeadLetterer {
 
   RemovedSinkDeadLetterer(
       LaneScanner scans,
-      DeliveryLoader loader,
+      DueHookLoader loader,
       OutcomeClassifier classifier,
       OutcomeWriter outcomes) {
     this.scans = scans;

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Loads the hooks and delivery state of due rows. A corrupt hook fails only its own delivery; an
  * unreadable store fails none.
  */
-final class DeliveryLoader {
-  private static final Logger log = LoggerFactory.getLogger(DeliveryLoader.class);
+final class DueHookLoader {
+  private static final Logger log = LoggerFactory.getLogger(DueHookLoader.class);
 
   /** The result for one row. */
   sealed interface Result {
@@ -57,7 +57,7 @@ final class DeliveryLoader {
   private final Store store;
   private final ErasureDispatchLock erasures;
 
-  DeliveryLoader(Store store, ErasureDispatchLock erasures) {
+  DueHookLoader(Store store, ErasureDispatchLock erasures) {
     this.store = store;
     this.erasures = erasures;
   }
@@ -85,7 +85,7 @@ final class DeliveryLoader {
    */
   List<Optional<Delivery>> deliveries(List<DueDelivery> rows) throws StoreException {
     recordErasureCount(rows);
-    List<byte[]> keys = rows.stream().map(DeliveryLoader::deliveryKey).toList();
+    List<byte[]> keys = rows.stream().map(DueHookLoader::deliveryKey).toList();
     try (var lease = store.lease()) {
       var deliveries = lease.multiGet(ColumnFamily.DELIVERIES, keys);
       List<Optional<Delivery>> found = new ArrayList<>(rows.size());
@@ -119,9 +119,9 @@ final class DeliveryLoader {
         matching(
             stale,
             ColumnFamily.DELIVERIES,
-            DeliveryLoader::deliveryKey,
+            DueHookLoader::deliveryKey,
             DeliveryCodec::isHandedOver);
-    gone.addAll(matching(stale, ColumnFamily.INDEX, DeliveryLoader::hookKey, Objects::isNull));
+    gone.addAll(matching(stale, ColumnFamily.INDEX, DueHookLoader::hookKey, Objects::isNull));
     return gone;
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Pending deliveries of removed sinks. */
-class RemovedSinkLookupTest {
+class ExplicitSinkRemovalsTest {
   private static final String REMOVED = "the sink was removed from its source";
   private static final SourceRef SHOP = SourceRef.of("shop");
 

@@ -7,8 +7,8 @@ import dev.highwater.hook.SourceRef;
  * Deliveries for other unconfigured sinks are kept.
  */
 @FunctionalInterface
-public interface RemovedSinkLookup {
-  RemovedSinkLookup NONE = (source, sink) -> false;
+public interface ExplicitSinkRemovals {
+  ExplicitSinkRemovals NONE = (source, sink) -> false;
 
   /** Whether the sink was explicitly removed, not just omitted from the configuration. */
   boolean contains(SourceRef source, String sink);
