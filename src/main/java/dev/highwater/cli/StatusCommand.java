@@ -41,6 +41,8 @@ final class StatusCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     JsonNode queue = node.get("/api/v1/queue");
     boolean accepting = queue.path("accepting").asBoolean();
+    JsonNode cluster = node.get("/api/v1/node").has("member") ? node.get("/api/v1/cluster") : null;
+    boolean outage = cluster != null && !cluster.path("connected").asBoolean();
     if (queue.path("fenced").asBoolean()) {
       out.println(
           "Fenced since "
@@ -52,19 +54,23 @@ final class StatusCommand implements Callable<Integer> {
       out.println(
           "Draining since "
               + queue.path("drainingSince").asString()
-              + ": rejecting hooks and delivering the backlog. Cancel with `drain --take-back`.");
+              + ": rejecting hooks and "
+              + (cluster == null ? "delivering" : "handing over")
+              + " the backlog. Cancel with `drain --take-back`.");
+    } else if (accepting && outage) {
+      out.println("Rejecting hooks with 503, except for sources with on-outage: local.");
     } else {
       out.println(accepting ? "Accepting hooks." : "Rejecting hooks with 503.");
     }
     out.println("Hooks being received or written: " + queue.path("waitingRecords").asLong());
     out.println();
-    if (node.get("/api/v1/node").has("member")) {
-      new ClusterStatusPrinter(out, clock.instant()).print(node.get("/api/v1/cluster"));
+    if (cluster != null) {
+      new ClusterStatusPrinter(out, clock.instant()).print(cluster);
     }
     List<JsonNode> sinks = sinks();
     TextTable.print(out, COLUMNS, sinks.stream().map(this::row).toList());
     printReplayHints(out, sinks);
-    return accepting ? 0 : 1;
+    return accepting && !outage ? 0 : 1;
   }
 
   private List<JsonNode> sinks() {

@@ -68,7 +68,7 @@ final class ClusterClosure {
             });
     if (!undrained.isEmpty()) {
       log.warn(
-          "Nodes {} stopped without a drain; hooks they had not uploaded stay in their stores",
+          "Former members {} were not drained; hooks they had not uploaded stay in their stores",
           undrained);
     }
   }

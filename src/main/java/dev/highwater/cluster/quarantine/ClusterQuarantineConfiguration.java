@@ -130,7 +130,7 @@ class ClusterQuarantineConfiguration {
           try (StoreLease lease = store.lease()) {
             row = names.rowOf(lease, hook.content(), hook.sinkIds());
           }
-          return hooks.insertUnowned(transaction, row, hook.replay(), archive.to() != null);
+          return hooks.insertUnowned(transaction, row, hook.replay(), !archive.to().isEmpty());
         });
   }
 }
