@@ -37,6 +37,20 @@ CREATE TABLE hw_member (
   revoked_by text
 ) WITH (fillfactor = 10);
 
+-- Starts every transaction of a member: locks its row and advances it by compare-and-set.
+CREATE OR REPLACE FUNCTION hw_advance(
+  member integer, known_incarnation uuid, known_epoch uuid, known_position bigint, known_heartbeat bigint,
+  next_position bigint, durable bigint) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  UPDATE hw_member
+  SET position = next_position, durable_position = durable, heartbeat = heartbeat + 1, seen_at = hw_now()
+  WHERE number = member AND incarnation = known_incarnation AND position = known_position
+    AND heartbeat = known_heartbeat AND (SELECT epoch FROM hw_cluster WHERE singleton) = known_epoch;
+  IF NOT FOUND THEN
+    RAISE 'member % must join again', member USING ERRCODE = 'HW001';
+  END IF;
+END $$;
+
 -- The hooks of each position that its member has not yet reported as durable.
 CREATE TABLE hw_journal (
   member integer NOT NULL,

@@ -193,6 +193,10 @@ public final class TcpProxy implements AutoCloseable {
           byte[] body = new byte[in.readInt() - 4];
           in.readFully(body);
           started = started || body[1] == 3;
+          if (type == 'B' && !armed.isEmpty()) {
+            // Statements sent together with a commit must arrive even if it is held.
+            out.flush();
+          }
           inspect(type, body);
           if (!isDropping()) {
             if (type != 0) {

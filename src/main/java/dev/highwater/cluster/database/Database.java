@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
 
 /**
  * Runs transactions on the cluster's database. Thread-safe.
@@ -41,7 +43,6 @@ public final class Database implements AutoCloseable {
     // Queue tables change size faster than their statistics, and a plan that scans is then kept.
     settings =
         """
-        SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
         SELECT set_config('statement_timeout', '%1$d', true), set_config('lock_timeout', '%2$d', true),
           set_config('idle_in_transaction_session_timeout', '%1$d', true),
           set_config('synchronous_commit', 'on', true), set_config('application_name', '%3$s', true),
@@ -85,13 +86,17 @@ public final class Database implements AutoCloseable {
     boolean committing = false;
     try (Connection connection = borrowed) {
       var transaction = new Transaction(connection);
-      transaction.prepend(settings);
+      transaction.defer("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+      transaction.defer(settings);
       T result = work.run(transaction);
       committing = true;
+      if (transaction.hasDeferred()) {
+        requireNoWarning(transaction.commit());
+      }
       commit(connection);
       return result;
     } catch (SQLException e) {
-      var failure = new DatabaseException(e, committing);
+      var failure = new DatabaseException(e, committing && !wasRejected(e));
       if (failure.isServerLost()) {
         // Otherwise each idle connection would cost a timeout, or stay with a former primary.
         pool.evictAll();
@@ -103,7 +108,19 @@ public final class Database implements AutoCloseable {
   static void commit(Connection connection) throws SQLException {
     connection.clearWarnings();
     connection.commit();
-    SQLWarning warning = connection.getWarnings();
+    requireNoWarning(connection.getWarnings());
+  }
+
+  /** An error that leaves the session alive has aborted the transaction. */
+  private static boolean wasRejected(SQLException failure) {
+    var message = failure instanceof PSQLException server ? server.getServerErrorMessage() : null;
+    // Except for a pooler that lost its server, or a cancellation that arrived after the commit.
+    return message != null
+        && "ERROR".equals(message.getSeverity())
+        && !String.valueOf(message.getSQLState()).matches("(08|57).*");
+  }
+
+  private static void requireNoWarning(@Nullable SQLWarning warning) throws SQLException {
     if (warning != null) {
       // A cancelled wait for the synchronous standby succeeds with only a warning.
       throw new SQLException(warning.getMessage(), DatabaseException.CANCELLED, warning);

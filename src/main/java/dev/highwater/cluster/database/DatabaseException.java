@@ -47,6 +47,11 @@ public final class DatabaseException extends StoreException {
     return Stream.of("08", "57P", "25006").anyMatch(sqlState::startsWith);
   }
 
+  /** Whether {@code hw_advance} found another incarnation, position or epoch. */
+  public boolean isStaleMembership() {
+    return sqlState.equals("HW001");
+  }
+
   /** Whether the tables are gone, as in an emptied database. */
   public boolean isSchemaMissing() {
     return sqlState.equals("42P01") || sqlState.equals("42883");

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,8 @@ import org.postgresql.PGConnection;
  */
 public final class Transaction {
   private final Connection connection;
-  private String prefix = "";
+  private final List<String> deferred = new ArrayList<>();
+  private final List<@Nullable Object> deferredParameters = new ArrayList<>();
 
   /** Reads the current row. */
   @FunctionalInterface
@@ -34,27 +36,59 @@ public final class Transaction {
   }
 
   /**
-   * Sends these statements ahead of the next one, in the same round trip. They take no parameters.
+   * Queues one statement, without a semicolon, to share the round trip of the next one or of the
+   * commit. That call throws if it fails.
    */
-  void prepend(String statements) {
-    prefix = statements + ";\n";
+  public void defer(String sql, @Nullable Object... parameters) {
+    deferred.add(sql);
+    for (Object parameter : parameters) {
+      deferredParameters.add(parameter);
+    }
+  }
+
+  /** Runs the deferred statements now. */
+  public void flush() throws SQLException {
+    if (!deferred.isEmpty()) {
+      update(deferred.removeLast());
+    }
+  }
+
+  /** Commits together with the deferred statements, and returns the server's warning, if any. */
+  @Nullable SQLWarning commit() throws SQLException {
+    try (PreparedStatement statement = prepare("COMMIT")) {
+      execute(statement);
+      return statement.getWarnings();
+    }
+  }
+
+  boolean hasDeferred() {
+    return !deferred.isEmpty();
+  }
+
+  private PreparedStatement prepare(String sql) throws SQLException {
+    deferred.add(sql);
+    return connection.prepareStatement(String.join(";", deferred));
   }
 
   /** Leaves the statement at the result of the caller's SQL. */
-  private void execute(PreparedStatement statement, @Nullable Object[] parameters)
+  private void execute(PreparedStatement statement, @Nullable Object... parameters)
       throws SQLException {
-    long skipped = prefix.chars().filter(c -> c == ';').count();
-    prefix = "";
-    bind(statement, parameters);
+    int skipped = deferred.size() - 1;
+    for (Object parameter : parameters) {
+      deferredParameters.add(parameter);
+    }
+    bind(statement, deferredParameters.toArray());
+    deferred.clear();
+    deferredParameters.clear();
     statement.execute();
-    for (long i = 0; i < skipped; i++) {
+    for (int i = 0; i < skipped; i++) {
       statement.getMoreResults();
     }
   }
 
   /** Returns the number of rows changed. */
   public int update(String sql, @Nullable Object... parameters) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(prefix + sql)) {
+    try (PreparedStatement statement = prepare(sql)) {
       execute(statement, parameters);
       return statement.getUpdateCount();
     }
@@ -62,7 +96,7 @@ public final class Transaction {
 
   public <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... parameters)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(prefix + sql)) {
+    try (PreparedStatement statement = prepare(sql)) {
       execute(statement, parameters);
       try (ResultSet rows = statement.getResultSet()) {
         List<T> result = new ArrayList<>();

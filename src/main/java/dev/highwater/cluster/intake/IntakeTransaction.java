@@ -79,7 +79,12 @@ final class IntakeTransaction implements MemberSession.Work<LocalCopyUpdate> {
   @Override
   public LocalCopyUpdate run(Transaction transaction, Membership member, long position)
       throws SQLException {
+    // Planning would cost more than running these statements.
+    transaction.defer("SET LOCAL plan_cache_mode = force_generic_plan");
     storedAs.putAll(DedupeKeyTable.claim(transaction, keys, keysSingly));
+    // The insert travels with the commit. A dead connection must show before that, while 503 is
+    // true.
+    transaction.flush();
     Set<HookId> present = parts.table().lockExisting(transaction, repeated);
     present.forEach(id -> storedAs.put(id, id));
     Set<HookId> originals = new HashSet<>(storedAs.values());

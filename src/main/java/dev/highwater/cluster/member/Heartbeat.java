@@ -38,6 +38,7 @@ public final class Heartbeat {
   private final ClusterDeliveryGate gate;
   private final String name;
   private final Duration takeoverAfter;
+  private final Duration statementTimeout;
   private final long intervalNanos;
 
   /** When each heartbeat was first seen. */
@@ -59,6 +60,7 @@ public final class Heartbeat {
     this.gate = gate;
     this.name = properties.nodeName();
     this.takeoverAfter = properties.takeoverAfter();
+    this.statementTimeout = properties.statementTimeout();
     this.intervalNanos = Math.min(takeoverAfter.toNanos() / 6, TimeUnit.SECONDS.toNanos(1));
     this.attemptedAt = System.nanoTime() - intervalNanos;
   }
@@ -141,7 +143,7 @@ public final class Heartbeat {
           AND wait_event_type = 'Client' AND xact_start IS NOT NULL
           AND state_change < now() - ? * interval '1 millisecond'""",
                 Database.TRANSACTION_NAME,
-                takeoverAfter.toMillis() / 2));
+                statementTimeout.toMillis()));
   }
 
   private void revoke(Peer peer, long silentMillis) throws StoreException {

@@ -15,9 +15,7 @@ import dev.highwater.store.codec.MemberValue;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -82,6 +80,9 @@ public final class MemberSession {
 
   /** Guarded by the lock. */
   private UUID unusedId = UUID.randomUUID();
+
+  /** As of the last heartbeat. Guarded by the lock. */
+  private long databaseTime;
 
   private final AtomicLong durablePosition = new AtomicLong();
   private volatile long publishedPosition;
@@ -206,19 +207,21 @@ public final class MemberSession {
         throw unavailable();
       }
       long position = last.stored().position() + 1;
-      Map.Entry<Long, W> result =
-          checked(last, position, transaction -> work.run(transaction, member, position));
+      W result = checked(last, position, transaction -> work.run(transaction, member, position));
       if (endsReconciling) {
         reconciled = true;
       }
       var stored =
           reconciled
-              ? new MemberValue(member.id(), position, member.epoch(), result.getKey())
+              ? new MemberValue(
+                  member.id(),
+                  position,
+                  member.epoch(),
+                  Math.max(databaseTime, last.stored().contactAt()))
               : new MemberValue(
                   member.id(), position, last.stored().epoch(), last.stored().contactAt());
       confirmed = new Confirmed(member, stored, last.heartbeat() + 1);
-      return new Committed<>(
-          result.getValue(), submit(new MemberPositionWrite(stored, false, result.getValue())));
+      return new Committed<>(result, submit(new MemberPositionWrite(stored, false, result)));
     } finally {
       lock.unlock();
     }
@@ -230,14 +233,17 @@ public final class MemberSession {
     try {
       Confirmed last = ensureJoined();
       long durable = durablePosition.get();
-      checked(
-          last,
-          last.stored().position(),
-          transaction ->
-              transaction.update(
-                  "DELETE FROM hw_journal WHERE member = ? AND position <= ?",
-                  last.membership().number(),
-                  durable));
+      databaseTime =
+          checked(
+              last,
+              last.stored().position(),
+              transaction -> {
+                transaction.defer(
+                    "DELETE FROM hw_journal WHERE member = ? AND position <= ?",
+                    last.membership().number(),
+                    durable);
+                return transaction.query("SELECT hw_now()", row -> row.getLong(1)).getFirst();
+              });
       confirmed = new Confirmed(last.membership(), last.stored(), last.heartbeat() + 1);
       return last.membership();
     } finally {
@@ -257,41 +263,34 @@ public final class MemberSession {
     }
   }
 
-  /** Returns the database's time with the work's result. */
-  private <T> Map.Entry<Long, T> checked(Confirmed last, long position, Database.Work<T> work)
+  private <T> T checked(Confirmed last, long position, Database.Work<T> work)
       throws StoreException {
     Membership member = last.membership();
     long durable = durablePosition.get();
     long began = System.nanoTime();
     try {
-      Map.Entry<Long, T> result =
+      T result =
           database.reservedTransaction(
               transaction -> {
-                Optional<Long> now =
-                    transaction.first(
-                        """
-            UPDATE hw_member SET position = ?, durable_position = ?, heartbeat = heartbeat + 1, seen_at = hw_now()
-            WHERE number = ? AND incarnation = ? AND position = ? AND heartbeat = ?
-              AND (SELECT epoch FROM hw_cluster) = ?
-            RETURNING seen_at""",
-                        row -> row.getLong(1),
-                        position,
-                        durable,
-                        member.number(),
-                        member.incarnation(),
-                        last.stored().position(),
-                        last.heartbeat(),
-                        member.epoch());
-                if (now.isEmpty()) {
-                  joined = false;
-                  throw unavailable();
-                }
-                return Map.entry(now.get(), work.run(transaction));
+                transaction.defer(
+                    "SELECT hw_advance(?, ?, ?, ?, ?, ?, ?)",
+                    member.number(),
+                    member.incarnation(),
+                    member.epoch(),
+                    last.stored().position(),
+                    last.heartbeat(),
+                    position,
+                    durable);
+                return work.run(transaction);
               });
       publishedPosition = durable;
       gate.membershipConfirmed(began);
       return result;
     } catch (DatabaseException e) {
+      if (e.isStaleMembership()) {
+        joined = false;
+        throw unavailable();
+      }
       if (e.isOutcomeUnknown() || e.isUnreachable() || e.isSchemaMissing()) {
         joined = false;
       }

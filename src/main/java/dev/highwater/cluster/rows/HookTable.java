@@ -93,7 +93,7 @@ public final class HookTable {
       return;
     }
     // Names cannot contain commas.
-    transaction.update(
+    transaction.defer(
         """
         WITH p AS NOT MATERIALIZED (SELECT ?::integer AS member, ?::bigint AS position, ?::uuid[] AS ids),
         n AS (

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseTest {
   private final TestDatabase server = TestPostgres.newDatabase();
@@ -145,8 +146,9 @@ class DatabaseTest {
     }
   }
 
-  @Test
-  void cancelledWaitForTheSynchronousStandbyIsAnUnknownOutcome() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void cancelledWaitForTheSynchronousStandbyIsAnUnknownOutcome(boolean sentWithTheCommit) {
     try (var postgres =
             TestPostgres.startPrivate(
                 "synchronous_standby_names = absent",
@@ -158,7 +160,13 @@ class DatabaseTest {
           new FutureTask<>(
               () ->
                   database.transaction(
-                      transaction -> transaction.update("CREATE TABLE t AS SELECT 1")));
+                      transaction -> {
+                        transaction.defer("CREATE TABLE t AS SELECT 1");
+                        if (!sentWithTheCommit) {
+                          transaction.flush();
+                        }
+                        return true;
+                      }));
       Thread.startVirtualThread(commit);
 
       await()
