@@ -5,3 +5,6 @@ CREATE TABLE hw_closure (
   token uuid NOT NULL,
   node text NOT NULL
 );
+
+-- The member is from before a return to wal: local, whose deletions left no tombstones.
+ALTER TABLE hw_member ADD COLUMN before_reopening boolean NOT NULL DEFAULT false;

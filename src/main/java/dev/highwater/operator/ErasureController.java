@@ -55,8 +55,10 @@ final class ErasureController {
   @OpenApiName("hookErasure")
   @DeleteMapping("/{id}")
   ErasureResult eraseOne(@PathVariable HookId id) throws StoreException {
+    boolean mayBeOnlyOnPeer = erasure.mayBeOnlyOnPeer(id);
     ErasureResult erased = done(erasure.eraseById(id));
     if (erased.hooks() == 0
+        && !mayBeOnlyOnPeer
         && (erased.unconfirmedMembers() == null || erased.unconfirmedMembers().isEmpty())) {
       throw ApiException.notFound("There is no hook " + id + ".");
     }

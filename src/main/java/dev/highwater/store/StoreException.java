@@ -11,4 +11,9 @@ public class StoreException extends Exception {
   public StoreException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** Whether a cluster's database may have committed the operation all the same. */
+  public boolean isOutcomeUnknown() {
+    return false;
+  }
 }

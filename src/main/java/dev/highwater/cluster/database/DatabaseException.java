@@ -27,6 +27,7 @@ public final class DatabaseException extends StoreException {
   }
 
   /** Whether {@code COMMIT} may have been sent. Otherwise nothing changed. */
+  @Override
   public boolean isOutcomeUnknown() {
     return outcomeUnknown;
   }

@@ -78,6 +78,14 @@ record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
     if (parameters.remove("sslrootcert", "system")) {
       parameters.putIfAbsent("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
       parameters.putIfAbsent("sslmode", "verify-full");
+      if (!"verify-full".equalsIgnoreCase(parameters.get("sslmode"))) {
+        throw invalid("must have sslmode=verify-full with sslrootcert=system");
+      }
+    } else if (!jdbc
+        && !parameters.getOrDefault("sslrootcert", "").isEmpty()
+        && "require".equalsIgnoreCase(parameters.get("sslmode"))) {
+      // As libpq does. The driver would ignore the certificate.
+      parameters.put("sslmode", "verify-ca");
     }
     if (!parameters
         .getOrDefault("sslmode", "prefer")

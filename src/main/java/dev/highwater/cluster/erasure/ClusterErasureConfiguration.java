@@ -2,6 +2,7 @@ package dev.highwater.cluster.erasure;
 
 import dev.highwater.cluster.ConditionalOnCluster;
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.JoinCheck;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.PollingTask;
 import dev.highwater.cluster.rows.ErasureFilter;
@@ -56,11 +57,12 @@ class ClusterErasureConfiguration {
   @Bean
   @Primary
   ErasureService clusterErasureService(
+      Database database,
       MemberSession session,
       DatabaseHookEraser hooks,
       LocalCopyEraser copies,
       TombstoneSynchronizer tombstones) {
-    return new ClusterErasureService(session, hooks, copies, tombstones);
+    return new ClusterErasureService(database, session, hooks, copies, tombstones);
   }
 
   @Bean
@@ -72,5 +74,10 @@ class ClusterErasureConfiguration {
   @Bean
   PollingTask tombstoneExpiryTask(TombstoneSynchronizer tombstones) {
     return new PollingTask("tombstone-expiry", Duration.ofMinutes(10), tombstones::expire);
+  }
+
+  @Bean
+  JoinCheck erasedTenantJoinCheck(Store store) {
+    return new ErasedTenantJoinCheck(store);
   }
 }

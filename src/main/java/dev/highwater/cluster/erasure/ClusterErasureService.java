@@ -3,6 +3,7 @@ package dev.highwater.cluster.erasure;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.status.UnreplicatedHookQueries;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterErasureService implements ErasureService {
   private static final int MAX_BYTES_PER_CALL = 16 * 1024 * 1024;
 
+  private final Database database;
   private final MemberSession session;
   private final DatabaseHookEraser hooks;
   private final LocalCopyEraser copies;
@@ -46,14 +48,23 @@ final class ClusterErasureService implements ErasureService {
   private record Committed(int hooks, long number, boolean last) {}
 
   ClusterErasureService(
+      Database database,
       MemberSession session,
       DatabaseHookEraser hooks,
       LocalCopyEraser copies,
       TombstoneSynchronizer tombstones) {
+    this.database = database;
     this.session = session;
     this.hooks = hooks;
     this.copies = copies;
     this.tombstones = tombstones;
+  }
+
+  @Override
+  public boolean mayBeOnlyOnPeer(HookId id) throws StoreException {
+    session.require();
+    return database.transaction(
+        transaction -> UnreplicatedHookQueries.mayAwaitUpload(transaction, id));
   }
 
   @Override

@@ -36,6 +36,7 @@ final class ClusterClosure {
         database.transaction(
             transaction -> {
               requireKnownMember(transaction, self);
+              refuseFormerMember(transaction, self);
               return isClosedBy(transaction, token) ? List.<Peer>of() : peers(transaction, self);
             });
     watch(database, self, peers);
@@ -144,7 +145,7 @@ final class ClusterClosure {
           "node "
               + closure.get().getValue()
               + " has taken this cluster back to wal: local; start that node with wal: dual first,"
-              + " or use an empty database");
+              + " or use an empty database; if its store is lost, run DELETE FROM hw_closure");
     }
     return closure.isPresent();
   }
@@ -152,6 +153,7 @@ final class ClusterClosure {
   /** At a join: reopens the cluster for the store that closed it, and refuses any other. */
   static void reopen(Transaction transaction, StoredMembership stored)
       throws SQLException, StoreException {
+    refuseFormerMember(transaction, stored.member());
     if (!isClosedBy(transaction, stored.closureToken())) {
       return;
     }
@@ -160,10 +162,29 @@ final class ClusterClosure {
       transaction.update(
           """
   TRUNCATE hw_hook, hw_delivery, hw_dedupe_key, hw_journal, hw_notice, hw_lease, hw_quarantine,
-    hw_replay, hw_replay_hook, hw_replay_outcome, hw_audit, hw_audit_count""");
+    hw_replay, hw_replay_hook, hw_replay_outcome, hw_audit, hw_audit_count, hw_finished,
+    hw_retention_batch""");
+      transaction.update("UPDATE hw_retention SET bytes = 0");
+      transaction.update("UPDATE hw_member SET before_reopening = true");
       transaction.update(
           "UPDATE hw_member SET incarnation = NULL, revoked_at = hw_now() WHERE incarnation IS NOT NULL");
     }
     transaction.update("DELETE FROM hw_closure");
+  }
+
+  /**
+   * Such a store would take hooks that are not yet uploaded for purged, and bring back what was
+   * deleted with {@code wal: local}.
+   */
+  private static void refuseFormerMember(Transaction transaction, @Nullable MemberValue member)
+      throws SQLException, StoreException {
+    if (member != null
+        && transaction.exists(
+            "SELECT FROM hw_member WHERE id = ? AND before_reopening", member.id())) {
+      throw new StoreException(
+          "this store is from before the cluster returned to wal: local and may hold deleted data;"
+              + " use an empty data directory, or deliver what it holds with wal: local and"
+              + " highwater.cluster.force-leave");
+    }
   }
 }

@@ -14,8 +14,10 @@ import dev.highwater.hook.HookId;
 import dev.highwater.queue.rows.ConfiguredSinks;
 import dev.highwater.queue.rows.HookCopyIndex;
 import dev.highwater.queue.rows.HookRows;
+import dev.highwater.queue.rows.QuarantineRows;
 import dev.highwater.queue.rows.SinkIdTable;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
@@ -26,6 +28,9 @@ import dev.highwater.store.codec.DedupeValue;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MemberValue;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.QuarantineKeyCodec;
+import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import dev.highwater.store.codec.TombstoneCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -75,6 +80,7 @@ final class ClusterDataDownloader {
         next = read(this::nextHooks)) {
       storeHooks(next);
     }
+    removeReleasedEntries();
     downloadKeys();
     downloadAuditLog();
   }
@@ -192,6 +198,42 @@ final class ClusterDataDownloader {
       lease.write(batch);
     }
     return Objects.requireNonNull(allocation.ids().get(name));
+  }
+
+  /** A released quarantine entry was its hook's second copy until the download. */
+  private void removeReleasedEntries() throws StoreException {
+    byte[] from = HookKeyCodec.first(QuarantineKeyCodec.QUARANTINE);
+    byte[] end = HookKeyCodec.after(QuarantineKeyCodec.QUARANTINE);
+    List<QuarantineRow> page = new ArrayList<>();
+    do {
+      page.clear();
+      try (StoreLease lease = store.lease();
+          var rows = lease.scan(ColumnFamily.INDEX, from, end, Direction.FORWARD)) {
+        while (page.size() < MAX_SMALL_ROWS && rows.next()) {
+          from = HookKeyCodec.justAfter(rows.key());
+          page.add(QuarantineKeyCodec.indexRowOf(rows.key()));
+        }
+      }
+      for (QuarantineRow row : read(transaction -> releasedAmong(transaction, page))) {
+        QuarantineRows.removal(row).forEach(change -> HookRows.apply(rewriter.batch(), change));
+      }
+      rewriter.commit();
+    } while (page.size() == MAX_SMALL_ROWS);
+  }
+
+  /** Includes those that got their tombstone just before the member stopped. */
+  private static List<QuarantineRow> releasedAmong(
+      Transaction transaction, List<QuarantineRow> entries) throws SQLException {
+    return transaction.query(
+        """
+        SELECT place FROM unnest(?::uuid[], ?::bytea[]) WITH ORDINALITY AS n (entry, removed, place)
+        WHERE (SELECT released_as IS NOT NULL FROM hw_quarantine WHERE id = entry)
+          OR (SELECT true FROM hw_tombstone WHERE subject = removed LIMIT 1)""",
+        row -> entries.get(row.getInt(1) - 1),
+        entries.stream().map(QuarantineRow::id).toArray(HookId[]::new),
+        entries.stream()
+            .map(entry -> TombstoneCodec.key(new TombstoneCodec.RemovedEntry(entry.id())))
+            .toArray(byte[][]::new));
   }
 
   /** Keys can outlive their hooks. */

@@ -97,16 +97,11 @@ public final class QuarantineMirror implements ReplicatedState {
     caughtUp = member;
   }
 
-  /** Completes the mirror for a return to {@code wal: local}. Download the hooks first. */
+  /** Completes the mirror for a return to {@code wal: local}. */
   public synchronized void downloadAll(Membership member) throws StoreException {
     boolean more;
     do {
       more = download(member);
-    } while (more);
-    // Removes the released entries whose hooks are here now.
-    releaseCursor = 0;
-    do {
-      more = database.transaction(transaction -> removeReleased(transaction, true));
     } while (more);
     tombstones.catchUp(member);
   }
@@ -130,9 +125,7 @@ public final class QuarantineMirror implements ReplicatedState {
               return commits.isBehind(transaction, member)
                   || QuarantineTable.lastSeq(transaction) > copiedSeq;
             });
-    boolean released =
-        quota.usage().rows() > 0
-            && database.transaction(transaction -> removeReleased(transaction, false));
+    boolean released = quota.usage().rows() > 0 && database.transaction(this::removeReleased);
     return ((changed || losses != commits.losses()) && download(member)) || released;
   }
 
@@ -189,32 +182,42 @@ public final class QuarantineMirror implements ReplicatedState {
   }
 
   /**
-   * A released entry is its hook's second copy until a node has fsynced the hook. Checks one page
-   * and returns whether another follows.
-   *
-   * @param downloaded whether this node is known to have all hooks
+   * A released entry is its hook's second copy until every open delivery is fsynced. Checks one
+   * page and returns whether another follows.
    */
-  private boolean removeReleased(Transaction transaction, boolean downloaded) throws SQLException {
+  private boolean removeReleased(Transaction transaction) throws SQLException {
     List<QuarantineRow> page =
         QuarantineTable.rows(
             transaction,
             "released_as IS NOT NULL AND seq > ? ORDER BY seq LIMIT ?",
             releaseCursor,
             QuarantineTable.PAGE_SIZE);
-    if (!page.isEmpty()) {
+    // A member that is reconciling may still upload the hook or its deliveries.
+    if (!page.isEmpty()
+        && !transaction.exists(
+            "SELECT FROM hw_member WHERE incarnation IS NOT NULL AND reconcile_seq IS NOT NULL")) {
+      Object ids = page.stream().map(QuarantineRow::id).toArray(HookId[]::new);
+      // After the database lost a release, nobody uploads the deliveries that no node had claimed.
+      transaction.update(
+          """
+          INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink)
+          SELECT id, seq, body_bytes, hw_now(), path
+          FROM (SELECT id, seq, body_bytes, tenant, source, sinks FROM hw_hook WHERE id = ANY (?) FOR KEY SHARE) h,
+            unnest(sinks) AS name, concat_ws('/', tenant, source, name) AS path
+          WHERE NOT EXISTS (SELECT FROM hw_delivery WHERE hook_id = h.id AND sink = path COLLATE "C")
+          ON CONFLICT DO NOTHING""",
+          ids);
       TombstoneTable.lockLog(transaction);
       QuarantineTable.remove(
           transaction,
-          downloaded
-              ? page
-              : QuarantineTable.rows(
-                  transaction,
-                  """
+          QuarantineTable.rows(
+              transaction,
+              """
           id = ANY (?) AND coalesce((
-            SELECT bool_or(m.number IS NOT NULL) FROM hw_delivery d LEFT JOIN hw_member m
+            SELECT bool_and(m.number IS NOT NULL) FROM hw_delivery d LEFT JOIN hw_member m
               ON m.number = d.owner AND m.incarnation IS NOT NULL AND d.position <= m.durable_position
             WHERE d.hook_id = q.released_as AND d.state < 2), true)""",
-                  (Object) page.stream().map(QuarantineRow::id).toArray(HookId[]::new)));
+              ids));
     }
     releaseCursor = page.size() == QuarantineTable.PAGE_SIZE ? page.getLast().seq() : 0;
     return releaseCursor != 0;

@@ -2,6 +2,7 @@ package dev.highwater.cluster.quarantine;
 
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.erasure.LocalCopyEraser;
+import dev.highwater.cluster.erasure.TombstoneTable;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.QuarantineEntry;
@@ -100,22 +101,29 @@ final class QuarantineUploader {
         QuarantineTable.rows(transaction, "id = ANY (?)", ids).stream()
             .map(QuarantineRow::id)
             .collect(Collectors.toSet());
-    List<QuarantineRow> released = new ArrayList<>();
+    List<HookId> released = new ArrayList<>();
     List<QuarantineEntry> missing = new ArrayList<>();
     List<HookId> forgotten = new ArrayList<>();
     for (LocalQuarantineStore.Copy copy : copies) {
       HookId id = copy.row().id();
       if (copy.released()) {
-        released.add(copy.row());
-      } else if (!present.contains(id) && stale && copy.replicated()) {
+        released.add(id);
+      }
+      if (!present.contains(id) && stale && copy.replicated()) {
         forgotten.add(id);
       } else if (!present.contains(id)) {
         read(id).ifPresent(missing::add);
       }
     }
-    QuarantineTable.remove(transaction, released);
     if (!missing.isEmpty()) {
       table.insert(transaction, missing);
+    }
+    if (!released.isEmpty()) {
+      // This node may hold only some of the deliveries, so the mirror decides when the entry goes.
+      TombstoneTable.lockLog(transaction);
+      transaction.update(
+          "UPDATE hw_quarantine SET released_as = id WHERE id = ANY (?) AND released_as IS NULL",
+          (Object) released.toArray(HookId[]::new));
     }
     return forgotten;
   }

@@ -5,6 +5,7 @@ import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.status.UnreplicatedHookQueries;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.ingest.claim.ClaimCheckHookLookup;
@@ -71,17 +72,13 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
 
   private Optional<Hook.Content> read(Transaction tx, HookId id)
       throws SQLException, StoreException {
-    boolean uploading =
-        tx.exists(
-            """
-            SELECT FROM hw_member m, hw_cluster c WHERE m.incarnation IS NOT NULL
-              AND (m.reconcile_seq IS NOT NULL OR m.reconcile_epoch IS DISTINCT FROM c.epoch)""");
+    boolean uploading = UnreplicatedHookQueries.mayAwaitUpload(tx, id);
     Optional<Hook.Content> hook =
         tx.first(
             "SELECT content FROM hw_hook WHERE id = ?", row -> hooks.decode(row.getBytes(1)), id);
     if (hook.isEmpty() && uploading) {
       // A consumer does not retry a claim that is reported as gone.
-      throw new StoreUnavailableException("a member is still uploading its hooks");
+      throw new StoreUnavailableException("a member may still upload this hook");
     }
     return hook;
   }

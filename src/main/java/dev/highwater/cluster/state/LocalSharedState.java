@@ -10,6 +10,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreLease;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.RegistryKeyCodec;
 import dev.highwater.store.codec.SharedStateKey;
 import dev.highwater.store.codec.SharedStateVersion;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -137,7 +138,15 @@ final class LocalSharedState {
     var base =
         new SharedStateVersion(
             generationOf(view, item.key()), known == null ? 0 : known.number(), item.revision());
-    return new SharedStateUploadBatch(new SharedStateEntry(item.key(), base, item.value()), true);
+    boolean ofUnsharedSource =
+        item.key().kind().equals(CatchUrlMapper.KIND)
+            && versionOf(view, StoredSourceMapper.keyOf(item.key().scope())) == null
+            && view.get(
+                    ColumnFamily.DEFAULT,
+                    RegistryKeyCodec.storedSource(SharedStateMapper.sourceOf(item.key())))
+                != null;
+    return new SharedStateUploadBatch(
+        new SharedStateEntry(item.key(), base, item.value()), true, ofUnsharedSource);
   }
 
   private <E extends Exception> void scan(byte[] prefix, UploadReader reader, Uploader<E> uploader)

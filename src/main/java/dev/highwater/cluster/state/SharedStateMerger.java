@@ -66,12 +66,22 @@ final class SharedStateMerger {
       table.write(
           transaction,
           entry.key(),
-          version.generation(),
+          upload.ofUnsharedSource()
+              ? liveSourceGeneration(transaction, entry.key())
+              : version.generation(),
           renumber ? number : version.revision(),
           entry.value());
     } else {
       table.restore(transaction, entry);
     }
+  }
+
+  /** The join found the two sources equal, so earlier deletions do not concern this URL. */
+  private long liveSourceGeneration(Transaction transaction, SharedStateKey url)
+      throws SQLException {
+    SharedStateKey key = StoredSourceMapper.keyOf(url.scope());
+    SharedStateVersion source = table.versions(transaction, List.of(key)).get(key);
+    return source == null || source.isTombstone() ? 0 : source.generation();
   }
 
   private static boolean isCatchUrlIdTaken(Transaction transaction, SharedStateEntry entry)

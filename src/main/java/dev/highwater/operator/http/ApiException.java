@@ -45,13 +45,17 @@ public final class ApiException extends RuntimeException {
   /** The write path rejected the change and nothing was stored, unless the outcome is unknown. */
   public static ApiException refused(IntakeResult.Refused refusal, String detail) {
     if (refusal.code() == IngestErrorCode.OUTCOME_UNKNOWN) {
-      return new ApiException(
-          HttpStatus.GATEWAY_TIMEOUT,
-          refusal.code().code(),
-          "The change may have been stored; check before you repeat it.");
+      return outcomeUnknown();
     }
     return new ApiException(
         HttpStatus.SERVICE_UNAVAILABLE, refusal.code().code(), detail, refusal.retryAfter());
+  }
+
+  static ApiException outcomeUnknown() {
+    return new ApiException(
+        HttpStatus.GATEWAY_TIMEOUT,
+        IngestErrorCode.OUTCOME_UNKNOWN.code(),
+        "The change may have been stored; check before you repeat it.");
   }
 
   /** A transient failure, which must not be reported as an empty result. */

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
@@ -45,9 +46,15 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
         problem.retryAfter());
   }
 
-  /** Reports corruption as 500, naming the row, and other store failures as 503. */
+  /**
+   * Reports corruption as 500, naming the row, a change that may be committed as 504, and other
+   * store failures as 503.
+   */
   @ExceptionHandler
-  ResponseEntity<Object> storeFailed(StoreException e) {
+  ResponseEntity<Object> storeFailed(StoreException e, HttpMethod method) {
+    if (e.isOutcomeUnknown() && !method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
+      return problem(ApiException.outcomeUnknown());
+    }
     if (e.getCause() instanceof UnreadableValueException) {
       log.warn("Operator API request read corrupt data: {}", e.getMessage());
       return response(

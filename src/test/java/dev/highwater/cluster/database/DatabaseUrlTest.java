@@ -18,6 +18,8 @@ class DatabaseUrlTest {
         "postgres://me%40org:a+b%2F:@#@db/ | db:5432 | {password=a+b/:@#, user=me@org}",
         "jdbc:postgresql://db/?user=me@org&password=a+b | db:5432 | {password=a b, user=me@org}",
         "postgres://db?sslmode=require&channel_binding=require | db:5432 | {channelBinding=require, sslmode=require}",
+        "postgres://db?sslmode=require&sslrootcert=ca | db:5432 | {sslmode=verify-ca, sslrootcert=ca}",
+        "jdbc:postgresql://db?sslmode=require&sslrootcert=ca | db:5432 | {sslmode=require, sslrootcert=ca}",
         "postgres://db?sslrootcert=system | db:5432 | {sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory, sslmode=verify-full}"
       })
   void acceptsUrlsAsPasted(String text, String hosts, String parameters) {
@@ -29,12 +31,16 @@ class DatabaseUrlTest {
 
   @ParameterizedTest
   @CsvSource({
-    "mysql://me:hunter@db/x, must be like", "host=db password=hunter, must be like",
-        "postgres:///x, must be like",
-    "postgres://me:1/hunter@db/x, must be like", "postgres://me:hunter@db:99999/x, 65535",
-        "postgres://me:%hunter@db/x, %25",
+    "mysql://me:hunter@db/x, must be like",
+    "host=db password=hunter, must be like",
+    "postgres:///x, must be like",
+    "postgres://me:1/hunter@db/x, must be like",
+    "postgres://me:hunter@db:99999/x, 65535",
+    "postgres://me:%hunter@db/x, %25",
     "postgres://db/x?password=a&hunter, does not know",
-        "postgres://db/x?ssl_mode=require, ssl_mode", "postgres://db/x?sslmode=yes, verify-full"
+    "postgres://db/x?ssl_mode=require, ssl_mode",
+    "postgres://db/x?sslmode=yes, verify-full",
+    "postgres://db?sslrootcert=system&sslmode=require, sslmode=verify-full"
   })
   void refusesWithoutQuotingThePassword(String text, String reason) {
     assertThatThrownBy(() -> DatabaseUrl.parse(text))

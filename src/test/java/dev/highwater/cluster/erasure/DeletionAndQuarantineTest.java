@@ -3,10 +3,12 @@ package dev.highwater.cluster.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
+import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.quarantine.QuarantineMirror;
 import dev.highwater.hook.HookId;
@@ -40,6 +42,7 @@ class DeletionAndQuarantineTest {
   private static TestCluster cluster;
   private static TestNode a;
   private static TestNode b;
+  private static Throwable joinRefusal;
   private static String quarantinedBeforeJoining;
   private static List<String> erasedBeforeJoining;
 
@@ -82,8 +85,24 @@ class DeletionAndQuarantineTest {
         Stream.of("github", "stripe")
             .map(source -> erase(a, "?tenant=default&key=alone&source=" + source).toString())
             .toList();
+    checkJoiningAfterATenantErasure();
     a.set("highwater.wal=dual").restart();
-    b.start();
+  }
+
+  private static void checkJoiningAfterATenantErasure() {
+    String id = a.send("acme/acme", "{}");
+    erase(b.start(), "?tenant=acme");
+    var check = new ErasedTenantJoinCheck(a.bean(Store.class));
+    joinRefusal =
+        catchThrowable(
+            () ->
+                b.bean(Database.class)
+                    .transaction(
+                        transaction -> {
+                          check.check(transaction);
+                          return true;
+                        }));
+    erase(a, "/" + id);
   }
 
   @AfterAll
@@ -117,6 +136,49 @@ class DeletionAndQuarantineTest {
         a,
         "?seq=" + cluster.database().number("SELECT seq FROM hw_hook WHERE id = ?::uuid", again));
     awaitErased(again);
+  }
+
+  @Test
+  void aStoreWithHooksOfAnErasedTenantCannotJoin() {
+    assertThat(joinRefusal).hasMessageContaining("has erased tenant acme");
+  }
+
+  @Test
+  void aReleasedEntryStaysUntilEveryDeliveryIsFsynced() throws Exception {
+    String entry = a.send("github", "two sinks");
+    await().until(() -> holds(a, entry));
+    // As after a lost release: one delivery is fsynced, and no node had claimed the other.
+    cluster
+        .database()
+        .execute(
+            """
+            WITH entry AS (UPDATE hw_quarantine SET released_as = id WHERE id = ?::uuid RETURNING id),
+            hook AS (
+              INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
+              SELECT id, hw_now(), 0, 0, 1, 'default', 'github', '{out,unclaimed}', 'x' FROM entry)
+            INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink, owner)
+            SELECT entry.id, 0, 1, 0, 'default/github/out', number FROM entry, hw_member WHERE name = 'a'""",
+            entry);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        cluster
+                            .database()
+                            .strings("SELECT sink FROM hw_delivery WHERE hook_id = ?::uuid", entry))
+                    .contains("default/github/unclaimed"));
+    assertThat(rows("hw_quarantine", entry)).isOne();
+    erase(a, "/" + entry);
+    awaitRemoved(entry);
+  }
+
+  @Test
+  void aRedeliveryWithAnUnknownCommitGets504() throws Exception {
+    String id = a.send("shop", "{}");
+    try (var _ = a.proxy().cutAfterCommit("SELECT tenant, source FROM hw_hook")) {
+      a.api().post("/api/v1/hooks/" + id + "/redeliver", null).problem(504, "outcome_unknown");
+    }
+    erase(b, "/" + id);
   }
 
   @Test

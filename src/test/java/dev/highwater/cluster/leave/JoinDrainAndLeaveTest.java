@@ -58,6 +58,7 @@ class JoinDrainAndLeaveTest {
   private String delivered = "";
   private String purged = "";
   private String quarantined = "";
+  private String released = "";
 
   @AfterAll
   void close() {
@@ -160,6 +161,7 @@ class JoinDrainAndLeaveTest {
   @Test
   @Order(6)
   void aMemberStoreDoesNotStartAsLocalWithoutItsDatabase() {
+    released = a.send("guarded", "released");
     cutOff(a);
     assertThat(drainStatus(a).path("synced").asBoolean()).isFalse();
     pausedByKey.put("outage", a.send("shop", "{}", "x-id", "outage"));
@@ -180,6 +182,12 @@ class JoinDrainAndLeaveTest {
     assertRefused(a, "cannot return to wal: local");
     a.proxy().restore();
 
+    cluster
+        .database()
+        .execute(
+            "UPDATE hw_quarantine SET released_as = ?::uuid WHERE id = ?::uuid",
+            delivered,
+            released);
     assertRefused(a.set(DUAL), "start it with wal: local to finish");
     assertRefused(b, "node a has taken this cluster back");
   }
@@ -223,6 +231,7 @@ class JoinDrainAndLeaveTest {
         .isEqualTo("local");
     assertThat(cluster.database().strings("SELECT hook_id FROM hw_delivery WHERE state < 2"))
         .containsExactlyInAnyOrderElementsOf(dead);
+    assertRefused(b, "from before the cluster returned to wal: local");
   }
 
   @Test

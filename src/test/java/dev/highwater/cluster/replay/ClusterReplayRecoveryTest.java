@@ -31,7 +31,9 @@ class ClusterReplayRecoveryTest {
   private static final int LETTERS = 40;
 
   private final TestCluster cluster =
-      new TestCluster("highwater.claims.external-url=http://localhost");
+      new TestCluster(
+          "highwater.claims.external-url=http://localhost",
+          "highwater.sources.shop.on-outage=local");
   private final TestNode a = cluster.a();
   private final TestNode b = cluster.b();
 
@@ -57,7 +59,8 @@ class ClusterReplayRecoveryTest {
     String own = claimPath(runner, runner.send("shop", "own"));
     String foreign = claimPath(peer, peer.send("shop", "foreign"));
     assertThat(runner.provider().get(foreign).is(200).body()).isEqualTo("foreign");
-    runner.provider().get(claimPath(runner, UUID.randomUUID().toString())).is(410);
+    String unknown = claimPath(runner, UUID.randomUUID().toString());
+    await().untilAsserted(() -> runner.provider().get(unknown).is(410));
 
     runner.proxy().cut();
     changeReplay(peer, job, "{'rate':1000}");
@@ -70,6 +73,7 @@ class ClusterReplayRecoveryTest {
     }
     assertThat(awaitReplay(peer, job, "done").path("delivered").asInt()).isEqualTo(LETTERS);
     dead.forEach(cluster.consumer()::awaitDelivery);
+    peer.provider().get(claimPath(runner, runner.send("shop", "not uploaded"))).is(503);
   }
 
   @Test

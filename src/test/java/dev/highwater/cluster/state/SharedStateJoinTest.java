@@ -52,6 +52,12 @@ class SharedStateJoinTest {
             .substring(EXTERNAL_URL.length());
     a.provider().get(claim).is(404);
     a.set(DUAL).restart();
+    var recreated = new StoredSourceClient(cluster, "recreated");
+    recreated.create(b, "out").is(201);
+    recreated.create(a, "out").is(201);
+    recreated.delete(a, "").is(204);
+    recreated.create(a, "out").is(201);
+    JsonNode urlOfRecreated = recreated.createUrl(b);
 
     assertJoinIsRefusedWithNothingChanged();
     b.set(LOCAL).start();
@@ -65,6 +71,7 @@ class SharedStateJoinTest {
     assertThat(shop.isPaused(a)).isTrue();
     assertThat(shop.urls(a)).hasSize(2).isEqualTo(shop.urls(b));
     assertThat(shop.routes(a, urlOfB)).isTrue();
+    await().until(() -> recreated.routes(a, urlOfRecreated));
     assertThat(shop.routes(b, urlOfA)).isTrue();
     await().untilAsserted(() -> assertThat(audited(a, own.path())).containsExactly("b POST 201"));
 

@@ -6,6 +6,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.UnreadableValueException;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.ProblemDetail;
 
 class ApiExceptionHandlerTest {
@@ -14,7 +15,8 @@ class ApiExceptionHandlerTest {
   @Test
   void corruptionReturns500WithoutRetryAfter() {
     var corruption = new UnreadableValueException("its checksum does not match");
-    var response = errors.storeFailed(new StoreException("hook 7 is corrupt", corruption));
+    var response =
+        errors.storeFailed(new StoreException("hook 7 is corrupt", corruption), HttpMethod.GET);
     assertThat(response.getStatusCode().value()).isEqualTo(500);
     assertThat(response.getHeaders().containsHeader(HttpHeaders.RETRY_AFTER)).isFalse();
     assertThat(response.getBody())
@@ -28,7 +30,7 @@ class ApiExceptionHandlerTest {
 
   @Test
   void anUnavailableStoreReturns503WithRetryAfter() {
-    var response = errors.storeFailed(new StoreException("it is being reopened"));
+    var response = errors.storeFailed(new StoreException("it is being reopened"), HttpMethod.GET);
     assertThat(response.getStatusCode().value()).isEqualTo(503);
     assertThat(response.getHeaders().getFirst(HttpHeaders.RETRY_AFTER)).isEqualTo("1");
   }

@@ -1,0 +1,95 @@
+package dev.highwater.cluster.erasure;
+
+import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.JoinCheck;
+import dev.highwater.hook.Hook;
+import dev.highwater.retention.HookEraser;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StorageEngine.Direction;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreLease;
+import dev.highwater.store.codec.ClusterKeyCodec;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.TombstoneCodec;
+import dev.highwater.store.codec.TombstoneCodec.ErasedTenant;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses the first join of a store whose own hooks would fall under the cluster's erasure of a
+ * tenant of the same name. Runs on the joining thread.
+ */
+final class ErasedTenantJoinCheck implements JoinCheck {
+  private final Store store;
+
+  private record OldestHook(String tenant, long seq) {}
+
+  ErasedTenantJoinCheck(Store store) {
+    this.store = store;
+  }
+
+  @Override
+  public void check(Transaction transaction) throws SQLException, StoreException {
+    try (StoreLease lease = store.lease()) {
+      if (lease.get(ColumnFamily.DEFAULT, ClusterKeyCodec.member()) != null) {
+        return;
+      }
+      List<OldestHook> page = new ArrayList<>();
+      for (byte[] key = nextSource(lease, null); key != null; key = nextSource(lease, key)) {
+        var row = HookKeyCodec.sourceRowOf(key);
+        page.add(new OldestHook(row.source().tenant(), row.seq()));
+        if (page.size() == TombstoneTable.PAGE_SIZE) {
+          refuseErased(transaction, lease, page);
+          page.clear();
+        }
+      }
+      refuseErased(transaction, lease, page);
+    }
+  }
+
+  /** The first index key of the next source. Each key ends with a seq. */
+  private static byte @Nullable [] nextSource(StoreLease lease, byte @Nullable [] previous)
+      throws StoreException {
+    byte[] from = HookKeyCodec.first(HookKeyCodec.BY_SOURCE);
+    if (previous != null) {
+      from = previous.clone();
+      Arrays.fill(from, from.length - Long.BYTES, from.length, (byte) 0xFF);
+    }
+    try (var rows =
+        lease.scan(
+            ColumnFamily.INDEX,
+            HookKeyCodec.justAfter(from),
+            HookKeyCodec.after(HookKeyCodec.BY_SOURCE),
+            Direction.FORWARD)) {
+      return rows.next() ? rows.key() : null;
+    }
+  }
+
+  private static void refuseErased(Transaction transaction, StoreLease lease, List<OldestHook> page)
+      throws SQLException, StoreException {
+    Map<ByteBuffer, Long> erasures =
+        TombstoneTable.find(
+            transaction, page.stream().map(oldest -> new ErasedTenant(oldest.tenant())));
+    for (OldestHook oldest : page) {
+      Long erasedAt =
+          erasures.get(ByteBuffer.wrap(TombstoneCodec.key(new ErasedTenant(oldest.tenant()))));
+      if (erasedAt == null) {
+        continue;
+      }
+      Hook hook = HookEraser.readOrNull(lease, oldest.seq());
+      if (hook == null || hook.content().receivedAt() <= erasedAt) {
+        throw new StoreException(
+            "the cluster has erased tenant "
+                + oldest.tenant()
+                + ", so joining would erase this store's older hooks of it; with wal: local,"
+                + " deliver what you need and erase the tenant here too");
+      }
+    }
+  }
+}
