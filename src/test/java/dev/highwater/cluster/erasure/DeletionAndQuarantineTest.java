@@ -42,7 +42,7 @@ class DeletionAndQuarantineTest {
   private static TestCluster cluster;
   private static TestNode a;
   private static TestNode b;
-  private static Throwable joinRefusal;
+  private static String joinRefusal = "";
   private static String quarantinedBeforeJoining;
   private static List<String> erasedBeforeJoining;
 
@@ -93,7 +93,7 @@ class DeletionAndQuarantineTest {
     String id = a.send("acme/acme", "{}");
     erase(b.start(), "?tenant=acme");
     var check = new ErasedTenantJoinCheck(a.bean(Store.class));
-    joinRefusal =
+    Throwable refusal =
         catchThrowable(
             () ->
                 b.bean(Database.class)
@@ -102,6 +102,7 @@ class DeletionAndQuarantineTest {
                           check.check(transaction);
                           return true;
                         }));
+    joinRefusal = String.valueOf(refusal);
     erase(a, "/" + id);
   }
 
@@ -140,7 +141,7 @@ class DeletionAndQuarantineTest {
 
   @Test
   void aStoreWithHooksOfAnErasedTenantCannotJoin() {
-    assertThat(joinRefusal).hasMessageContaining("has erased tenant acme");
+    assertThat(joinRefusal).contains("has erased tenant acme");
   }
 
   @Test
