@@ -56,7 +56,9 @@
     <build.start>${maven.build.timestamp}</build.start>
     <!-- The toolchain's java; there is no toolchain if Maven already runs on JDK 25. -->
     <format.java>java</format.java>
-    <test.jvm>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto -Xmx1g</test.jvm>
+    <!-- Most tests are over before the optimizing JIT pays off. The endurance profile turns it on. -->
+    <test.jit>1</test.jit>
+    <test.jvm>-XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto -Xmx1g</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -617,6 +619,7 @@
       <id>endurance</id>
       <properties>
         <endurance>true</endurance>
+        <test.jit>4</test.jit>
       </properties>
     </profile>
     <!-- './mvnw -q -Pformat process-sources' formats the code; the normal build only checks it. -->
