@@ -111,6 +111,8 @@ class HighwaterTest {
     assertThat(context.getBeanDefinitionNames())
         .isNotEmpty()
         .extracting(name -> String.valueOf(context.getType(name)))
+        // These only bind settings, and check whether the store has to leave a cluster first.
+        .filteredOn(type -> !type.matches(".*Cluster(LeaveService|LeaveProperties|Properties)"))
         .noneMatch(
             type -> type.matches("(?i).*(highwater\\.cluster|hikari|flyway|postgresql|jdbc).*"));
   }
@@ -212,6 +214,8 @@ class HighwaterTest {
               .matcher(Files.readString(Path.of("helm/highwater/files", file)));
       names.results().map(MatchResult::group).distinct().forEach(wanted::add);
     }
+    // ClusterStatusTest checks these, which only a cluster has.
+    wanted.removeIf(name -> name.startsWith("highwater_cluster_"));
     assertThat(wanted).hasSizeGreaterThan(20);
 
     // An attempt is counted when it ends, which may be after the response.

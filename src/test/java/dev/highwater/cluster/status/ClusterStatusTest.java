@@ -12,10 +12,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -117,6 +121,13 @@ class ClusterStatusTest {
                 .contains(
                     "highwater_cluster_single_copy_hooks 0.0",
                     "highwater_cluster_members{state=\"live\"} 2.0");
+            assertThat(
+                    Pattern.compile("highwater_cluster_[a-z_]+")
+                        .matcher(Files.readString(Path.of("helm/highwater/files/alerts.yaml")))
+                        .results()
+                        .map(MatchResult::group))
+                .isNotEmpty()
+                .isSubsetOf(metrics(b).lines().map(line -> line.split("[{ ]", 2)[0]).toList());
           });
 
       a.proxy().cut();
