@@ -130,6 +130,8 @@ class ClusterStatusTest {
                 .isSubsetOf(metrics(b).lines().map(line -> line.split("[{ ]", 2)[0]).toList());
           });
 
+      // Hooks accepted beyond the backlog limit could not be claimed, and would have one copy too.
+      cluster.consumer().respondWith("ordered", 204);
       a.proxy().cut();
       eventually(() -> assertThat(metrics(a)).contains("highwater_cluster_connected 0.0"));
       a.send("extra", "{}");
