@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RestController;
  * has a virtual thread, which waits for the fsync that covers its hook.
  *
  * <p>Uses the raw URI and writes bytes, bypassing Spring's decoding and content negotiation. Mapped
- * by {@link PublicHandlerMapping}, because annotated mappings leave {@code OPTIONS} and CORS
+ * by {@link HookHandlerMapping}, because annotated mappings leave {@code OPTIONS} and CORS
  * preflights to Spring.
  */
 @RestController

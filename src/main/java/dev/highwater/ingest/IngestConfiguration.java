@@ -129,17 +129,14 @@ class IngestConfiguration {
   }
 
   @Bean
+  HookHandlerMapping hookHandlerMapping(HookController hooks, Environment environment) {
+    return new HookHandlerMapping(hooks, BasePath.of(environment::getProperty));
+  }
+
+  @Bean
   PublicHandlerMapping publicHandlerMapping(
-      HookController hooks,
-      ClaimDownloadHandler claims,
-      RejectionRecorder rejections,
-      IngestObserver observer,
-      Environment environment) {
-    return new PublicHandlerMapping(
-        hooks,
-        claims,
-        new NotFoundHandler(observer, rejections),
-        BasePath.of(environment::getProperty));
+      ClaimDownloadHandler claims, RejectionRecorder rejections, IngestObserver observer) {
+    return new PublicHandlerMapping(claims, new NotFoundHandler(observer, rejections));
   }
 
   @Bean
