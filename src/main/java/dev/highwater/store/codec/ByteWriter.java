@@ -59,6 +59,18 @@ final class ByteWriter {
     return this;
   }
 
+  /**
+   * Writes the last field before the checksum. The buffer then has its final size, so a large value
+   * is copied only once.
+   */
+  ByteWriter last(byte[] value) {
+    int total = Math.addExact(size + Integer.BYTES, value.length);
+    if (total != bytes.length) {
+      bytes = Arrays.copyOf(bytes, total);
+    }
+    return raw(value);
+  }
+
   /** Writes a length byte and up to 255 bytes. */
   ByteWriter shortBytes(byte[] value) {
     if (value.length > 0xFF) {

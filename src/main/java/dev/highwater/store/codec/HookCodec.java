@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class HookCodec {
   private static final int VERSION = 1;
 
+  /** The numbers, the lengths outside the headers, and the checksum. */
+  private static final int FIXED_BYTES = 54;
+
   private HookCodec() {}
 
   /**
@@ -25,12 +28,12 @@ public final class HookCodec {
    * @throws IllegalArgumentException if a field is longer than the format allows
    */
   public static byte[] encode(Hook hook) {
-    var writer = new ByteWriter(sizeOf(hook.content())).u8(VERSION);
+    var writer = new ByteWriter(1 + asciiSizeOf(hook)).u8(VERSION);
     write(writer, hook);
     return writer.toBytesWithChecksum();
   }
 
-  /** Writes all fields of a hook but its seq. */
+  /** Writes all fields of a hook but its seq. Only the checksum may follow. */
   static void write(ByteWriter writer, Hook hook) {
     var content = hook.content();
     writer
@@ -59,16 +62,27 @@ public final class HookCodec {
     for (int i = 0; i < headers.size(); i++) {
       writer.text(headers.name(i)).text(headers.value(i));
     }
-    writer.i32(content.body().length).raw(content.body());
+    writer.i32(content.body().length).last(content.body());
   }
 
-  /**
-   * Estimates the encoded size, erring high: growing the buffer would hold a large body in memory
-   * three times.
-   */
-  static int sizeOf(Hook.Content content) {
+  /** The size of the fields and the checksum if all text is ASCII, which saves copying the body. */
+  static int asciiSizeOf(Hook hook) {
+    Hook.Content content = hook.content();
+    DedupeKey dedupe = content.dedupe();
+    return FIXED_BYTES
+        + content.source().tenant().length()
+        + content.source().name().length()
+        + content.method().length()
+        + content.client().length()
+        + (dedupe == null ? 0 : dedupe.bytes().length + Long.BYTES)
+        + hook.sinkIds().length * Integer.BYTES
+        + requestSizeOf(content);
+  }
+
+  /** The characters of the target and headers, eight bytes for each header, and the body. */
+  static int requestSizeOf(Hook.Content content) {
     Headers headers = content.headers();
-    int size = content.body().length + content.target().length() + 512;
+    int size = content.body().length + content.target().length();
     for (int i = 0; i < headers.size(); i++) {
       size += 8 + headers.name(i).length() + headers.value(i).length();
     }

@@ -18,7 +18,7 @@ public final class QuarantineCodec {
    * limit also bounds the number of rows. Depends only on the request.
    */
   public static long sizeOf(Hook.Content content) {
-    return HookCodec.sizeOf(content);
+    return HookCodec.requestSizeOf(content) + 512L;
   }
 
   /**
@@ -28,7 +28,7 @@ public final class QuarantineCodec {
    */
   public static byte[] encode(QuarantineEntry entry) {
     var writer =
-        new ByteWriter(HookCodec.sizeOf(entry.request().content()) + 64)
+        new ByteWriter(18 + entry.reason().length() + HookCodec.asciiSizeOf(entry.request()))
             .u8(VERSION)
             .i64(entry.seq())
             .i64(entry.bytes())

@@ -54,6 +54,32 @@ class CodecTest {
   }
 
   @Test
+  void predictsTheSizeOfAnAsciiHookAndEncodesOthersToo() {
+    assertThat(HookCodec.encode(hook())).hasSize(1 + HookCodec.asciiSizeOf(hook()));
+
+    Hook.Content ascii = hook().content();
+    var other =
+        new Hook(
+            1,
+            2,
+            new Hook.Content(
+                ID,
+                ascii.source(),
+                "POST",
+                "/é",
+                Headers.of("X-A", "é".repeat(200)),
+                ascii.body(),
+                3,
+                ascii.verification(),
+                "",
+                null),
+            new int[0]);
+    assertThat(HookCodec.decode(1, HookCodec.encode(other)))
+        .usingRecursiveComparison()
+        .isEqualTo(other);
+  }
+
+  @Test
   void registryRowsMatchGoldenBytes() {
     SourceRef shop = new SourceRef("acme", "shop");
     assertThat(HEX.formatHex(RegistryKeyCodec.storedSource(shop)))
