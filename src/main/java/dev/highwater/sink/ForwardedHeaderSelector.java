@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the provider's headers that are forwarded to sinks: all except hop-by-hop, credential,
@@ -53,6 +54,16 @@ public final class ForwardedHeaderSelector {
 
   private static final List<String> PREFIXES_NOT_FORWARDED = List.of("proxy-", "x-forwarded-");
 
+  /**
+   * Providers send the same names with every hook. Threads race for the slots, which is harmless
+   * because the entries are immutable.
+   */
+  private static final @Nullable Decision[] RECENT = new Decision[512];
+
+  private static final int MAX_RECENT_NAME = 64;
+
+  private record Decision(String name, boolean forwarded) {}
+
   private ForwardedHeaderSelector() {}
 
   /**
@@ -63,9 +74,9 @@ public final class ForwardedHeaderSelector {
     Set<String> hopByHop = namedByConnection(headers);
     headers.forEach(
         (name, value) -> {
-          if (isToken(name)
+          if (isForwardedToken(name)
               && HeaderCharsetConverter.isLegal(value)
-              && mayForward(name, hopByHop)) {
+              && (hopByHop.isEmpty() || !hopByHop.contains(normalize(name)))) {
             // Whitespace around a value is not part of it, and HTTP/2 forbids it.
             action.accept(name, value.trim());
           }
@@ -74,25 +85,26 @@ public final class ForwardedHeaderSelector {
 
   /** Whether a header of this name reaches sinks, unless {@code Connection} names it. */
   public static boolean isForwarded(String name) {
-    return mayForward(name, Set.of());
-  }
-
-  private static boolean mayForward(String name, Set<String> hopByHop) {
     String normalized = normalize(name);
     return !isReservedNormalized(normalized)
         && !NOT_FORWARDED.contains(normalized)
-        && !hopByHop.contains(normalized)
         && !startsWithAny(normalized, PREFIXES_NOT_FORWARDED);
   }
 
-  /** A loop, like {@link #isToken}, because it runs for each header of each attempt. */
-  private static boolean startsWithAny(String name, List<String> prefixes) {
-    for (String prefix : prefixes) {
-      if (name.startsWith(prefix)) {
-        return true;
+  private static boolean isForwardedToken(String name) {
+    int slot = name.hashCode() & (RECENT.length - 1);
+    Decision known = RECENT[slot];
+    if (known == null || !known.name().equals(name)) {
+      known = new Decision(name, isToken(name) && isForwarded(name));
+      if (name.length() <= MAX_RECENT_NAME) {
+        RECENT[slot] = known;
       }
     }
-    return false;
+    return known.forwarded();
+  }
+
+  private static boolean startsWithAny(String name, List<String> prefixes) {
+    return prefixes.stream().anyMatch(name::startsWith);
   }
 
   /**

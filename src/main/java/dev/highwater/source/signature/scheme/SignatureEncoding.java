@@ -11,10 +11,11 @@ public enum SignatureEncoding {
   HEX {
     @Override
     public byte @Nullable [] decode(String text) {
-      if (text.length() % 2 != 0 || !text.chars().allMatch(HexFormat::isHexDigit)) {
+      try {
+        return HexFormat.of().parseHex(text);
+      } catch (IllegalArgumentException notHex) {
         return null;
       }
-      return HexFormat.of().parseHex(text);
     }
   },
 
