@@ -1,8 +1,8 @@
 package dev.highwater.sink.kafka;
 
-import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.ResponseLatch;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import java.time.Duration;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes hooks to one Kafka topic.
  *
- * <p>The client's timeouts add up, so each send runs under an overall deadline. The client expires
- * the record itself; see {@link ProducerSpec}.
+ * <p>The client's own waits end within the timeout, and it expires the record itself; see {@link
+ * ProducerSpec}.
  *
  * <p>Sinks that share a producer share its buffer. Each may use a quarter, so that a stuck topic
  * cannot block the others; further attempts wait within their own timeout.
@@ -33,7 +33,6 @@ final class KafkaSink implements Sink {
 
   private static final int BYTES_PER_PERMIT = 1024;
 
-  private final String threadName;
   private final String topic;
   private final Duration timeout;
   private final Duration prepareTimeout;
@@ -53,12 +52,10 @@ final class KafkaSink implements Sink {
   private record LoginFailure(DeliveryOutcome outcome, long nanos) {}
 
   KafkaSink(
-      String label,
       KafkaSinkSettings settings,
       Duration prepareTimeout,
       KafkaRecordBuilder writer,
       SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Membership producers) {
-    this.threadName = "highwater-kafka-" + label;
     this.topic = settings.topic();
     this.timeout = settings.timeout();
     this.prepareTimeout = prepareTimeout;
@@ -72,23 +69,10 @@ final class KafkaSink implements Sink {
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     ProducerRecord<byte[], byte[]> record = writer.build(attempt);
-    try {
-      return DeadlineRunner.run(threadName, () -> send(record), timeout);
-    } catch (TimeoutException e) {
-      return outcomes.timedOut();
-    }
-  }
-
-  @Override
-  public void close() {
-    producers.close();
-  }
-
-  private DeliveryOutcome send(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
-    long deadline = System.nanoTime() + prepareTimeout.toNanos();
+    long started = System.nanoTime();
     try (var lease = producers.lease(prepareTimeout)) {
       try {
-        return send(record, lease.connection(), deadline);
+        return send(record, lease.connection(), started);
       } catch (InterruptException e) {
         throw interrupted();
       } catch (ExecutionException e) {
@@ -103,15 +87,21 @@ final class KafkaSink implements Sink {
     }
   }
 
+  @Override
+  public void close() {
+    producers.close();
+  }
+
   private DeliveryOutcome send(
-      ProducerRecord<byte[], byte[]> record, KafkaProducer<byte[], byte[]> producer, long deadline)
+      ProducerRecord<byte[], byte[]> record, KafkaProducer<byte[], byte[]> producer, long started)
       throws InterruptedException, ExecutionException {
+    long deadline = started + prepareTimeout.toNanos();
     // Fetch metadata first, so a missing topic uses no buffer and a slow lookup causes no late
     // send.
     try {
       producer.partitionsFor(topic);
     } catch (org.apache.kafka.common.errors.TimeoutException e) {
-      return e.getCause() instanceof ApiException ? outcomes.of(e) : lookupTimedOut(deadline);
+      return e.getCause() instanceof ApiException ? outcomes.of(e) : lookupTimedOut(started);
     }
     int permits = Math.clamp(1 + KafkaRecordBuilder.size(record) / BYTES_PER_PERMIT, 1, share);
     if (!bufferPermits.tryAcquire(permits, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -121,12 +111,15 @@ final class KafkaSink implements Sink {
       bufferPermits.release(permits);
       return outcomes.notReady();
     }
-    return outcomes.of(submit(record, producer, permits).get());
+    var finished = new ResponseLatch();
+    Future<RecordMetadata> sent = submit(record, producer, permits, finished);
+    return finished.await(started + timeout.toNanos())
+        ? outcomes.of(sent.get())
+        : outcomes.timedOut();
   }
 
   /** The client reports a failed login to one waiting thread; the others just time out. */
-  private DeliveryOutcome lookupTimedOut(long deadline) {
-    long started = deadline - prepareTimeout.toNanos();
+  private DeliveryOutcome lookupTimedOut(long started) {
     LoginFailure failure = lastLoginFailure;
     return failure != null && failure.nanos() - started >= 0
         ? failure.outcome()
@@ -135,11 +128,19 @@ final class KafkaSink implements Sink {
 
   /** Releases the permits when the client finishes with the record, whatever the result. */
   private Future<RecordMetadata> submit(
-      ProducerRecord<byte[], byte[]> record, KafkaProducer<byte[], byte[]> producer, int permits) {
+      ProducerRecord<byte[], byte[]> record,
+      KafkaProducer<byte[], byte[]> producer,
+      int permits,
+      ResponseLatch finished) {
     boolean taken = false;
     try {
       Future<RecordMetadata> sent =
-          producer.send(record, (written, failure) -> bufferPermits.release(permits));
+          producer.send(
+              record,
+              (written, failure) -> {
+                bufferPermits.release(permits);
+                finished.open();
+              });
       taken = true;
       return sent;
     } finally {

@@ -58,7 +58,6 @@ final class KafkaSinkFactory implements SinkFactory {
     ProducerSpec cluster = settings.producerSpec(proxy);
     ProducerPropertyAllowList.check(cluster.properties());
     return new KafkaSink(
-        spec.label(),
         settings,
         cluster.prepareTimeout(),
         new KafkaRecordBuilder(spec, settings),

@@ -1,5 +1,6 @@
 package dev.highwater.sink.http.transport;
 
+import dev.highwater.sink.ResponseLatch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketException;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -64,7 +64,7 @@ final class Exchange implements AsyncClientExchangeHandler {
   private final CompletableFuture<Response.Ending> result = new CompletableFuture<>();
 
   /** Opens with the result, or earlier with an error status. */
-  private final CountDownLatch decided = new CountDownLatch(1);
+  private final ResponseLatch decided = new ResponseLatch();
 
   /** Thread-safe. */
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream(0);
@@ -110,7 +110,7 @@ final class Exchange implements AsyncClientExchangeHandler {
   /** Waits for the response. Unless that is complete, an HTTP/2 stream is reset afterwards. */
   Response await(Deadline deadline) throws IOException, TimeoutException, InterruptedException {
     try {
-      if (!decided.await(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
+      if (!decided.await(deadline.nanos())) {
         throw new TimeoutException();
       }
       return response(awaitBody(deadline));
@@ -203,7 +203,7 @@ final class Exchange implements AsyncClientExchangeHandler {
     if (entity == null) {
       streamEnd(null);
     } else if (isRefused()) {
-      decided.countDown();
+      decided.open();
     } else if (limit.statusDecides() && declaredLength(response) > limit.maxBytes()) {
       ending = Response.Ending.PARTIAL;
       completeIfDone();
@@ -279,13 +279,13 @@ final class Exchange implements AsyncClientExchangeHandler {
   private void complete(Response.Ending end) {
     upload = null;
     result.complete(end);
-    decided.countDown();
+    decided.open();
   }
 
   private void fail(Exception cause) {
     upload = null;
     result.completeExceptionally(cause);
-    decided.countDown();
+    decided.open();
   }
 
   @Override
