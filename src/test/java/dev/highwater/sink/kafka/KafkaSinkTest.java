@@ -14,6 +14,7 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -222,6 +223,28 @@ class KafkaSinkTest {
           .isEqualTo(DeliveryOutcome.Permanent.tooLarge("the record is too large"));
       assertThat(deliver(sink, 2)).isInstanceOf(DeliveryOutcome.Delivered.class);
     }
+  }
+
+  @Test
+  void batchesAreSplitForATopicWithASmallLimit() throws Exception {
+    cluster.createTopic(topic, Map.of("max.message.bytes", "20000"));
+    try (Sink sink = sink(topic)) {
+      assertThat(deliver(sink, 100)).isInstanceOf(DeliveryOutcome.Delivered.class);
+      // Records gather in full batches while the first requests are under way.
+      cluster.proxy().delay(Duration.ofMillis(50));
+      List<FutureTask<DeliveryOutcome>> attempts =
+          IntStream.range(0, 100)
+              .mapToObj(
+                  seq -> new FutureTask<>(() -> sink.deliver(TestAttempts.of(seq, new byte[1000]))))
+              .toList();
+      attempts.forEach(Thread::startVirtualThread);
+      for (FutureTask<DeliveryOutcome> attempt : attempts) {
+        assertThat(attempt.get()).isInstanceOf(DeliveryOutcome.Delivered.class);
+      }
+    } finally {
+      cluster.proxy().delay(Duration.ZERO);
+    }
+    assertThat(ids()).hasSize(101).doesNotHaveDuplicates();
   }
 
   @Test
