@@ -14,14 +14,23 @@ public final class HotSpotMemory implements ProcessMemory {
 
   private final HotSpotDiagnosticMXBean options;
   private final ThreadMXBean threads;
-  private final boolean mayShrink;
+  private final boolean mayResize;
   private final boolean mayTrim;
+  private final FreeRatios defaults;
+
+  /** The percentages of the heap between which G1 keeps its free space. */
+  private record FreeRatios(int min, int max) {
+    static final FreeRatios TIGHT = new FreeRatios(0, 25);
+
+    /** With less, the live data of a shrunken heap keep G1 marking without a pause. */
+    static final FreeRatios ROOMY = new FreeRatios(80, 90);
+  }
 
   private HotSpotMemory(HotSpotDiagnosticMXBean options, ThreadMXBean threads) {
     this.options = options;
     this.threads = threads;
     // The other collectors return memory by themselves, or keep their initial heap in any case.
-    mayShrink =
+    mayResize =
         Boolean.parseBoolean(value("UseG1GC"))
             && Stream.of(
                     MIN_FREE,
@@ -32,6 +41,7 @@ public final class HotSpotMemory implements ProcessMemory {
                     "AlwaysPreTouch",
                     "G1PeriodicGCInterval")
                 .noneMatch(this::isSetByUser);
+    defaults = ratios();
     mayTrim = !isSetByUser("TrimNativeHeapInterval");
   }
 
@@ -59,25 +69,36 @@ public final class HotSpotMemory implements ProcessMemory {
     return Runtime.getRuntime().totalMemory();
   }
 
-  /**
-   * The ratios apply to this one collection, so that the heap grows under load as it would have.
-   */
+  @Override
+  public void preferThroughput(boolean preferred) {
+    if (mayResize) {
+      set(preferred ? FreeRatios.ROOMY : defaults);
+    }
+  }
+
   @Override
   public void shrinkHeap() {
-    if (!mayShrink) {
+    if (!mayResize) {
       return;
     }
-    String minFree = value(MIN_FREE);
-    String maxFree = value(MAX_FREE);
+    FreeRatios before = ratios();
     try {
-      // In this order, because the minimum may never exceed the maximum.
-      options.setVMOption(MIN_FREE, "0");
-      options.setVMOption(MAX_FREE, "25");
+      set(FreeRatios.TIGHT);
       System.gc();
     } finally {
-      options.setVMOption(MAX_FREE, maxFree);
-      options.setVMOption(MIN_FREE, minFree);
+      set(before);
     }
+  }
+
+  private FreeRatios ratios() {
+    return new FreeRatios(Integer.parseInt(value(MIN_FREE)), Integer.parseInt(value(MAX_FREE)));
+  }
+
+  private void set(FreeRatios ratios) {
+    // The minimum may never exceed the maximum.
+    options.setVMOption(MIN_FREE, "0");
+    options.setVMOption(MAX_FREE, Integer.toString(ratios.max()));
+    options.setVMOption(MIN_FREE, Integer.toString(ratios.min()));
   }
 
   @Override

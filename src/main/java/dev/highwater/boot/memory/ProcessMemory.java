@@ -7,6 +7,9 @@ public interface ProcessMemory {
 
   long committedHeapBytes();
 
+  /** Whether the heap should grow well beyond its live data, which makes collections rarer. */
+  void preferThroughput(boolean preferred);
+
   /** Pauses the application for a full collection. */
   void shrinkHeap();
 

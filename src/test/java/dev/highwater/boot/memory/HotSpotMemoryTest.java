@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HotSpotMemoryTest {
   @ParameterizedTest
   @CsvSource({
-    "-Xmx512m, shrunk=true free=40..70",
-    "-Xms16m, shrunk=false free=40..70",
-    "-XX:MaxHeapFreeRatio=90, shrunk=false free=40..90"
+    "-Xmx512m, regrown=true shrunk=true free=40..70",
+    "-Xms16m, regrown=false shrunk=false free=40..70",
+    "-XX:MaxHeapFreeRatio=90, regrown=false shrunk=false free=40..90"
   })
-  void shrinksOnlyAHeapThatTheUserHasNotTunedAndKeepsTheRatios(String option, String expected)
+  void resizesOnlyAHeapThatTheUserHasNotTunedAndKeepsTheRatios(String option, String expected)
       throws Exception {
     Process process =
         new ProcessBuilder(
@@ -55,9 +55,15 @@ class HotSpotMemoryTest {
       long after = memory.committedHeapBytes();
       memory.trimNativeHeap();
 
+      memory.preferThroughput(true);
+      System.gc();
+      boolean regrown = memory.committedHeapBytes() > 2 * after;
+      memory.preferThroughput(false);
+
       var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       System.out.printf(
-          "shrunk=%s free=%s..%s%n",
+          "regrown=%s shrunk=%s free=%s..%s%n",
+          regrown,
           after < before / 2,
           options.getVMOption("MinHeapFreeRatio").getValue(),
           options.getVMOption("MaxHeapFreeRatio").getValue());

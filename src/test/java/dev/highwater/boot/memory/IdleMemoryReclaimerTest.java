@@ -59,6 +59,19 @@ class IdleMemoryReclaimerTest {
     assertThat(memory.actions).containsExactly("trim", "trim", "shrink", "trim");
   }
 
+  @Test
+  void prefersThroughputFromHeavyLoadUntilIdle() {
+    run(60, 10);
+    assertThat(memory.prefersThroughput).isFalse();
+
+    run(5, 100);
+    run(55, 0);
+    assertThat(memory.prefersThroughput).isTrue();
+
+    run(5, 0);
+    assertThat(memory.prefersThroughput).isFalse();
+  }
+
   private void run(int seconds, int megabytesPerSecond) {
     long interval = IdleMemoryReclaimer.INTERVAL.toSeconds();
     for (long elapsed = 0; elapsed < seconds; elapsed += interval) {
@@ -71,6 +84,12 @@ class IdleMemoryReclaimerTest {
     final List<String> actions = new ArrayList<>();
     long allocated = 900 * MB;
     long committed = 160 * MB;
+    boolean prefersThroughput;
+
+    @Override
+    public void preferThroughput(boolean preferred) {
+      prefersThroughput = preferred;
+    }
 
     @Override
     public long allocatedBytes() {
