@@ -49,6 +49,11 @@ final class PrimaryConnector {
     properties.setProperty("socketFactory", WriteTimeoutSocketFactory.class.getName());
     properties.setProperty("ApplicationName", "highwater");
     properties.setProperty("prepareThreshold", "0");
+    // The simple protocol writes parameters into the statement, which the driver does only for
+    // text.
+    if (!"simple".equals(url.parameters().get("preferQueryMode"))) {
+      properties.setProperty("binaryTransferEnable", "UUID_ARRAY");
+    }
     setUnlessEmpty("user", settings.username());
     setUnlessEmpty("password", settings.resolvedPassword());
     url.parameters().forEach(properties::setProperty);

@@ -141,8 +141,8 @@ public final class Transaction {
     for (int i = 0; i < parameters.length; i++) {
       switch (parameters[i]) {
         case HookId id -> statement.setObject(i + 1, new UUID(id.high(), id.low()));
-        case HookId[] ids -> statement.setArray(i + 1, connection.createArrayOf("uuid", ids));
-        case UUID[] ids -> statement.setArray(i + 1, connection.createArrayOf("uuid", ids));
+        case HookId[] ids -> statement.setObject(i + 1, UuidArray.of(ids));
+        case UUID[] ids -> statement.setObject(i + 1, new UuidArray(ids));
         case byte[][] values ->
             statement.setArray(
                 i + 1, connection.unwrap(PGConnection.class).createArrayOf("bytea", values));

@@ -44,6 +44,11 @@ public final class DatabaseCipher {
     return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row);
   }
 
+  /** Whether a result of {@link #encryptHook} has the key that the database uses now. */
+  public boolean hasCurrentKey(byte[] encryptedHook) throws StoreUnavailableException {
+    return RowCipher.keyIdOf(encryptedHook) == requireKey().id();
+  }
+
   /** See {@link RowCipher#decrypt}. */
   public byte[] decryptHook(byte[] stored) {
     return RowCipher.decrypt(keyring, HOOK_COLUMN, stored);

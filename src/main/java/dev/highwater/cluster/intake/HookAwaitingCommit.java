@@ -1,15 +1,20 @@
 package dev.highwater.cluster.intake;
 
+import dev.highwater.cluster.rows.DedupeKeyTable;
+import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.queue.HookSubmitter;
 import dev.highwater.queue.QueueObserver;
 import dev.highwater.queue.admission.IntakeLimiter;
+import dev.highwater.store.StoreUnavailableException;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A hook in the replicator's queue. Owned by the replicator thread until its group has committed.
+ * A hook in the replicator's queue. The request's thread creates it; once queued, the replicator
+ * thread owns it until its group has committed.
  */
 final class HookAwaitingCommit {
   private final Hook.Content content;
@@ -17,6 +22,8 @@ final class HookAwaitingCommit {
   private final IntakeLimiter.Permit permit;
   private final long deadline;
   private final CompletableFuture<IntakeResult> result = new CompletableFuture<>();
+  private final DedupeKeyTable.@Nullable KeyClaim claim;
+  private byte @Nullable [] encoded;
   private boolean mayBeCommitted;
   private int failures;
 
@@ -26,6 +33,31 @@ final class HookAwaitingCommit {
     this.sinkIds = sinkIds;
     this.permit = permit;
     this.deadline = deadline;
+    this.claim = DedupeKeyTable.KeyClaim.of(content);
+  }
+
+  /** Does on the request's thread what the replicator would do for one hook after the other. */
+  void encodeEarly(HookTable table) {
+    try {
+      encoded = table.encode(content);
+    } catch (StoreUnavailableException | IllegalArgumentException e) {
+      // The replicator tries again and reports a failure.
+    }
+  }
+
+  /** Returns the {@code content} column. A hook that waits for a retry does not keep it. */
+  byte[] takeEncoded(HookTable table) throws StoreUnavailableException {
+    byte[] early = encoded;
+    encoded = null;
+    return table.encode(content, early);
+  }
+
+  void dropEncoded() {
+    encoded = null;
+  }
+
+  DedupeKeyTable.@Nullable KeyClaim claim() {
+    return claim;
   }
 
   Hook.Content content() {

@@ -75,8 +75,8 @@ final class IntakeTransaction implements MemberSession.Work<LocalCopyUpdate> {
     Hook.Content content = hook.content();
     hooks.add(
         new EncodedHook(
-            parts.names().rowOf(lease, content, hook.sinkIds()), parts.table().encode(content)));
-    var key = DedupeKeyTable.KeyClaim.of(content);
+            parts.names().rowOf(lease, content, hook.sinkIds()), hook.takeEncoded(parts.table())));
+    var key = hook.claim();
     if (key == null) {
       storedAs.put(content.id(), content.id());
     } else {
@@ -173,10 +173,11 @@ final class IntakeTransaction implements MemberSession.Work<LocalCopyUpdate> {
     var unsynced =
         transaction.query(
             """
-        SELECT id, octet_length(content) AS bytes FROM hw_hook h
-        WHERE id = ANY (?) AND member <> ? AND NOT EXISTS (
-          SELECT FROM hw_member m
-          WHERE m.number = h.member AND m.incarnation IS NOT NULL AND m.durable_position >= h.position)""",
+            SELECT id, octet_length(content) AS bytes FROM hw_hook h
+            WHERE id = ANY (?) AND member <> ? AND NOT EXISTS (
+              SELECT FROM hw_member m
+              WHERE m.number = h.member AND m.incarnation IS NOT NULL AND m.durable_position >= h.position)\
+            """,
             row -> Map.entry(Transaction.hookId(row, "id"), row.getLong("bytes")),
             originals.toArray(HookId[]::new),
             member.number());

@@ -31,6 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,11 @@ public final class ReplicatorService implements HookSubmitter {
   /** A database that accepts joins but fails this many transactions counts as unavailable. */
   private static final int MAX_FAILURES = 4;
 
+  /** These bound the memory of the copies that requests' threads encode. */
+  private static final int MAX_ENCODED_EARLY = 256;
+
+  private static final int MAX_EARLY_BODY_BYTES = 16 * 1024;
+
   private final MemberSession session;
   private final IntakeTransaction.Factory transactions;
   private final WriterService writer;
@@ -72,6 +78,7 @@ public final class ReplicatorService implements HookSubmitter {
   private long retriedAt = System.nanoTime();
   private boolean failing;
   private final IntakeModeSelector modes = new IntakeModeSelector();
+  private final ReplicationLinger linger = new ReplicationLinger();
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile boolean started;
   private volatile boolean stopping;
@@ -114,6 +121,9 @@ public final class ReplicatorService implements HookSubmitter {
     if (rejection != null) {
       hook.fail(rejection, observer);
     } else {
+      if (content.body().length <= MAX_EARLY_BODY_BYTES && waiting.size() < MAX_ENCODED_EARLY) {
+        hook.encodeEarly(transactions.table());
+      }
       waiting.add(hook);
       if (stopping && waiting.remove(hook)) {
         hook.fail(IngestErrorCode.DRAINING, observer);
@@ -161,7 +171,13 @@ public final class ReplicatorService implements HookSubmitter {
     while (!stopping || !waiting.isEmpty() || !retries.isEmpty()) {
       HookAwaitingCommit first = waiting.poll(RETRY_NANOS, TimeUnit.NANOSECONDS);
       if (first != null) {
-        replicate(collect(first, waiting), modes.select(System.nanoTime()));
+        while (linger.shouldWait(1 + waiting.size(), System.nanoTime())) {
+          LockSupport.parkNanos(this, ReplicationLinger.POLL_NANOS);
+        }
+        long began = System.nanoTime();
+        List<HookAwaitingCommit> group = collect(first, waiting);
+        replicate(group, modes.select(began));
+        linger.groupEnded(group.size(), began, System.nanoTime());
       }
       if (!retries.isEmpty() && System.nanoTime() - retriedAt >= RETRY_NANOS) {
         replicate(collect(retries.remove(), retries), IntakeTransaction.Mode.KEYS_SINGLY);
@@ -241,6 +257,7 @@ public final class ReplicatorService implements HookSubmitter {
     } else if (hook.isLate(System.nanoTime())) {
       hook.fail(IngestErrorCode.OVERLOAD, observer);
     } else if (outage) {
+      hook.dropEncoded();
       retries.add(hook);
     } else {
       return true;

@@ -26,7 +26,7 @@ public final class DedupeKeyTable {
     return digest(HookKeyCodec.dedupe(source, key));
   }
 
-  static UUID digest(byte[] storedKey) {
+  private static UUID digest(byte[] storedKey) {
     try {
       var hash = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(storedKey));
       return new UUID(hash.getLong(), hash.getLong());
@@ -40,7 +40,11 @@ public final class DedupeKeyTable {
    *
    * @param key as {@link HookKeyCodec#dedupe} makes it
    */
-  public record KeyClaim(byte[] key, HookId hookId, long windowMillis) {
+  public record KeyClaim(byte[] key, UUID digest, HookId hookId, long windowMillis) {
+    public KeyClaim(byte[] key, HookId hookId, long windowMillis) {
+      this(key, DedupeKeyTable.digest(key), hookId, windowMillis);
+    }
+
     /** Null if the hook has no key. */
     public static @Nullable KeyClaim of(Hook.Content hook) {
       DedupeKey key = hook.dedupe();
@@ -63,12 +67,9 @@ public final class DedupeKeyTable {
     if (claims.isEmpty()) {
       return Map.of();
     }
-    List<UUID> digests = claims.stream().map(claim -> digest(claim.key())).toList();
     Map<UUID, KeyClaim> distinct = new LinkedHashMap<>();
     Map<UUID, Optional<HookId>> holders = new HashMap<>();
-    for (int i = 0; i < claims.size(); i++) {
-      distinct.putIfAbsent(digests.get(i), claims.get(i));
-    }
+    claims.forEach(claim -> distinct.putIfAbsent(claim.digest(), claim));
     distinct.forEach((digest, claim) -> holders.put(digest, Optional.of(claim.hookId())));
     transaction
         .query(
@@ -86,11 +87,10 @@ public final class DedupeKeyTable {
             singly)
         .forEach(lost -> holders.put(lost.getKey(), lost.getValue()));
     Map<HookId, HookId> result = new HashMap<>();
-    for (int i = 0; i < claims.size(); i++) {
-      HookId claimant = claims.get(i).hookId();
+    for (KeyClaim claim : claims) {
       holders
-          .getOrDefault(digests.get(i), Optional.empty())
-          .ifPresent(holder -> result.put(claimant, holder));
+          .getOrDefault(claim.digest(), Optional.empty())
+          .ifPresent(holder -> result.put(claim.hookId(), holder));
     }
     return result;
   }

@@ -39,6 +39,12 @@ public final class HookTable {
         HookCodec.encode(new Hook(0, content.receivedAt(), content, NO_SINKS)));
   }
 
+  /** The same, reusing an earlier result unless the database's key has changed since. */
+  public byte[] encode(Hook.Content content, byte @Nullable [] earlier)
+      throws StoreUnavailableException {
+    return earlier != null && cipher.hasCurrentKey(earlier) ? earlier : encode(content);
+  }
+
   public Hook.Content decode(byte[] content) {
     return HookCodec.decode(0, cipher.decryptHook(content)).content();
   }
@@ -145,12 +151,13 @@ public final class HookTable {
         INSERT INTO hw_hook (id, seq, received_at, position, member, body_bytes, tenant, source, sinks, content, event_source, event_key)
         OVERRIDING SYSTEM VALUE
         SELECT id, seq, received_at, position, member, body_bytes, tenant, source, string_to_array(sinks, ','), content, event_source, event_key
-        FROM n""",
+        FROM n\
+        """,
         member,
         position,
         hooks.stream().map(hook -> hook.row().id()).toArray(HookId[]::new),
         keys.isEmpty(),
-        keys.stream().map(claim -> DedupeKeyTable.digest(claim.key())).toArray(UUID[]::new),
+        keys.stream().map(DedupeKeyTable.KeyClaim::digest).toArray(UUID[]::new),
         keys.stream().map(DedupeKeyTable.KeyClaim::hookId).toArray(HookId[]::new),
         keys.stream().mapToLong(DedupeKeyTable.KeyClaim::windowMillis).toArray(),
         keys.stream().map(DedupeKeyTable.KeyClaim::key).toArray(byte[][]::new),
@@ -202,7 +209,8 @@ public final class HookTable {
     if (replay != null) {
       // As a redelivery, it outranks the outcomes of earlier copies.
       transaction.update(
-          "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ? AND sink <> ?",
+          "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ? AND sink"
+              + " <> ?",
           replay,
           id,
           SinkPath.ARCHIVE);

@@ -55,6 +55,11 @@ public final class RowCipher {
     return frame(key.encrypt(context, secret), bodyBytes).put(row, bodyStart, bodyBytes).array();
   }
 
+  /** The id of the key that encrypted a row. */
+  public static long keyIdOf(byte[] encrypted) {
+    return ByteBuffer.wrap(encrypted).getLong(HEADER_BYTES);
+  }
+
   private static ByteBuffer frame(byte[] ciphertext, int bodyBytes) {
     return ByteBuffer.allocate(HEADER_BYTES + ciphertext.length + bodyBytes)
         .put(MARKER)

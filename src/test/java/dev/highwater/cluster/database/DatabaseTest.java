@@ -8,12 +8,16 @@ import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.TcpProxy;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestPostgres;
+import dev.highwater.hook.HookId;
 import dev.highwater.store.StoreException;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +71,20 @@ class DatabaseTest {
           .hasMessageNotContainingAny("hunter", "\n")
           .isInstanceOfSatisfying(
               DatabaseException.class, e -> assertThat(e.isUnreachable()).isFalse());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "?binaryTransferDisable=UUID_ARRAY", "?preferQueryMode=simple"})
+  void sendsArraysOfIdsWithAndWithoutNulls(String parameters) throws Exception {
+    @Nullable HookId[] ids = {new HookId(-1, 2), null};
+    try (var database = open(server.url() + parameters)) {
+      List<String> arrays =
+          database.transaction(
+              transaction ->
+                  transaction.query(
+                      "SELECT ?::text || ?::text", row -> row.getString(1), ids, new UUID[0]));
+      assertThat(arrays).containsExactly("{ffffffff-ffff-ffff-0000-000000000002,NULL}{}");
     }
   }
 
@@ -174,7 +192,8 @@ class DatabaseTest {
               () ->
                   admin
                       .strings(
-                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event ="
+                              + " 'SyncRep'")
                       .contains("t"));
 
       assertThatThrownBy(commit::get)
