@@ -20,6 +20,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.Status;
 import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WALRecoveryMode;
@@ -159,6 +160,13 @@ final class RocksOptions implements AutoCloseable {
       options.setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true);
       // Hashed keys make every flush overlap the whole last level, so it is rewritten often.
       options.setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+      // A flush spans all kinds of row, so merging level 0 rewrites the whole base level: do that
+      // less often, and with a smaller one. Below it each file holds one kind, so that the kinds
+      // which are appended in key order move down without being rewritten.
+      options
+          .setLevel0FileNumCompactionTrigger(8)
+          .setMaxBytesForLevelBase(compaction / 2)
+          .setSstPartitionerFactory(own(new SstPartitionerFixedPrefixFactory(1)));
     }
     if (family == ColumnFamily.HOOKS || family == ColumnFamily.QUARANTINE) {
       options
