@@ -21,6 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurationExcludeFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.boot.logging.LogLevel;
@@ -49,6 +50,9 @@ import org.springframework.context.annotation.Import;
           type = FilterType.REGEX,
           pattern = "dev\\.highwater\\.operator\\.(?!(audit|drain|search|security)\\.).*")
     })
+// Spring Boot reads every class of this package in search of Jackson mixins, of which there are
+// none. The default is the whole application.
+@AutoConfigurationPackage(basePackages = "dev.highwater.operator.http")
 @Import({HeapLimitReport.class, StartupReport.class})
 public class Highwater {
   private static final String JSON = "--json";
