@@ -130,6 +130,10 @@ final class IntakeComparisons implements AutoCloseable {
 
   private Load.Result measure(ClusterRow row, Server server, String... phases) throws IOException {
     Load.Result result = load(server, phases).getFirst();
+    Quiescence.await(server.child);
+    if (postgres != null) {
+      Quiescence.await(postgres.child());
+    }
     if (!result.errors().isEmpty()) {
       report.add(row, "ERRORS in one round", "%s", result.errors());
     }
@@ -187,6 +191,7 @@ final class IntakeComparisons implements AutoCloseable {
 
   private void warmUp(Server server) throws IOException {
     load(server, "warm:" + options.warm);
+    Quiescence.await(server.child);
   }
 
   private List<Load.Result> load(Server server, String... phases) throws IOException {
