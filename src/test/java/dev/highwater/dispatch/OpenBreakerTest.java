@@ -105,6 +105,7 @@ class OpenBreakerTest {
     rig.dispatcher().probeNow(SourceRef.of("shop"), "main");
 
     assertBreaker(State.CLOSED);
+    eventually().until(() -> stats().delivered() > 0);
     assertThat(stats().delivered()).as("other retries keep their schedule").isEqualTo(1);
     assertThat(rig.rows.breaker(1)).isNull();
     rig.advance(Duration.ofHours(1));
@@ -291,7 +292,11 @@ class OpenBreakerTest {
     rig.accept("default", "shop", 1);
 
     assertBreaker(State.OPEN);
-    assertThat(rig.rows.breaker(1)).isEqualTo(new BreakerValue(START, START + 600_000, 30_000));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(rig.rows.breaker(1))
+                    .isEqualTo(new BreakerValue(START, START + 600_000, 30_000)));
   }
 
   @Test
