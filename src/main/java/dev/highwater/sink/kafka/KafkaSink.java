@@ -8,8 +8,6 @@ import dev.highwater.sink.Sink;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -24,27 +22,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The client's own waits end within the timeout, and it expires the record itself; see {@link
  * ProducerSpec}.
- *
- * <p>Sinks that share a producer share its buffer. Each may use a quarter, so that a stuck topic
- * cannot block the others; further attempts wait within their own timeout.
  */
 final class KafkaSink implements Sink {
-  private static final int SHARES = 4;
-
-  private static final int BYTES_PER_PERMIT = 1024;
-
   private final String topic;
   private final Duration timeout;
   private final Duration prepareTimeout;
   private final KafkaRecordBuilder writer;
   private final SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Membership producers;
   private final KafkaOutcomeMapper outcomes;
-  private final int share;
-
-  /**
-   * The unused part of this sink's share. Acquired by attempts, released by the producer's thread.
-   */
-  private final Semaphore bufferPermits;
+  private final ProducerBufferShare buffer;
 
   /** Written and read by the threads of all attempts. */
   private volatile @Nullable LoginFailure lastLoginFailure;
@@ -53,17 +39,16 @@ final class KafkaSink implements Sink {
 
   KafkaSink(
       KafkaSinkSettings settings,
-      Duration prepareTimeout,
+      ProducerSpec producer,
       KafkaRecordBuilder writer,
       SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Membership producers) {
     this.topic = settings.topic();
     this.timeout = settings.timeout();
-    this.prepareTimeout = prepareTimeout;
+    this.prepareTimeout = producer.prepareTimeout();
     this.writer = writer;
     this.producers = producers;
     this.outcomes = new KafkaOutcomeMapper(timeout, settings.sasl() == SaslMechanism.AWS_MSK_IAM);
-    this.share = Math.toIntExact(settings.buffer().toBytes() / SHARES / BYTES_PER_PERMIT);
-    this.bufferPermits = new Semaphore(share, true);
+    this.buffer = new ProducerBufferShare(producer.buffer().toBytes(), producer.batchBytes());
   }
 
   @Override
@@ -98,21 +83,23 @@ final class KafkaSink implements Sink {
     long deadline = started + prepareTimeout.toNanos();
     // Fetch metadata first, so a missing topic uses no buffer and a slow lookup causes no late
     // send.
+    int partitions;
     try {
-      producer.partitionsFor(topic);
+      partitions = producer.partitionsFor(topic).size();
     } catch (org.apache.kafka.common.errors.TimeoutException e) {
       return e.getCause() instanceof ApiException ? outcomes.of(e) : lookupTimedOut(started);
     }
-    int permits = Math.clamp(1 + KafkaRecordBuilder.size(record) / BYTES_PER_PERMIT, 1, share);
-    if (!bufferPermits.tryAcquire(permits, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+    Runnable release =
+        buffer.reserve(KafkaRecordBuilder.size(record), partitions, deadline - System.nanoTime());
+    if (release == null) {
       return outcomes.bufferFull();
     }
     if (System.nanoTime() - deadline >= 0) {
-      bufferPermits.release(permits);
+      release.run();
       return outcomes.notReady();
     }
     var finished = new ResponseLatch();
-    Future<RecordMetadata> sent = submit(record, producer, permits, finished);
+    Future<RecordMetadata> sent = submit(record, producer, release, finished);
     return finished.await(started + timeout.toNanos())
         ? outcomes.of(sent.get())
         : outcomes.timedOut();
@@ -126,11 +113,11 @@ final class KafkaSink implements Sink {
         : outcomes.noBroker();
   }
 
-  /** Releases the permits when the client finishes with the record, whatever the result. */
-  private Future<RecordMetadata> submit(
+  /** Releases the buffer space when the client finishes with the record, whatever the result. */
+  private static Future<RecordMetadata> submit(
       ProducerRecord<byte[], byte[]> record,
       KafkaProducer<byte[], byte[]> producer,
-      int permits,
+      Runnable release,
       ResponseLatch finished) {
     boolean taken = false;
     try {
@@ -138,14 +125,14 @@ final class KafkaSink implements Sink {
           producer.send(
               record,
               (written, failure) -> {
-                bufferPermits.release(permits);
+                release.run();
                 finished.open();
               });
       taken = true;
       return sent;
     } finally {
       if (!taken) {
-        bufferPermits.release(permits);
+        release.run();
       }
     }
   }

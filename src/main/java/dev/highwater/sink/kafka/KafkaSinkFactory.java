@@ -58,9 +58,6 @@ final class KafkaSinkFactory implements SinkFactory {
     ProducerSpec cluster = settings.producerSpec(proxy);
     ProducerPropertyAllowList.check(cluster.properties());
     return new KafkaSink(
-        settings,
-        cluster.prepareTimeout(),
-        new KafkaRecordBuilder(spec, settings),
-        producers.join(cluster));
+        settings, cluster, new KafkaRecordBuilder(spec, settings), producers.join(cluster));
   }
 }

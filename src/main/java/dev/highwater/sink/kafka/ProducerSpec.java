@@ -36,6 +36,17 @@ record ProducerSpec(
     return timeout.dividedBy(2);
   }
 
+  /**
+   * Five batches per broker are in flight, so the client's default of 16 KiB would cap a partition
+   * at about fifty small hooks per round trip.
+   */
+  int batchBytes() {
+    String chosen = properties.get(ProducerConfig.BATCH_SIZE_CONFIG);
+    return chosen != null
+        ? Integer.parseInt(chosen.trim())
+        : Math.clamp(buffer.toBytes() / 512, 16 * 1024, 64 * 1024);
+  }
+
   /** The client's properties, with secrets wrapped in its {@code Password} type. */
   Map<String, Object> config() {
     Map<String, Object> config = new HashMap<>();
@@ -43,10 +54,7 @@ record ProducerSpec(
     config.put(
         ProducerConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
         fractionOfTimeout(5, Duration.ofSeconds(10)));
-    // Five batches per broker are in flight, so the client's 16 KiB would cap a partition at about
-    // fifty small hooks per round trip. Each partition's open batch takes this much of the buffer.
-    config.put(
-        ProducerConfig.BATCH_SIZE_CONFIG, Math.clamp(buffer.toBytes() / 512, 16 * 1024, 64 * 1024));
+    config.put(ProducerConfig.BATCH_SIZE_CONFIG, batchBytes());
     config.putAll(properties);
     config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
     // Delivered means that all in-sync replicas have the record; client retries add no duplicates.
