@@ -32,6 +32,7 @@ public final class HotSpotMemory implements ProcessMemory {
     // The other collectors return memory by themselves, or keep their initial heap in any case.
     mayResize =
         Boolean.parseBoolean(value("UseG1GC"))
+            && !Boolean.parseBoolean(value("DisableExplicitGC"))
             && Stream.of(
                     MIN_FREE,
                     MAX_FREE,

@@ -16,6 +16,7 @@ class HotSpotMemoryTest {
   @ParameterizedTest
   @CsvSource({
     "-Xmx512m, regrown=true shrunk=true free=40..70",
+    "-XX:+DisableExplicitGC, regrown=false shrunk=false free=40..70",
     "-Xms16m, regrown=false shrunk=false free=40..70",
     "-XX:MaxHeapFreeRatio=90, regrown=false shrunk=false free=40..90"
   })
