@@ -59,7 +59,7 @@ final class UuidArray extends PGobject implements PGBinaryObject {
     }
   }
 
-  /** Used if the URL turns binary transfer off. The server reads "null" as NULL. */
+  /** Used if the URL rules out binary transfer of this type. The server reads "null" as NULL. */
   @Override
   public String getValue() {
     return Arrays.stream(values).map(String::valueOf).collect(Collectors.joining(",", "{", "}"));

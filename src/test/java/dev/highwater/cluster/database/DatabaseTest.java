@@ -83,7 +83,10 @@ class DatabaseTest {
           database.transaction(
               transaction ->
                   transaction.query(
-                      "SELECT ?::text || ?::text", row -> row.getString(1), ids, new UUID[0]));
+                      "SELECT ?::uuid[]::text || ?::uuid[]::text",
+                      row -> row.getString(1),
+                      ids,
+                      new UUID[0]));
       assertThat(arrays).containsExactly("{ffffffff-ffff-ffff-0000-000000000002,NULL}{}");
     }
   }
