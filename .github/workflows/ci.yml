@@ -34,9 +34,7 @@ jobs:
         if: failure()
         with:
           name: test-reports
-          path: |
-            target/*-reports
-            target/screenshots
+          path: target/*-reports
       # .ci/run built these from the jar that it tested.
       - uses: actions/upload-artifact@v4
         if: github.ref_type == 'tag'

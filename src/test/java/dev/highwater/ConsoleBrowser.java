@@ -4,20 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.sink.TestBroker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
@@ -26,79 +22,40 @@ import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
-import org.openqa.selenium.chrome.ChromeDriverService;
-import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
-import org.openqa.selenium.logging.LoggingPreferences;
 
-/**
- * Drives the console in Chromium by its visible text. Without Chromium and its driver on the {@code
- * PATH}, the test is skipped, or fails if {@code TEST_BROKERS=required}.
- */
+/** Drives the console in {@link SharedChromium} by its visible text. */
 final class ConsoleBrowser implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-  /** Selenium warns about newer browsers. A strong reference keeps the log level in effect. */
-  private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
+  private static final String SPACE = "[\\s\\u00a0]+";
 
   private final ChromeDriver driver;
   private final String console;
+  private int windowWidth = 1280;
 
   private ConsoleBrowser(ChromeDriver driver, String console) {
     this.driver = driver;
     this.console = console;
   }
 
+  /** Opens a new tab in the shared browser. Only one may be open at a time. */
   static ConsoleBrowser open(String console) {
-    Optional<Path> browser = find("chromium", "google-chrome", "chrome");
-    Optional<Path> driver = find("chromedriver");
-    if (browser.isEmpty() || driver.isEmpty()) {
-      TestBroker.missing(
-          "Chromium or chromedriver is not on the PATH. To enable, install both"
-              + " (Debian: apt-get install chromium chromium-driver).");
-    }
-    SELENIUM.setLevel(Level.SEVERE);
-    var logs = new LoggingPreferences();
-    logs.enable(LogType.BROWSER, Level.ALL);
-    var options = new ChromeOptions();
-    options.setBinary(browser.orElseThrow().toFile());
-    // Containers lack the privileges for a sandbox, and only our own pages are loaded.
-    options.addArguments("--headless=new", "--no-sandbox", "--disable-gpu", "--lang=en");
-    options.addArguments("--disable-dev-shm-usage", "--window-size=1280,900");
-    // Keeps the browser's own background requests from leaving this machine.
-    options.addArguments(
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1");
-    // Otherwise every page load starts new processes, which costs more than the load itself.
-    options.addArguments(
-        "--disable-site-isolation-trials",
-        "--process-per-site",
-        "--disable-features=BackForwardCache,SpareRendererForSitePerProcess,"
-            + "WebUIOmniboxPopup,WebUIOmniboxAimPopup");
-    options.setCapability("goog:loggingPrefs", logs);
-    options.setEnableDownloads(false);
-    var service =
-        new ChromeDriverService.Builder()
-            .usingDriverExecutable(driver.orElseThrow().toFile())
-            .usingAnyFreePort()
-            .build();
-    return new ConsoleBrowser(new ChromeDriver(service, options), console);
-  }
-
-  private static Optional<Path> find(String... names) {
-    String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
-    return Arrays.stream(names)
-        .flatMap(name -> Arrays.stream(path.split(":")).map(folder -> Path.of(folder, name)))
-        .filter(Files::isExecutable)
-        .findFirst();
+    ChromeDriver driver = SharedChromium.driver();
+    driver.switchTo().newWindow(WindowType.TAB);
+    driver.manage().window().setSize(new Dimension(1280, 900));
+    var browser = new ConsoleBrowser(driver, console);
+    var _ = browser.browserErrors();
+    return browser;
   }
 
   /** Sets the colour scheme and window width. */
   void emulate(String scheme, int width) {
-    driver.manage().window().setSize(new Dimension(width, 900));
+    if (width != windowWidth) {
+      windowWidth = width;
+      driver.manage().window().setSize(new Dimension(width, 900));
+    }
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
@@ -116,8 +73,13 @@ final class ConsoleBrowser implements AutoCloseable {
     await(text)
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(200))
-        .ignoreException(StaleElementReferenceException.class)
-        .untilAsserted(() -> assertThat(text()).contains(text));
+        .untilAsserted(() -> assertThat(renderedText()).contains(text.replaceAll(SPACE, " ")));
+  }
+
+  /** Many times cheaper than {@link #text}, which walks the page in a script. */
+  private String renderedText() {
+    return String.valueOf(driver.executeScript("return document.body?.innerText"))
+        .replaceAll(SPACE, " ");
   }
 
   String text() {
@@ -234,16 +196,28 @@ final class ConsoleBrowser implements AutoCloseable {
 
   /** Runs axe-core on the page. */
   List<String> accessibilityViolations() {
-    driver.executeScript(axe());
+    return runAxe(Map.of());
+  }
+
+  /** Runs only the rules that a theme can affect. */
+  List<String> colorViolations() {
+    return runAxe(Map.of("runOnly", List.of("color-contrast", "link-in-text-block")));
+  }
+
+  private List<String> runAxe(Map<String, Object> options) {
+    if (!Boolean.TRUE.equals(driver.executeScript("return 'axe' in window"))) {
+      driver.executeScript(axe());
+    }
     Object found =
         driver.executeAsyncScript(
             """
             const done = arguments[arguments.length - 1];
-            axe.run(document, { resultTypes: ['violations'] }).then(
+            axe.run(document, { ...arguments[0], resultTypes: ['violations'] }).then(
               ({ violations }) => done(violations.flatMap(({ id, nodes }) =>
                 nodes.map(({ target, failureSummary }) => `${id} at ${target}: ${failureSummary}`))),
               (problem) => done([String(problem)]));
-            """);
+            """,
+            options);
     return ((List<?>) Objects.requireNonNull(found)).stream().map(String::valueOf).toList();
   }
 
@@ -255,8 +229,11 @@ final class ConsoleBrowser implements AutoCloseable {
     }
   }
 
-  /** Saves a screenshot in {@code target/screenshots}. */
+  /** With {@code -Dscreenshots}, saves one in {@code target/screenshots}. */
   void screenshot(String name) {
+    if (!Boolean.getBoolean("screenshots")) {
+      return;
+    }
     Path picture = Path.of("target", "screenshots", name.replace('/', '-') + ".png");
     try {
       Files.createDirectories(picture.getParent());
@@ -284,6 +261,11 @@ final class ConsoleBrowser implements AutoCloseable {
 
   @Override
   public void close() {
-    driver.quit();
+    URI address = URI.create(console);
+    driver.executeCdpCommand(
+        "Storage.clearDataForOrigin",
+        Map.of(
+            "origin", address.getScheme() + "://" + address.getAuthority(), "storageTypes", "all"));
+    SharedChromium.closeTabs();
   }
 }

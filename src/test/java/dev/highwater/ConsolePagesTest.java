@@ -93,8 +93,7 @@ class ConsolePagesTest extends ConsoleFixture {
         for (String scheme : List.of("light", "dark")) {
           browser.emulate(scheme, 1280);
           browser.screenshot(name + "-" + scheme);
-          browser
-              .accessibilityViolations()
+          (scheme.equals("light") ? browser.accessibilityViolations() : browser.colorViolations())
               .forEach(violation -> found.add(page[0] + ", " + scheme + ": " + violation));
         }
         browser.emulate("light", 500);
