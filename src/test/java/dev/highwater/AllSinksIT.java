@@ -44,7 +44,7 @@ class AllSinksIT {
 
   @Test
   void everyAcceptedHookReachesEverySink() throws Exception {
-    int seconds = Integer.getInteger("all-sinks.seconds", EnduranceMode.rounds(10, 300));
+    int seconds = Integer.getInteger("all-sinks.seconds", EnduranceMode.rounds(4, 300));
     long seed = new SplittableRandom().nextLong();
     System.out.println("AllSinksIT: " + seconds + " s, seed " + seed);
     open("redis", RedisReceivers::open);

@@ -2,11 +2,6 @@ package dev.highwater;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaAnnotation;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -14,6 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.springframework.util.ClassUtils;
 
 /** Checks that every guarantee cites tests, and that the tests cited in the docs exist. */
 class GuaranteesPageTest {
@@ -21,16 +20,6 @@ class GuaranteesPageTest {
 
   @Test
   void everyCitedTestExists() throws Exception {
-    JavaClasses classes =
-        new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.ONLY_INCLUDE_TESTS)
-            .importPackages("dev.highwater");
-    Set<String> tests = new HashSet<>();
-    for (JavaClass test : classes) {
-      test.getAllMethods().stream()
-          .filter(method -> method.getAnnotations().stream().anyMatch(GuaranteesPageTest::isTest))
-          .forEach(method -> tests.add(test.getSimpleName()));
-    }
     StringBuilder text = new StringBuilder(Files.readString(Path.of("CONTRIBUTING.md")));
     try (var files = Files.walk(Path.of("docs/internals"))) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
@@ -40,6 +29,16 @@ class GuaranteesPageTest {
     List<String> named = NAMED.matcher(text).results().map(found -> found.group(1)).toList();
 
     assertThat(named).hasSizeGreaterThan(20);
+    Path root = Path.of("src/test/java");
+    Set<String> tests = new HashSet<>();
+    try (var files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String name = root.relativize(file).toString().replace(".java", "").replace('/', '.');
+        if (named.contains(ClassUtils.getShortName(name)) && hasTests(name)) {
+          tests.add(ClassUtils.getShortName(name));
+        }
+      }
+    }
     assertThat(tests).containsAll(named);
   }
 
@@ -52,8 +51,11 @@ class GuaranteesPageTest {
         .allMatch(NAMED.asPredicate());
   }
 
-  private static boolean isTest(JavaAnnotation<?> annotation) {
-    return Set.of("Test", "ParameterizedTest", "RepeatedTest")
-        .contains(annotation.getRawType().getSimpleName());
+  private static boolean hasTests(String className) {
+    return !AnnotationSupport.findAnnotatedMethods(
+            ClassUtils.resolveClassName(className, null),
+            Testable.class,
+            HierarchyTraversalMode.TOP_DOWN)
+        .isEmpty();
   }
 }

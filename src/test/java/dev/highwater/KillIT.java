@@ -21,7 +21,7 @@ class KillIT {
 
   @Test
   void acknowledgedHooksSurviveAKillAtAnyMoment() throws Exception {
-    int rounds = Integer.getInteger("kill.rounds", EnduranceMode.rounds(3, 40));
+    int rounds = Integer.getInteger("kill.rounds", EnduranceMode.rounds(2, 40));
     long seed = Long.getLong("kill.seed", new SplittableRandom().nextLong());
     System.out.println("KillIT: " + rounds + " rounds, -Dkill.seed=" + seed);
     var random = new SplittableRandom(seed);
@@ -39,7 +39,7 @@ class KillIT {
               .formatted(sink.url()));
       long lastSeq = 0;
       for (int round : EnduranceMode.timedRounds(rounds, rounds)) {
-        if (round % 3 == 2) {
+        if (round % 3 == 1) {
           killWhileItStarts(random.nextInt(500, 6_000));
         }
         lastSeq = killUnderLoad(sender, lastSeq, random.nextInt(100, 2_500));

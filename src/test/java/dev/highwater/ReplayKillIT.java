@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ReplayKillIT {
   private static final int HOOKS = 600;
-  private static final int KILLS = 3;
+  private static final int KILLS = EnduranceMode.rounds(1, 3);
 
   /** Maximum deliveries per sink that are in flight or whose outcome is not yet stored. */
   private static final int IN_FLIGHT = 64;

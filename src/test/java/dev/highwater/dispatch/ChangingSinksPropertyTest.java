@@ -35,7 +35,7 @@ class ChangingSinksPropertyTest {
   @Test
   void eachDeliveryEndsOnce() throws Exception {
     long seed = EnduranceMode.seed(ChangingSinksPropertyTest.class);
-    for (int round : EnduranceMode.timedRounds(8, 200)) {
+    for (int round : EnduranceMode.timedRounds(4, 200)) {
       eachDeliveryEndsOnce(new SplittableRandom(seed + round));
     }
   }

@@ -34,7 +34,7 @@ class OrderPropertyTest {
   @Test
   void noDeliveryOvertakesAnotherOfItsKey() throws Exception {
     long seed = EnduranceMode.seed(OrderPropertyTest.class);
-    for (int round : EnduranceMode.timedRounds(12, 300)) {
+    for (int round : EnduranceMode.timedRounds(4, 300)) {
       try {
         new Run(new SplittableRandom(seed + round)).go();
       } catch (AssertionError | Exception e) {

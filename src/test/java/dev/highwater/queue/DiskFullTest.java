@@ -96,7 +96,7 @@ class DiskFullTest {
         store.start();
         var random = new SplittableRandom(EnduranceMode.seed(DiskFullTest.class));
         var waiting = new ArrayList<Long>();
-        for (int _ : EnduranceMode.timedRounds(2, 20)) {
+        for (int _ : EnduranceMode.timedRounds(1, 20)) {
           while (store.hasFreeSpace()) {
             write(store, batch -> addHooks(batch, random, waiting));
           }

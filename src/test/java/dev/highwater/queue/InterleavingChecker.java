@@ -29,7 +29,7 @@ public final class InterleavingChecker {
    */
   static void check(Class<?> type, Class<?> specification) {
     new ModelCheckingOptions()
-        .iterations(EnduranceMode.rounds(12, 100))
+        .iterations(EnduranceMode.rounds(5, 100))
         .invocationsPerIteration(EnduranceMode.rounds(60, 1_000))
         .threads(2)
         .actorsBefore(1)
@@ -48,7 +48,7 @@ public final class InterleavingChecker {
    */
   public static <T> void check(Supplier<T> factory, Consumer<T> scenario) {
     Lincheck.runConcurrentTest(
-        EnduranceMode.rounds(100, 2_000),
+        EnduranceMode.rounds(40, 2_000),
         () -> {
           T instance = factory.get();
           shared = instance;

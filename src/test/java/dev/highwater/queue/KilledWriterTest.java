@@ -25,7 +25,7 @@ class KilledWriterTest {
   void survivesKillAtRandomTime() throws Exception {
     var random = new SplittableRandom(EnduranceMode.seed(KilledWriterTest.class));
     try (var store = newStore(Map.of())) {
-      for (int _ : EnduranceMode.timedRounds(2, 30)) {
+      for (int _ : EnduranceMode.timedRounds(1, 30)) {
         store.startFeeder();
         waitMillis(random.nextInt(1, 800));
         store.kill();

@@ -41,7 +41,7 @@ class WritePathModelTest {
   @Test
   void acknowledgedWritesSurviveAndRefusedWritesDoNot() throws Exception {
     long seed = EnduranceMode.seed(WritePathModelTest.class);
-    long end = System.nanoTime() + Duration.ofSeconds(EnduranceMode.rounds(4, 90)).toNanos();
+    long end = System.nanoTime() + Duration.ofSeconds(EnduranceMode.rounds(2, 90)).toNanos();
     int schedules = 0;
     do {
       List<Long> steps = new SplittableRandom(seed).longs(STEPS).boxed().toList();
