@@ -50,6 +50,11 @@
     <jspecify.version>1.0.1</jspecify.version>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- The versions that the POMs of those two name. -->
+    <error-prone-dataflow.version>3.41.0-eisop1</error-prone-dataflow.version>
+    <nullaway-dataflow.version>4.3.1</nullaway-dataflow.version>
+    <static-checks.skip>${exec.skip}</static-checks.skip>
+    <exec.skip>false</exec.skip>
     <google-java-format.version>1.37.0</google-java-format.version>
     <!-- Base image for the 'image' profile; 'scratch' needs no registry but does not run. -->
     <image.base>eclipse-temurin:25-jre</image.base>
@@ -61,7 +66,7 @@
     <format.java>java</format.java>
     <!-- Most tests are over before the optimizing JIT pays off. The endurance profile turns it on. -->
     <test.jit>1</test.jit>
-    <test.jvm>-XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto -Xmx1g</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto -Xmx1g</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -466,33 +471,11 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms512m</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
           <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
@@ -508,7 +491,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The formatter must run on JDK 25 too, so it runs in a process of its own (src/build/Format.java). -->
+      <!-- Tools for src/build/StaticChecks.java, which runs them on JDK 25 in processes of their own. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -532,6 +515,42 @@
               <outputDirectory>${project.build.directory}/formatter</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>fetch-checkers</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${static-checks.skip}</skip>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                  <classifier>with-dependencies</classifier>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.github.eisop</groupId>
+                  <artifactId>dataflow-errorprone</artifactId>
+                  <version>${error-prone-dataflow.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.checkerframework</groupId>
+                  <artifactId>dataflow-nullaway</artifactId>
+                  <version>${nullaway-dataflow.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/checkers</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -543,15 +562,37 @@
         </configuration>
         <executions>
           <execution>
-            <id>check-format</id>
+            <id>start-static-checks</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${static-checks.skip}</skip>
+              <async>true</async>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/build/StaticChecks.java</argument>
+                <argument>run</argument>
+                <argument>${build.start}</argument>
+                <classpath/>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>await-static-checks</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${static-checks.skip}</skip>
               <arguments>
-                <argument>@${project.basedir}/src/build/format.args</argument>
-                <argument>check</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/build/StaticChecks.java</argument>
+                <argument>await</argument>
+                <argument>${build.start}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -644,24 +685,14 @@
   </build>
 
   <profiles>
-    <!-- The edit-and-test loop: no Error Prone or NullAway, which take most of the compile time. -->
+    <!-- The edit-and-test loop: no Error Prone, NullAway or format check. -->
     <profile>
       <id>quick</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <static-checks.skip>true</static-checks.skip>
+      </properties>
     </profile>
-    <!-- Runs two test JVMs, since many tests wait for I/O. Surefire must then load the test classes
+    <!-- Runs four test JVMs, since many tests wait for I/O. Surefire must then load the test classes
          itself, so Maven has to run on the project's Java version. -->
     <profile>
       <id>same-java</id>
@@ -669,7 +700,7 @@
         <jdk>[25,)</jdk>
       </activation>
       <properties>
-        <forkCount>2</forkCount>
+        <forkCount>4</forkCount>
         <format.java>${java.home}/bin/java</format.java>
       </properties>
     </profile>

@@ -1,0 +1,131 @@
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs Error Prone, NullAway and the format check beside the tests, at a lower priority, so that
+ * they use the time in which tests wait.
+ *
+ * <p>{@code run BUILD CLASSPATH} is started in the background, and {@code await BUILD} prints its
+ * output and fails unless it passed. BUILD tells this build's files from earlier ones.
+ */
+public final class StaticChecks {
+  private static final Path HOME = Path.of("target/static-checks");
+  private static final Path LOG = HOME.resolve("output.txt");
+  private static final Path NICE = Path.of("/usr/bin/nice");
+  private static final Duration MAX_START = Duration.ofMinutes(2);
+
+  private static final String ERROR_PRONE =
+      "-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR"
+          + " -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true"
+          + " -XepOpt:NullAway:JSpecifyMode=true";
+
+  public static void main(String[] args) throws IOException, InterruptedException {
+    String build = args[1].replaceAll("\\W", "");
+    Path pid = HOME.resolve(build + ".pid");
+    Path passed = HOME.resolve(build + ".passed");
+    if (args[0].equals("run")) {
+      run(pid, passed, args[2]);
+    } else if (!await(pid, passed)) {
+      System.exit(1);
+    }
+  }
+
+  private static void run(Path pid, Path passed, String classPath)
+      throws IOException, InterruptedException {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+    Files.createDirectories(HOME);
+    Files.writeString(LOG, "");
+    Path written = Files.writeString(HOME.resolve("pid"), "" + ProcessHandle.current().pid());
+    Files.move(written, pid);
+    boolean formatted = succeeds("java", List.of("@src/build/format.args", "check"));
+    if (succeeds("javac", errorProneArguments(classPath)) && formatted) {
+      Files.createFile(passed);
+    }
+  }
+
+  private static boolean await(Path pid, Path passed) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    while (!Files.exists(pid)) {
+      if (System.nanoTime() - began > MAX_START.toNanos()) {
+        System.err.println("The static checks have not started.");
+        return false;
+      }
+      Thread.sleep(100);
+    }
+    ProcessHandle checks = ProcessHandle.of(Long.parseLong(Files.readString(pid))).orElse(null);
+    while (!Files.exists(passed) && checks != null && checks.isAlive()) {
+      Thread.sleep(100);
+    }
+    System.err.print(Files.readString(LOG));
+    Files.delete(pid);
+    return Files.deleteIfExists(passed);
+  }
+
+  private static List<String> errorProneArguments(String classPath) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xms1g", "-J-Xmx3g"));
+    for (String name : "api code comp file main model parser processing tree util".split(" ")) {
+      arguments.add("-J--add-opens=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED");
+    }
+    // NullAway needs JSpecify, which is on the class path.
+    String checkers =
+        filesIn(".jar", "target/checkers").collect(Collectors.joining(File.pathSeparator));
+    Stream<String> options =
+        Stream.of(
+            "-Werror",
+            "-proc:none",
+            "-XDcompilePolicy=simple",
+            "--should-stop=ifError=FLOW",
+            "--should-stop=ifNoError=FLOW",
+            "-processorpath",
+            checkers + File.pathSeparator + classPath,
+            "-cp",
+            classPath,
+            ERROR_PRONE);
+    Stream<String> sources = filesIn(".java", "src/main/java", "src/test/java");
+    Path file = HOME.resolve("javac.args");
+    Files.write(
+        file,
+        Stream.concat(options, sources)
+            .map(argument -> '"' + argument.replace("\\", "\\\\") + '"')
+            .toList());
+    arguments.add("@" + file);
+    return arguments;
+  }
+
+  private static Stream<String> filesIn(String suffix, String... directories) throws IOException {
+    List<String> found = new ArrayList<>();
+    for (String directory : directories) {
+      try (var files = Files.walk(Path.of(directory))) {
+        files.map(Path::toString).filter(name -> name.endsWith(suffix)).forEach(found::add);
+      }
+    }
+    return found.stream().sorted();
+  }
+
+  private static boolean succeeds(String tool, List<String> arguments)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    if (Files.isExecutable(NICE)) {
+      command.add(NICE.toString());
+    }
+    command.add(Path.of(System.getProperty("java.home"), "bin", tool).toString());
+    command.addAll(arguments);
+    return new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(LOG.toFile()))
+            .start()
+            .waitFor()
+        == 0;
+  }
+}
