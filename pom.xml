@@ -618,7 +618,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm}</argLine>
+          <!-- Lincheck would attach this agent from another process, which times out on a busy machine. -->
+          <argLine>${test.jvm} "-javaagent:${settings.localRepository}/net/bytebuddy/byte-buddy-agent/${byte-buddy.version}/byte-buddy-agent-${byte-buddy.version}.jar"</argLine>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <!-- A variable, so that processes started by tests inherit it. -->
