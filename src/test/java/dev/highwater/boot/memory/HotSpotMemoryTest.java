@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HotSpotMemoryTest {
   @ParameterizedTest
   @CsvSource({
-    "-Xmx512m, regrown=true shrunk=true free=40..70",
-    "-XX:+DisableExplicitGC, regrown=false shrunk=false free=40..70",
-    "-Xms16m, regrown=false shrunk=false free=40..70",
-    "-XX:MaxHeapFreeRatio=90, regrown=false shrunk=false free=40..90"
+    "-Xmx512m, regrown=true shrunk=true free=40..70 then 40..70",
+    "-XX:+DisableExplicitGC, regrown=false shrunk=false free=40..70 then 40..70",
+    "-Xms16m, regrown=false shrunk=false free=40..70 then 40..70",
+    "-XX:MaxHeapFreeRatio=90, regrown=false shrunk=false free=40..90 then 40..90"
   })
   void resizesOnlyAHeapThatTheUserHasNotTunedAndKeepsTheRatios(String option, String expected)
       throws Exception {
@@ -55,19 +55,23 @@ class HotSpotMemoryTest {
       memory.shrinkHeap();
       long after = memory.committedHeapBytes();
       memory.trimNativeHeap();
+      String afterShrinking = freeRatios();
 
       memory.preferThroughput(true);
       System.gc();
       boolean regrown = memory.committedHeapBytes() > 2 * after;
       memory.preferThroughput(false);
 
-      var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       System.out.printf(
-          "regrown=%s shrunk=%s free=%s..%s%n",
-          regrown,
-          after < before / 2,
-          options.getVMOption("MinHeapFreeRatio").getValue(),
-          options.getVMOption("MaxHeapFreeRatio").getValue());
+          "regrown=%s shrunk=%s free=%s then %s%n",
+          regrown, after < before / 2, afterShrinking, freeRatios());
+    }
+
+    private static String freeRatios() {
+      var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      return options.getVMOption("MinHeapFreeRatio").getValue()
+          + ".."
+          + options.getVMOption("MaxHeapFreeRatio").getValue();
     }
   }
 }
