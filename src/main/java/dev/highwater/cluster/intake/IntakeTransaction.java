@@ -173,11 +173,10 @@ final class IntakeTransaction implements MemberSession.Work<LocalCopyUpdate> {
     var unsynced =
         transaction.query(
             """
-            SELECT id, octet_length(content) AS bytes FROM hw_hook h
-            WHERE id = ANY (?) AND member <> ? AND NOT EXISTS (
-              SELECT FROM hw_member m
-              WHERE m.number = h.member AND m.incarnation IS NOT NULL AND m.durable_position >= h.position)\
-            """,
+        SELECT id, octet_length(content) AS bytes FROM hw_hook h
+        WHERE id = ANY (?) AND member <> ? AND NOT EXISTS (
+          SELECT FROM hw_member m
+          WHERE m.number = h.member AND m.incarnation IS NOT NULL AND m.durable_position >= h.position)""",
             row -> Map.entry(Transaction.hookId(row, "id"), row.getLong("bytes")),
             originals.toArray(HookId[]::new),
             member.number());

@@ -151,8 +151,7 @@ public final class HookTable {
         INSERT INTO hw_hook (id, seq, received_at, position, member, body_bytes, tenant, source, sinks, content, event_source, event_key)
         OVERRIDING SYSTEM VALUE
         SELECT id, seq, received_at, position, member, body_bytes, tenant, source, string_to_array(sinks, ','), content, event_source, event_key
-        FROM n\
-        """,
+        FROM n""",
         member,
         position,
         hooks.stream().map(hook -> hook.row().id()).toArray(HookId[]::new),
@@ -209,8 +208,7 @@ public final class HookTable {
     if (replay != null) {
       // As a redelivery, it outranks the outcomes of earlier copies.
       transaction.update(
-          "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ? AND sink"
-              + " <> ?",
+          "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ? AND sink <> ?",
           replay,
           id,
           SinkPath.ARCHIVE);
