@@ -5,7 +5,6 @@ import dev.highwater.cluster.encryption.DatabaseCipher;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IntakeResult;
-import dev.highwater.hook.SourceRef;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.HookCodec;
 import java.sql.SQLException;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,17 +81,7 @@ public final class HookTable {
    * @param content from {@link #encode}
    * @param deliveries pending and not attempted, each owned by the inserting member or by none
    */
-  public record NewHook(HookRow row, byte[] content, List<DeliveryRow> deliveries) {
-    private String sinks(boolean owned) {
-      var sinks = new StringJoiner(",");
-      for (DeliveryRow delivery : deliveries) {
-        if ((delivery.owner() != DeliveryRow.NO_OWNER) == owned) {
-          sinks.add(delivery.sink());
-        }
-      }
-      return sinks.toString();
-    }
-  }
+  public record NewHook(HookRow row, byte[] content, List<DeliveryRow> deliveries) {}
 
   /**
    * Inserts hooks in order, with their deliveries and the member's journal row, in one statement.
@@ -126,57 +114,45 @@ public final class HookTable {
       List<DedupeKeyTable.KeyClaim> keys,
       int member,
       long position) {
-    Map<SourceRef, Long> sourceHashes = new HashMap<>();
-    // Names cannot contain commas. In a select list, unnest does not copy its array to a tuple
-    // store.
+    var columns = new HookInsertColumns(hooks);
+    // Rows must not pass through a tuple store, which would copy each body: so unnest stands in
+    // select lists, and both inserts read the same arrays. Sink names cannot contain commas.
     transaction.defer(
         """
         WITH p AS MATERIALIZED (
-          SELECT ?::integer AS member, ?::bigint AS position, ?::uuid[] AS ids
+          SELECT *, ARRAY(SELECT nextval('hw_hook_seq_seq') FROM generate_series(1, cardinality(ids))) AS seqs
+          FROM (SELECT ?::integer AS member, ?::bigint AS position, ?::uuid[] AS ids, ?::bigint[] AS times,
+            ?::integer[] AS sizes) given
           WHERE ? OR hw_claim_keys_if_new(?, ?, ?, ?)),
-        n AS (
-          SELECT nextval('hw_hook_seq_seq') AS seq, * FROM (
-            SELECT member, position, unnest(ids) AS id, unnest(?::bigint[]) AS received_at,
-              unnest(?::integer[]) AS body_bytes, unnest(?::text[]) AS tenant, unnest(?::text[]) AS source,
-              unnest(?::text[]) AS sinks, unnest(?::text[]) AS owned, unnest(?::text[]) AS unowned,
-              unnest(?::bytea[]) AS content, unnest(?::bigint[]) AS event_source, unnest(?::bigint[]) AS event_key
-            FROM p) u),
         j AS (INSERT INTO hw_journal SELECT member, position, ids FROM p WHERE member <> 0),
         d AS (
-          INSERT INTO hw_delivery (hook_id, seq, body_bytes, owner, position, due, sink)
-          SELECT id, seq, body_bytes, member, position, received_at, unnest(string_to_array(owned, ',')) FROM n
-          UNION ALL
-          SELECT id, seq, body_bytes, 0, 0, received_at, unnest(string_to_array(unowned, ',')) FROM n
-          WHERE unowned <> '')
-        INSERT INTO hw_hook (id, seq, received_at, position, member, body_bytes, tenant, source, sinks, content, event_source, event_key)
+          INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink, owner, position)
+          SELECT ids[hook], seqs[hook], sizes[hook], times[hook], sink, owner, CASE owner WHEN 0 THEN 0 ELSE position END
+          FROM (SELECT *, unnest(?::integer[]) AS hook, unnest(?::text[]) AS sink, unnest(?::integer[]) AS owner FROM p) u)
+        INSERT INTO hw_hook (id, seq, body_bytes, received_at, position, member, tenant, source, sinks, content, event_source, event_key)
         OVERRIDING SYSTEM VALUE
-        SELECT id, seq, received_at, position, member, body_bytes, tenant, source, string_to_array(sinks, ','), content, event_source, event_key
-        FROM n""",
+        SELECT unnest(ids), unnest(seqs), unnest(sizes), unnest(times), position, member, unnest(?::text[]), unnest(?::text[]),
+          string_to_array(unnest(?::text[]), ','), unnest(?::bytea[]), unnest(?::bigint[]), unnest(?::bigint[])
+        FROM p""",
         member,
         position,
-        hooks.stream().map(hook -> hook.row().id()).toArray(HookId[]::new),
+        columns.ids,
+        columns.receivedAt,
+        columns.bodyBytes,
         keys.isEmpty(),
         keys.stream().map(DedupeKeyTable.KeyClaim::digest).toArray(UUID[]::new),
         keys.stream().map(DedupeKeyTable.KeyClaim::hookId).toArray(HookId[]::new),
         keys.stream().mapToLong(DedupeKeyTable.KeyClaim::windowMillis).toArray(),
         keys.stream().map(DedupeKeyTable.KeyClaim::key).toArray(byte[][]::new),
-        hooks.stream().mapToLong(hook -> hook.row().content().receivedAt()).toArray(),
-        hooks.stream().mapToInt(hook -> hook.row().content().body().length).toArray(),
-        hooks.stream().map(hook -> hook.row().content().source().tenant()).toArray(String[]::new),
-        hooks.stream().map(hook -> hook.row().content().source().name()).toArray(String[]::new),
-        hooks.stream().map(hook -> String.join(",", hook.row().sinks())).toArray(String[]::new),
-        hooks.stream().map(hook -> hook.sinks(true)).toArray(String[]::new),
-        hooks.stream().map(hook -> hook.sinks(false)).toArray(String[]::new),
-        hooks.stream().map(NewHook::content).toArray(byte[][]::new),
-        hooks.stream()
-            .mapToLong(
-                hook ->
-                    sourceHashes.computeIfAbsent(
-                        hook.row().content().source(), EventColumns::source))
-            .toArray(),
-        hooks.stream()
-            .mapToLong(hook -> EventColumns.key(hook.row().content().eventKey()))
-            .toArray());
+        columns.deliveryHooks,
+        columns.deliverySinks,
+        columns.deliveryOwners,
+        columns.tenants,
+        columns.sources,
+        columns.sinks,
+        columns.contents,
+        columns.eventSources,
+        columns.eventKeys);
   }
 
   /**
