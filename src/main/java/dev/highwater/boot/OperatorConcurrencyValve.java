@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.ingest.tomcat.ProbeRequests;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class OperatorConcurrencyValve extends ValveBase {
   @Override
   public void invoke(Request request, Response response) throws IOException, ServletException {
     if (isProbe(request)) {
+      ProbeRequests.acceptAnyMediaType(request);
       getNext().invoke(request, response);
     } else if (permits.tryAcquire()) {
       try {

@@ -121,9 +121,12 @@ class StrictPathTest extends PublicPortFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"/livez", "/readyz"})
-  void wrongMethodOnAProbeIsNotLogged(String path, CapturedOutput output) throws IOException {
+  void wrongMethodOnAProbeNamesTheRightOnesAndIsNotLogged(String path, CapturedOutput output)
+      throws IOException {
     try (RawHttpClient wire = connect()) {
-      assertProblem(wire.post(path, "{}"), 405, "method_not_allowed");
+      var response = wire.post(path, "{}");
+      assertProblem(response, 405, "method_not_allowed");
+      assertThat(response.header("allow")).isEqualTo("GET, HEAD");
     }
     assertThat(output.getAll()).doesNotContain("not supported");
   }

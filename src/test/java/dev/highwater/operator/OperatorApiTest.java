@@ -233,6 +233,13 @@ class OperatorApiTest extends OperatorApiFixture {
     provider.post("/webhooks/shop", "{}").is(201);
   }
 
+  @ParameterizedTest
+  @CsvSource({"GET, /livez, text/plain", "GET, /readyz, text/html", "HEAD, /readyz, text/plain"})
+  void probesRespondToCheckersThatAskForText(String method, String path, String accept) {
+    provider.call(method, path, null, "accept", accept).is(200);
+    api.call(method, path, null, "accept", accept).is(200);
+  }
+
   @Test
   void setsAndDeletesATenantRateLimit() {
     String path = "/api/v1/tenants/acme/rate-limit";

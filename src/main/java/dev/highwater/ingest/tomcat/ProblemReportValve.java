@@ -42,7 +42,7 @@ public final class ProblemReportValve extends ErrorReportValve {
     ProblemResponse problem =
         request.getAttribute(ATTRIBUTE) instanceof ProblemResponse known
             ? known
-            : problemOf(status);
+            : problemOf(request, status);
     try {
       problem.writeTo(response);
     } catch (IOException e) {
@@ -53,9 +53,10 @@ public final class ProblemReportValve extends ErrorReportValve {
   /**
    * Replaces Tomcat's Allow header, which lists unsupported methods. The source is unknown here.
    */
-  private static ProblemResponse problemOf(int status) {
+  private static ProblemResponse problemOf(Request request, int status) {
     return status == HttpServletResponse.SC_METHOD_NOT_ALLOWED
-        ? ProblemResponse.methodNotAllowed(List.of("POST"))
+        ? ProblemResponse.methodNotAllowed(
+            ProbeRequests.isProbe(request) ? List.of("GET", "HEAD") : List.of("POST"))
         : ProblemResponse.of(codeOf(status));
   }
 

@@ -105,6 +105,7 @@ final class PublicPortValve extends ValveBase {
       ProblemResponse.of(IngestErrorCode.BAD_REQUEST).writeTo(response);
     } else {
       trimSlashesBeforeContextPath(request);
+      ProbeRequests.acceptAnyMediaType(request);
       getNext().invoke(request, response);
     }
     if (!request.isAsync()) {

@@ -1,0 +1,24 @@
+package dev.highwater.ingest.tomcat;
+
+import org.apache.catalina.connector.Request;
+import org.apache.tomcat.util.http.MimeHeaders;
+
+/** Recognizes and adapts requests for {@code /livez} and {@code /readyz}, on either port. */
+public final class ProbeRequests {
+  private ProbeRequests() {}
+
+  static boolean isProbe(Request request) {
+    String path = request.getRequestPathMB().toString();
+    return "/livez".equals(path) || "/readyz".equals(path);
+  }
+
+  /** A checker that asks for text reads only the status, and would take a 406 for an outage. */
+  public static void acceptAnyMediaType(Request request) {
+    if (!"POST".equals(request.getMethod()) && isProbe(request)) {
+      MimeHeaders headers = request.getCoyoteRequest().getMimeHeaders();
+      if (headers.getValue("accept") != null) {
+        headers.addValue("accept").setString("*/*;q=0.001");
+      }
+    }
+  }
+}
