@@ -123,7 +123,8 @@ class ConsoleAccessTest {
       browser.awaitText("Healthy");
 
       browser.storeToken("revoked-since-then");
-      browser.press("Hooks");
+      // No click: a refresh may already have opened the sign-in dialog over the link.
+      browser.navigate("hooks");
 
       browser.awaitText("Your token is no longer valid.");
       signIn(browser, tokenOf("viewer"));

@@ -68,6 +68,11 @@ final class ConsoleBrowser implements AutoCloseable {
     awaitText(heading);
   }
 
+  /** Moves to a page without reloading the console. */
+  void navigate(String page) {
+    driver.executeScript("location.hash = arguments[0]", "#/" + page);
+  }
+
   /** Waits until the page contains the text. */
   void awaitText(String text) {
     await(text)
