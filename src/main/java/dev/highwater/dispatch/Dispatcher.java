@@ -85,7 +85,6 @@ public final class Dispatcher implements DurableMarkListener {
   private final ReplayOutcomeCounters counters = new ReplayOutcomeCounters();
   private final LaneRegistry lanes;
 
-  private final AtomicBoolean resumed = new AtomicBoolean();
   private final AtomicBoolean gateOpened = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile @Nullable Thread thread;
@@ -389,7 +388,6 @@ public final class Dispatcher implements DurableMarkListener {
 
   @Override
   public void resumed() {
-    resumed.set(true);
     wake();
   }
 
@@ -424,8 +422,7 @@ public final class Dispatcher implements DurableMarkListener {
   }
 
   private void drainMailboxes(DeliveryScheduler scheduler) {
-    if (resumed.getAndSet(false)) {
-      scheduler.resetAfterFence(lanes.all());
+    if (scheduler.resetAfterFence(lanes::all)) {
       reloadReplayCounters();
     }
     for (DeliveryLane lane = lanes.poll(); lane != null; lane = lanes.poll()) {

@@ -17,11 +17,13 @@ final class FenceAwareUnsyncedWriter implements UnsyncedWriter {
   }
 
   @Override
-  public void write(StoreBatch batch) throws StoreException {
-    if (marks.read().fenced()) {
-      throw new StoreUnavailableException("the queue is fenced");
-    }
+  public void write(StoreBatch batch, long epoch) throws StoreException {
+    // Checked under the lease, so that the store cannot be reopened before the write.
     try (StoreLease lease = store.lease()) {
+      WatermarkSnapshot now = marks.read();
+      if (now.fenced() || (epoch != ANY_EPOCH && epoch != now.epoch())) {
+        throw new StoreUnavailableException("the queue is fenced");
+      }
       lease.write(batch);
     }
   }

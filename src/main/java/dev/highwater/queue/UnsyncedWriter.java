@@ -12,6 +12,8 @@ import dev.highwater.store.StoreException;
  * {@link WriteCommand}.
  */
 public interface UnsyncedWriter {
+  long ANY_EPOCH = -1;
+
   /**
    * Applies the batch.
    *
@@ -21,5 +23,13 @@ public interface UnsyncedWriter {
    * @throws StoreException if the write failed; the queue is then fenced, and the caller keeps the
    *     batch as well
    */
-  void write(StoreBatch batch) throws StoreException;
+  default void write(StoreBatch batch) throws StoreException {
+    write(batch, ANY_EPOCH);
+  }
+
+  /**
+   * The same for a batch that relies on earlier unsynced writes, which a fence may lose. It is also
+   * refused unless the queue is still in that {@link WatermarkSnapshot#epoch}.
+   */
+  void write(StoreBatch batch, long epoch) throws StoreException;
 }

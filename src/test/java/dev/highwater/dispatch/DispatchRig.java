@@ -75,7 +75,7 @@ public final class DispatchRig implements AutoCloseable {
     }
     rows = new StoredRows(store);
     configured = new FakeConfiguration(store);
-    storeHandle = new RevocableStore(store);
+    storeHandle = new RevocableStore(store, () -> marks.epoch());
   }
 
   public static ConditionFactory eventually() {
@@ -130,7 +130,7 @@ public final class DispatchRig implements AutoCloseable {
   }
 
   Dispatcher start(ExplicitSinkRemovals removed) throws StoreException {
-    storeHandle = new RevocableStore(store);
+    storeHandle = new RevocableStore(store, () -> marks.epoch());
     Dispatcher created = newDispatcher();
     dispatcher = created;
     created.start(removed, gate, members::get);

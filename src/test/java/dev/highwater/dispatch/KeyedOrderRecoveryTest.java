@@ -194,6 +194,71 @@ class KeyedOrderRecoveryTest extends KeyedOrderFixture {
   }
 
   @Test
+  void aDeliveryWaitingToBeParkedDoesNotOvertakeOneWhoseParkingAFenceLost() throws StoreException {
+    FakeSink sink = ordered("retry.delays", "5s");
+    rig.limits(DispatchRig.limits(1, 1, 40, DispatchProperties.defaults().maxBytes()));
+    sink.respondWith(failsOn(1L));
+    rig.start();
+    accept("a", "a");
+    eventually().untilAsserted(() -> assertThat(rig.rows.parked()).containsExactly(2L));
+    // Accepting syncs the fake store, so the writes of the first two hooks are undone by hand.
+    rig.setWritable(false);
+    accept("a");
+    eventually().untilAsserted(() -> assertThat(rig.dispatcher().stats().unwritten()).isOne());
+    rig.fence();
+    var undo = new StoreBatch();
+    undo.delete(ColumnFamily.INDEX, OrderingKeyCodec.order(ID, keyOf("a"), 2));
+    undo.delete(ColumnFamily.INDEX, OrderingKeyCodec.orderHead(ID, keyOf("a")));
+    undo.delete(ColumnFamily.INDEX, HookKeyCodec.due(ID, START + 5000, 1));
+    for (long seq = 1; seq <= 2; seq++) {
+      undo.put(ColumnFamily.INDEX, HookKeyCodec.due(ID, START, seq), HookKeyCodec.number(10));
+    }
+    rig.write(undo);
+    sink.respondWith(FakeSink.DELIVERS);
+
+    rig.advance(Duration.ofSeconds(5));
+    rig.setWritable(true);
+    rig.resume(List.of(), "default", "shop");
+
+    assertDelivered(3);
+    assertThat(sink.seqs()).containsExactly(1L, 1L, 2L, 3L);
+  }
+
+  @Test
+  void aReadyDeliveryDoesNotOvertakeAHeadThatAFenceLost() throws StoreException {
+    FakeSink sink = ordered("retry.delays", "5s");
+    rig.limits(DispatchRig.limits(1, 1, 40, DispatchProperties.defaults().maxBytes()));
+    var held = new CountDownLatch(1);
+    sink.respondWith(
+        attempt -> {
+          if (attempt.hook().seq() == 2) {
+            held.await();
+          }
+          return attempt.hook().seq() == 1 && held.getCount() > 0
+              ? new DeliveryOutcome.Transient("503", null)
+              : new DeliveryOutcome.Delivered("200");
+        });
+    rig.start();
+    accept("a", "b", "a");
+    eventually().untilAsserted(() -> assertThat(sink.seqs()).containsExactly(1L, 2L));
+    eventually().untilAsserted(() -> assertThat(stats().failed()).isOne());
+
+    // The only slot becomes free while the reopened store lacks the head row of key a.
+    rig.setWritable(false);
+    rig.fence();
+    rig.store.lose(0);
+    int writes = rig.triedWrites();
+    held.countDown();
+    eventually().untilAsserted(() -> assertThat(rig.triedWrites()).isGreaterThan(writes + 1));
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
+    rig.setWritable(true);
+    rig.resume(List.of(), "default", "shop");
+
+    assertDelivered(3);
+    assertThat(sink.seqs()).containsExactly(1L, 2L, 1L, 3L);
+  }
+
+  @Test
   void outcomesLostInAFenceAreRepeatedInOrder() throws StoreException {
     FakeSink sink = ordered("retry.delays", "5s");
     sink.hang();

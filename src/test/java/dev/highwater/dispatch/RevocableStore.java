@@ -13,17 +13,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** One simulated process's access to the store, which a test can fence or revoke. */
 final class RevocableStore implements UnsyncedWriter, Store {
   private final CountingStore store;
+  private final LongSupplier currentEpoch;
   private final AtomicInteger tried = new AtomicInteger();
   private final List<Long> written = new ArrayList<>();
   private volatile boolean fenced;
   private volatile boolean revoked;
 
-  RevocableStore(CountingStore store) {
+  RevocableStore(CountingStore store, LongSupplier currentEpoch) {
     this.store = store;
+    this.currentEpoch = currentEpoch;
   }
 
   int triedWrites() {
@@ -86,9 +89,9 @@ final class RevocableStore implements UnsyncedWriter, Store {
   }
 
   @Override
-  public synchronized void write(StoreBatch batch) throws StoreException {
+  public synchronized void write(StoreBatch batch, long epoch) throws StoreException {
     tried.incrementAndGet();
-    if (fenced || revoked) {
+    if (fenced || revoked || (epoch != ANY_EPOCH && epoch != currentEpoch.getAsLong())) {
       throw new StoreUnavailableException("the queue is fenced");
     }
     store.apply(batch);

@@ -40,14 +40,14 @@ final class OutboxWriter implements UnsyncedWriter {
   }
 
   @Override
-  public synchronized void write(StoreBatch batch) throws StoreException {
+  public synchronized void write(StoreBatch batch, long epoch) throws StoreException {
     var found = new OutcomeCollector();
     batch.forEach(found);
     if (!found.deliveries.isEmpty()) {
       batch.put(
           ColumnFamily.INDEX, ClusterKeyCodec.outbox(next++), OutboxCodec.encode(found.outcomes()));
     }
-    writes.write(batch);
+    writes.write(batch, epoch);
   }
 
   private static final class OutcomeCollector implements StoreBatch.Visitor {

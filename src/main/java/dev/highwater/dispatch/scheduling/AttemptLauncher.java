@@ -31,6 +31,7 @@ final class AttemptLauncher {
   private static final Duration UNREADABLE_WAIT = Duration.ofSeconds(30);
 
   private final LongSupplier stamp;
+  private final DispatchEpoch epoch;
   private final AttemptConcurrencyLimiter budget;
   private final RoundRobinLaneQueue fairQueue;
   private final LaneScanner scans;
@@ -49,6 +50,7 @@ final class AttemptLauncher {
    */
   AttemptLauncher(
       LongSupplier stamp,
+      DispatchEpoch epoch,
       Store store,
       AttemptConcurrencyLimiter budget,
       RoundRobinLaneQueue fairQueue,
@@ -60,6 +62,7 @@ final class AttemptLauncher {
       DeliveryGateEnforcer gate,
       Consumer<DeliveryLane> changed) {
     this.stamp = stamp;
+    this.epoch = epoch;
     this.budget = budget;
     this.fairQueue = fairQueue;
     this.scans = scans;
@@ -165,6 +168,10 @@ final class AttemptLauncher {
         log.error("Postponing {} because its order rows could not be read", row, e);
         settle(row, classifier.postponed(row, UNREADABLE_WAIT));
         return true;
+      }
+      if (!epoch.isCurrent()) {
+        // The order rows may have come from the reopened store. The reset forgets the admission.
+        return false;
       }
       if (parkUpdate != null) {
         releaseSlot(row);

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +55,7 @@ public final class DeliveryScheduler {
   private final LaneScanner scans;
   private final LaneBackoffQueue suspended = new LaneBackoffQueue();
   private final LongSupplier stamp;
+  private final DispatchEpoch epoch;
   private final AttemptExecutor attempts;
   private final OutcomeClassifier classifier;
   private final OutcomeWriter outcomes;
@@ -85,6 +87,7 @@ public final class DeliveryScheduler {
     this.gate = new DeliveryGateEnforcer(deliveryGate);
     this.stats = stats;
     this.stamp = queue.stamp();
+    this.epoch = new DispatchEpoch(queue.marks());
     this.budget = new AttemptConcurrencyLimiter(limits, members);
     this.fairQueue = new RoundRobinLaneQueue(budget);
     this.scans = new LaneScanner(queue, new DueRowReader(store, queue.marks(), queue.stamp()));
@@ -93,11 +96,16 @@ public final class DeliveryScheduler {
     var loader = new DueHookLoader(store, queue.erasures());
     this.outcomes =
         new OutcomeWriter(
-            queue.writes(), queue.stamp(), counters, queue.erasures(), loader::erased);
+            batch -> queue.writes().write(batch, epoch.value()),
+            queue.stamp(),
+            counters,
+            queue.erasures(),
+            loader::erased);
     this.breakers = new BreakerUpdater(stamp, outcomes);
     this.launcher =
         new AttemptLauncher(
             stamp,
+            epoch,
             store,
             budget,
             fairQueue,
@@ -214,13 +222,26 @@ public final class DeliveryScheduler {
     }
   }
 
-  /** Resynchronizes with the reopened store, which may have lost the latest writes. */
-  public void resetAfterFence(Collection<DeliveryLane> lanes) {
+  /**
+   * Resynchronizes with the reopened store, which may have lost the latest writes.
+   *
+   * @return false, having done nothing, unless a fence has ended since the last call
+   */
+  public boolean resetAfterFence(Supplier<? extends Collection<DeliveryLane>> allLanes) {
+    if (!epoch.advance()) {
+      return false;
+    }
+    Collection<DeliveryLane> lanes = allLanes.get();
+    for (DueDelivery row : outcomes.discardParking()) {
+      budget.releaseRow();
+      row.lane().drop(row);
+    }
     outcomes.backoff().expireNow();
     scans.resetAfterFence(lanes);
     breakers.resetAfterFence(lanes);
     scans.endPauses(this::changed);
     lanes.forEach(this::changed);
+    return true;
   }
 
   /**
@@ -234,7 +255,7 @@ public final class DeliveryScheduler {
     scans.endPauses(this::changed);
     resumeDueLanes();
     boolean more = writeOutcomes();
-    if (mayStart) {
+    if (mayStart && epoch.isCurrent()) {
       more |= scans.round(this::changed);
       more |= launcher.round();
       more |= orderRepair.round(this::changed);

@@ -4,7 +4,6 @@ import dev.highwater.dispatch.ReplayOutcomeCounters;
 import dev.highwater.dispatch.ordering.OrderingRowUpdate;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
-import dev.highwater.queue.UnsyncedWriter;
 import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
@@ -60,7 +59,7 @@ public final class OutcomeWriter {
   /** Prevents a busy loop when a corrupt store holds only some of a hook's rows. */
   private static final long RECHECK_DELAY_MILLIS = 1_000;
 
-  private final UnsyncedWriter writes;
+  private final BatchWriter writes;
   private final LongSupplier stamp;
   private final ReplayOutcomeCounters counters;
   private final ErasureDispatchLock erasures;
@@ -71,13 +70,18 @@ public final class OutcomeWriter {
   private final StoreBackoff backoff =
       new StoreBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
+  /** Applies a batch without syncing it. */
+  interface BatchWriter {
+    void write(StoreBatch batch) throws StoreException;
+  }
+
   /** Finds rows whose hooks were erased since they were loaded. */
   interface ErasureCheck {
     Set<DueDelivery> erased(List<DueDelivery> rows) throws StoreException;
   }
 
   OutcomeWriter(
-      UnsyncedWriter writes,
+      BatchWriter writes,
       LongSupplier stamp,
       ReplayOutcomeCounters counters,
       ErasureDispatchLock erasures,
@@ -95,6 +99,22 @@ public final class OutcomeWriter {
 
   void add(DueDelivery row, DeliveryStateChange result) {
     waiting.add(new Settled(row, result, null));
+  }
+
+  /**
+   * Removes the entries that only park a delivery, and returns their rows. A fence may have lost
+   * earlier ones, and a delivery parked after such a gap would be promoted before those in it.
+   */
+  List<DueDelivery> discardParking() {
+    List<DueDelivery> rows = new ArrayList<>();
+    for (var entries = waiting.iterator(); entries.hasNext(); ) {
+      if (entries.next() instanceof Settled(var row, DeliveryStateChange.Parked parked, var _)
+          && parked.failure() == null) {
+        rows.add(row);
+        entries.remove();
+      }
+    }
+    return rows;
   }
 
   /** Whether writes are queued and no backoff is active. */
