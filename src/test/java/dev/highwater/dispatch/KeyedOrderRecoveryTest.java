@@ -259,6 +259,22 @@ class KeyedOrderRecoveryTest extends KeyedOrderFixture {
   }
 
   @Test
+  void deliveriesThatAFenceParksAgainAfterOrderingWasRemovedAreDelivered() throws StoreException {
+    sinkWithAStuckKey();
+    rig.store.synced();
+    FakeSink unordered = rig.sink("default", "shop", "main", "retry.delays", "5s, 1h");
+    unordered.respondWith(FakeSink.DELIVERS);
+    rig.install("default", "shop");
+    assertDelivered(4);
+
+    rig.fenceThatLosesOutcomes(0, "default", "shop");
+
+    eventually().untilAsserted(() -> assertThat(unordered.seqs()).hasSize(4));
+    assertThat(unordered.seqs()).containsExactlyInAnyOrder(3L, 5L, 3L, 5L);
+    assertThat(rig.rows.parked()).isEmpty();
+  }
+
+  @Test
   void outcomesLostInAFenceAreRepeatedInOrder() throws StoreException {
     FakeSink sink = ordered("retry.delays", "5s");
     sink.hang();

@@ -58,6 +58,10 @@ public final class KeyOrderTracker {
   private long storedHeads;
 
   private boolean mayHaveRows;
+
+  /** A fence can bring back the rows that a repair removed. */
+  private boolean wasEverRepaired;
+
   private boolean repairing;
   private byte @Nullable [] repairCursor;
   private int unwrittenRepairs;
@@ -87,7 +91,7 @@ public final class KeyOrderTracker {
 
   /** Schedules a repair if the fence may have lost order rows. */
   public void resetAfterFence() {
-    if (rule != null || mayHaveRows) {
+    if (rule != null || mayHaveRows || wasEverRepaired) {
       requestRepair();
     }
   }
@@ -306,6 +310,7 @@ public final class KeyOrderTracker {
 
   void finishRepair() {
     repairing = false;
+    wasEverRepaired = true;
     repairCursor = null;
     mayHaveRows = storedHeads > 0;
   }

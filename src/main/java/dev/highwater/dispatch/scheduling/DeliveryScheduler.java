@@ -232,7 +232,7 @@ public final class DeliveryScheduler {
       return false;
     }
     Collection<DeliveryLane> lanes = allLanes.get();
-    for (DueDelivery row : outcomes.discardParking()) {
+    for (DueDelivery row : outcomes.discardAfterFence()) {
       budget.releaseRow();
       row.lane().drop(row);
     }

@@ -151,16 +151,16 @@ public final class LaneScanner {
   /** Returns the time until the next scan that no wakeup will announce. */
   long nanosToSleep(long now, long limit) {
     long sleep = Math.min(limit, schedule.nanosToFirstPauseEnd(now));
+    if (queue.marks().get().fenced()) {
+      // Nothing is read, so no backoff ends. Normally the end of the fence wakes the thread.
+      return Math.min(sleep, MAX_TIMESTAMP_WAIT.toNanos());
+    }
     if (readBackoff.isArmed()) {
       return Math.min(sleep, readBackoff.remainingNanos(now));
     }
     long next = schedule.firstAt();
     if (next == Long.MAX_VALUE) {
       return sleep;
-    }
-    if (queue.marks().get().fenced()) {
-      // Fallback: normally the end of the fence wakes the thread.
-      return Math.min(sleep, MAX_TIMESTAMP_WAIT.toNanos());
     }
     long wait = next - queue.stamp().getAsLong();
     long untilDue =

@@ -102,14 +102,20 @@ public final class OutcomeWriter {
   }
 
   /**
-   * Removes the entries that only park a delivery, and returns their rows. A fence may have lost
-   * earlier ones, and a delivery parked after such a gap would be promoted before those in it.
+   * Removes the entries that a fence invalidates, and returns their rows, which stay due. Earlier
+   * parkings may be lost, and a delivery parked after such a gap would be promoted before those in
+   * it. An erasure may be rolled back, and an ordered delivery must then keep its position.
    */
-  List<DueDelivery> discardParking() {
+  List<DueDelivery> discardAfterFence() {
     List<DueDelivery> rows = new ArrayList<>();
     for (var entries = waiting.iterator(); entries.hasNext(); ) {
-      if (entries.next() instanceof Settled(var row, DeliveryStateChange.Parked parked, var _)
-          && parked.failure() == null) {
+      if (entries.next() instanceof Settled(var row, var result, var step)
+          && switch (result) {
+            case DeliveryStateChange.Parked parked -> parked.failure() == null;
+            case DeliveryStateChange.Erased _ ->
+                step == null && row.lane().isOrdered() && !row.isAbandoned();
+            default -> false;
+          }) {
         rows.add(row);
         entries.remove();
       }

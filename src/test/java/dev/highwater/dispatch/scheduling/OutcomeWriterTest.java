@@ -35,6 +35,18 @@ class OutcomeWriterTest {
           rows -> Set.of());
   private final DeliveryLane lane = new DeliveryLane(1, SourceRef.of("shop"), "main");
 
+  @Test
+  void aFenceDiscardsOnlyParkingsThatRecordNoAttempt() {
+    var waiting = new DueDelivery(lane, 5, 1, 10);
+    var failure = new DeliveryStateChange.Failure("503", 5);
+    outcomes.add(waiting, new DeliveryStateChange.Parked(5, null));
+    outcomes.add(new DueDelivery(lane, 5, 2, 10), new DeliveryStateChange.Parked(9, failure));
+    outcomes.add(new DueDelivery(lane, 5, 3, 10), new DeliveryStateChange.Erased());
+
+    assertThat(outcomes.discardAfterFence()).containsExactly(waiting);
+    assertThat(outcomes.waiting()).isEqualTo(2);
+  }
+
   private void written(StoreBatch batch) {
     List<String> keys = new ArrayList<>();
     batch.forEach(
