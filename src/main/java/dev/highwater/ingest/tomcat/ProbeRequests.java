@@ -16,8 +16,9 @@ public final class ProbeRequests {
   public static void acceptAnyMediaType(Request request) {
     if (!"POST".equals(request.getMethod()) && isProbe(request)) {
       MimeHeaders headers = request.getCoyoteRequest().getMimeHeaders();
-      if (headers.getValue("accept") != null) {
-        headers.addValue("accept").setString("*/*;q=0.001");
+      String accept = headers.getHeader("accept");
+      if (accept != null && !accept.contains("json")) {
+        headers.setValue("accept").setString("*/*");
       }
     }
   }
