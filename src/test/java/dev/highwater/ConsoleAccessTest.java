@@ -32,6 +32,7 @@ class ConsoleAccessTest {
                 "--server.port=0",
                 "--management.server.port=0",
                 "--highwater.shutdown.grace=0s",
+                "--highwater.store.ballast=0",
                 "--highwater.data-dir=" + directory,
                 "--highwater.sources.shop.type=none",
                 SINK + "name=out",

@@ -69,6 +69,7 @@ abstract class ConsoleFixture {
                 "--server.port=0",
                 "--management.server.port=0",
                 "--highwater.shutdown.grace=0s",
+                "--highwater.store.ballast=0",
                 "--highwater.data-dir=" + directory,
                 "--highwater.tenants.default.rate-limit.hooks-per-second=9000",
                 "--highwater.sources.shop.type=none",

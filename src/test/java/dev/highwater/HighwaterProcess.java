@@ -65,9 +65,11 @@ public final class HighwaterProcess implements AutoCloseable {
    * @param highwater the YAML below {@code highwater:}, not indented
    */
   public static void configure(Path home, String highwater) throws IOException {
+    // Every new node would otherwise write a file of 192 MB.
+    String ballast = highwater.contains("ballast") ? "" : "highwater.store.ballast: 0\n";
     Files.writeString(
         home.resolve("application.yml"),
-        BASE + "highwater:\n  data-dir: data\n" + highwater.indent(2));
+        BASE + ballast + "highwater:\n  data-dir: data\n" + highwater.indent(2));
   }
 
   /** Starts it and waits until it is ready. */

@@ -19,7 +19,11 @@ final class PreparedJar {
   private static final List<String> JAVA =
       List.of(
           Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+          "-Xms256m",
           "-Xmx256m",
+          "-XX:MetaspaceSize=128m",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UseTransparentHugePages",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1");
 

@@ -45,6 +45,7 @@ import org.springframework.test.context.DynamicPropertySource;
     properties = {
       "management.server.port=0",
       "highwater.shutdown.grace=0s",
+      "highwater.store.ballast=0",
       "highwater.sources.alerts.type=aws-sns",
       "highwater.sources.alerts.topics[0]=" + ProviderCallsTest.TOPIC,
       "highwater.sources.payments.type=paypal",

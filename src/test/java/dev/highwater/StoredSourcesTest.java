@@ -61,6 +61,7 @@ class StoredSourcesTest {
                 "--server.port=0",
                 "--management.server.port=0",
                 "--highwater.shutdown.grace=0s",
+                "--highwater.store.ballast=0",
                 "--highwater.data-dir=" + directory,
                 "--highwater.egress.stored-sources.allow=127.0.0.0/8,::1/128"),
             Stream.of(more));

@@ -1,8 +1,12 @@
 package dev.highwater;
 
 import static java.math.BigInteger.ONE;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.security.spec.RSAKeyGenParameterSpec.F4;
+import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -14,12 +18,13 @@ import java.security.spec.RSAPublicKeySpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Makes distinct RSA keys from every pair of a few primes, because finding a prime is slow. Keys
- * that share a prime are insecure, so this is for tests only. Thread-safe.
+ * Makes distinct RSA keys from every pair of a few stored primes, because finding a prime is slow.
+ * Such keys are insecure, so this is for tests only. Thread-safe.
  */
 public final class TestRsaKeys {
   private static final Map<Integer, TestRsaKeys> BY_BITS = new HashMap<>();
@@ -27,10 +32,27 @@ public final class TestRsaKeys {
   private final List<BigInteger> primes = new ArrayList<>();
   private final ArrayDeque<KeyPair> unused = new ArrayDeque<>();
 
-  private TestRsaKeys() {}
+  private final Iterator<BigInteger> stored;
+
+  private TestRsaKeys(int bits) {
+    try (var file = requireNonNull(TestRsaKeys.class.getResourceAsStream("test-primes.txt"))) {
+      stored =
+          new String(file.readAllBytes(), US_ASCII)
+              .lines()
+              .filter(line -> !line.startsWith("#"))
+              .map(line -> new BigInteger(line, 16))
+              .filter(prime -> prime.bitLength() == bits / 2)
+              .iterator();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   public static synchronized KeyPair next(int bits) throws GeneralSecurityException {
-    TestRsaKeys keys = BY_BITS.computeIfAbsent(bits, _ -> new TestRsaKeys());
+    TestRsaKeys keys = BY_BITS.computeIfAbsent(bits, TestRsaKeys::new);
+    while (keys.unused.isEmpty() && keys.stored.hasNext()) {
+      keys.add(keys.stored.next());
+    }
     if (keys.unused.isEmpty()) {
       var generator = KeyPairGenerator.getInstance("RSA");
       generator.initialize(bits);

@@ -9,9 +9,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** One database of a {@link TestPostgres}. Each helper opens its own connection. */
+/** One database of a {@link TestPostgres}. Thread-safe. */
 public record TestDatabase(InetSocketAddress address, String name) {
+  private record IdleConnection(TestDatabase database, Connection connection) {}
+
+  /** The last query's connection. Tests poll, and a new session costs more than most queries. */
+  private static final AtomicReference<@Nullable IdleConnection> IDLE = new AtomicReference<>();
+
   /** The JDBC URL, without credentials. */
   public String url() {
     return "jdbc:postgresql://%s:%d/%s".formatted(address.getHostString(), address.getPort(), name);
@@ -25,7 +32,7 @@ public record TestDatabase(InetSocketAddress address, String name) {
 
   public Connection connect() throws SQLException {
     return DriverManager.getConnection(
-        url() + "?socketTimeout=120", TestPostgres.USER, TestPostgres.PASSWORD);
+        url() + "?socketTimeout=120&prepareThreshold=0", TestPostgres.USER, TestPostgres.PASSWORD);
   }
 
   public void execute(String sql, Object... parameters) {
@@ -39,8 +46,41 @@ public record TestDatabase(InetSocketAddress address, String name) {
 
   /** The first column of the result as text; NULL becomes "null". */
   public List<String> strings(String sql, Object... parameters) {
-    try (Connection connection = connect();
-        PreparedStatement statement = connection.prepareStatement(sql)) {
+    try {
+      // Other statements may leave session state, or depend on a new session's settings.
+      if (!sql.startsWith("SELECT") || sql.contains("pg_") || sql.contains("setting")) {
+        try (Connection connection = connect()) {
+          return run(connection, sql, parameters);
+        }
+      }
+      Connection connection = reuseOrConnect();
+      try {
+        return run(connection, sql, parameters);
+      } finally {
+        IdleConnection other = IDLE.getAndSet(new IdleConnection(this, connection));
+        if (other != null) {
+          other.connection().close();
+        }
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(sql, e);
+    }
+  }
+
+  private Connection reuseOrConnect() throws SQLException {
+    IdleConnection idle = IDLE.getAndSet(null);
+    if (idle != null) {
+      if (idle.database().equals(this) && idle.connection().isValid(5)) {
+        return idle.connection();
+      }
+      idle.connection().close();
+    }
+    return connect();
+  }
+
+  private static List<String> run(Connection connection, String sql, Object... parameters)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);
       }
@@ -52,8 +92,6 @@ public record TestDatabase(InetSocketAddress address, String name) {
         }
       }
       return values;
-    } catch (SQLException e) {
-      throw new IllegalStateException(sql, e);
     }
   }
 

@@ -32,6 +32,7 @@ import tools.jackson.databind.JsonNode;
     properties = {
       "management.server.port=0",
       "highwater.shutdown.grace=0s",
+      "highwater.store.ballast=0",
       "highwater.sources.shop.type=none",
       "highwater.sources.guarded.type=standard-webhooks",
       "highwater.sources.guarded.secrets[0]=whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",

@@ -43,6 +43,7 @@ import org.springframework.test.context.DynamicPropertySource;
     properties = {
       "management.server.port=0",
       "highwater.shutdown.grace=0s",
+      "highwater.store.ballast=0",
       "highwater.traces.share=1",
       "highwater.metrics.detail=default",
       "highwater.sources.shop.type=none",

@@ -56,6 +56,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMappi
       // Spring disables metric export in tests by default.
       "management.prometheus.metrics.export.enabled=true",
       "highwater.shutdown.grace=0s",
+      "highwater.store.ballast=0",
       "spring.profiles.active=demo"
     })
 @DirtiesContext
