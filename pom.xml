@@ -66,7 +66,9 @@
     <format.java>java</format.java>
     <!-- Most tests are over before the optimizing JIT pays off. The endurance profile turns it on. -->
     <test.jit>1</test.jit>
-    <test.jvm>-XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto -Xmx1g</test.jvm>
+    <!-- Key stores of tests need no slow password hashing. Huge pages exist only on Linux. -->
+    <test.keystores>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.keystores>
+    <test.jvm>${test.keystores} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -Xms1g -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:auto -Xmx1g</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -472,7 +474,7 @@
             <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic</arg>
             <arg>-Werror</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms512m</arg>
+            <arg>-J-Xms1g</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
           <annotationProcessorPaths>
@@ -517,7 +519,7 @@
           </execution>
           <execution>
             <id>fetch-checkers</id>
-            <phase>process-test-classes</phase>
+            <phase>validate</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -563,7 +565,7 @@
         <executions>
           <execution>
             <id>start-static-checks</id>
-            <phase>process-test-classes</phase>
+            <phase>process-resources</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -576,6 +578,7 @@
                 <argument>src/build/StaticChecks.java</argument>
                 <argument>run</argument>
                 <argument>${build.start}</argument>
+                <argument>goals ${session.goals}</argument>
                 <classpath/>
               </arguments>
             </configuration>
@@ -591,8 +594,26 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>src/build/StaticChecks.java</argument>
+                <argument>await-unless-verifying</argument>
+                <argument>${build.start}</argument>
+                <argument>goals ${session.goals}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>await-static-checks-after-tests</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${static-checks.skip}</skip>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/build/StaticChecks.java</argument>
                 <argument>await</argument>
                 <argument>${build.start}</argument>
+                <argument>goals ${session.goals}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs Error Prone, NullAway and the format check beside the tests, at a lower priority, so that
- * they use the time in which tests wait.
+ * Runs Error Prone, NullAway and the format check beside the compiler and the tests, at a low
+ * priority, so that they use the cores that those leave idle.
  *
- * <p>{@code run BUILD CLASSPATH} is started in the background, and {@code await BUILD} prints its
- * output and fails unless it passed. BUILD tells this build's files from earlier ones.
+ * <p>{@code run BUILD GOALS CLASSPATH} is started in the background, and {@code await BUILD GOALS}
+ * prints its output and fails unless it passed. BUILD tells this build's files from earlier ones.
+ * Maven's GOALS decide when it reports: after the integration tests if they run, otherwise before
+ * the jar is built. Without either, as in the demo, nothing is checked.
  */
 public final class StaticChecks {
   private static final Path HOME = Path.of("target/static-checks");
@@ -30,9 +32,14 @@ public final class StaticChecks {
     String build = args[1].replaceAll("\\W", "");
     Path pid = HOME.resolve(build + ".pid");
     Path passed = HOME.resolve(build + ".passed");
+    List<String> goals = List.of(args[2].split("[\\[\\], ]+"));
+    boolean verifying = Stream.of("verify", "install", "deploy").anyMatch(goals::contains);
+    if (!verifying && !goals.contains("package")) {
+      return;
+    }
     if (args[0].equals("run")) {
-      run(pid, passed, args[2]);
-    } else if (!await(pid, passed)) {
+      run(pid, passed, args[3]);
+    } else if (verifying == args[0].equals("await") && !await(pid, passed)) {
       System.exit(1);
     }
   }
@@ -70,13 +77,18 @@ public final class StaticChecks {
     return Files.deleteIfExists(passed);
   }
 
-  private static List<String> errorProneArguments(String classPath) throws IOException {
+  private static List<String> errorProneArguments(String mavenClassPath) throws IOException {
     List<String> arguments =
         new ArrayList<>(
             List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xms1g", "-J-Xmx3g"));
     for (String name : "api code comp file main model parser processing tree util".split(" ")) {
       arguments.add("-J--add-opens=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED");
     }
+    // Maven is still writing the class directories, and all their sources are given.
+    String classPath =
+        Stream.of(mavenClassPath.split(File.pathSeparator))
+            .filter(entry -> entry.endsWith(".jar"))
+            .collect(Collectors.joining(File.pathSeparator));
     // NullAway needs JSpecify, which is on the class path.
     String checkers =
         filesIn(".jar", "target/checkers").collect(Collectors.joining(File.pathSeparator));
@@ -117,7 +129,7 @@ public final class StaticChecks {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     if (Files.isExecutable(NICE)) {
-      command.add(NICE.toString());
+      command.addAll(List.of(NICE.toString(), "-n", "13"));
     }
     command.add(Path.of(System.getProperty("java.home"), "bin", tool).toString());
     command.addAll(arguments);
