@@ -234,8 +234,14 @@ class OperatorApiTest extends OperatorApiFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"GET, /livez, text/plain", "GET, /readyz, text/html", "HEAD, /readyz, text"})
-  void probesRespondToCheckersThatAskForText(String method, String path, String accept) {
+  @CsvSource({
+    "GET, /livez, text/plain",
+    "GET, /readyz, text/html",
+    "HEAD, /readyz, text",
+    "GET, /readyz, application/problem+json"
+  })
+  void probesRespondToCheckersThatAskForAnotherMediaType(
+      String method, String path, String accept) {
     provider.call(method, path, null, "accept", accept).is(200);
     api.call(method, path, null, "accept", accept).is(200);
   }

@@ -17,7 +17,7 @@ public final class ProbeRequests {
     if (!"POST".equals(request.getMethod()) && isProbe(request)) {
       MimeHeaders headers = request.getCoyoteRequest().getMimeHeaders();
       String accept = headers.getHeader("accept");
-      if (accept != null && !accept.contains("json")) {
+      if (accept != null && !accept.contains("application/json") && !accept.contains("actuator")) {
         headers.setValue("accept").setString("*/*");
       }
     }
