@@ -594,7 +594,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>src/build/StaticChecks.java</argument>
-                <argument>await-unless-verifying</argument>
+                <argument>before-jar</argument>
                 <argument>${build.start}</argument>
                 <argument>goals ${session.goals}</argument>
               </arguments>
@@ -611,7 +611,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>src/build/StaticChecks.java</argument>
-                <argument>await</argument>
+                <argument>after-tests</argument>
                 <argument>${build.start}</argument>
                 <argument>goals ${session.goals}</argument>
               </arguments>

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
  * Runs Error Prone, NullAway and the format check beside the compiler and the tests, at a low
  * priority, so that they use the cores that those leave idle.
  *
- * <p>{@code run BUILD GOALS CLASSPATH} is started in the background, and {@code await BUILD GOALS}
- * prints its output and fails unless it passed. BUILD tells this build's files from earlier ones.
- * Maven's GOALS decide when it reports: after the integration tests if they run, otherwise before
- * the jar is built. Without either, as in the demo, nothing is checked.
+ * <p>{@code run BUILD GOALS CLASSPATH} is started in the background, and {@code after-tests BUILD
+ * GOALS} prints its output and fails unless it passed. If Maven's GOALS end at {@code package},
+ * {@code before-jar} does that instead; if they end earlier, as in the demo, nothing is checked.
+ * BUILD tells this build's files from earlier ones.
  */
 public final class StaticChecks {
   private static final Path HOME = Path.of("target/static-checks");
@@ -37,9 +37,10 @@ public final class StaticChecks {
     if (!verifying && !goals.contains("package")) {
       return;
     }
+    String reportingStep = verifying ? "after-tests" : "before-jar";
     if (args[0].equals("run")) {
       run(pid, passed, args[3]);
-    } else if (verifying == args[0].equals("await") && !await(pid, passed)) {
+    } else if (args[0].equals(reportingStep) && !await(pid, passed)) {
       System.exit(1);
     }
   }

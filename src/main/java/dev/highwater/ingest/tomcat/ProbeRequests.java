@@ -14,6 +14,7 @@ public final class ProbeRequests {
 
   /** A checker that asks for text reads only the status, and would take a 406 for an outage. */
   public static void acceptAnyMediaType(Request request) {
+    // The method comes first, so that hooks do not pay for the path's string.
     if (!"POST".equals(request.getMethod()) && isProbe(request)) {
       MimeHeaders headers = request.getCoyoteRequest().getMimeHeaders();
       String accept = headers.getHeader("accept");
