@@ -383,6 +383,10 @@ public final class DispatchRig implements AutoCloseable {
     storeHandle.setFenced(!yes);
   }
 
+  void fenceWritesAfterTheNext() {
+    storeHandle.fenceAfterNextWrite();
+  }
+
   int triedWrites() {
     return storeHandle.triedWrites();
   }

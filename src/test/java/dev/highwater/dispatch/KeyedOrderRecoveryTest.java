@@ -275,6 +275,59 @@ class KeyedOrderRecoveryTest extends KeyedOrderFixture {
   }
 
   @Test
+  void aHookWhoseErasureAFenceRollsBackKeepsItsPosition() throws StoreException {
+    FakeSink sink = ordered();
+    rig.start();
+    // The first fence only holds the hook back until it is erased.
+    rig.fence();
+    accept("a");
+    eraseWithoutSync(1);
+    rig.setWritable(false);
+    rig.resume(List.of(), "default", "shop");
+    eventually().untilAsserted(() -> assertThat(rig.dispatcher().stats().unwritten()).isOne());
+
+    rig.fence();
+    rig.store.lose(0);
+    accept("a");
+    rig.setWritable(true);
+    rig.resume(List.of(), "default", "shop");
+
+    eventually().untilAsserted(() -> assertThat(sink.seqs()).contains(2L));
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void aPromotedHookWhoseErasureAFenceRollsBackKeepsItsPosition() throws StoreException {
+    FakeSink sink = ordered();
+    sink.hang();
+    rig.start();
+    accept("a", "a", "a");
+    eventually().untilAsserted(() -> assertThat(rig.rows.parked()).containsExactly(2L, 3L));
+    rig.store.synced();
+    eraseWithoutSync(2);
+    // The outcome of the first hook, which promotes the second, is the last write.
+    rig.fenceWritesAfterTheNext();
+    sink.release();
+    assertDelivered(1);
+    eventually().untilAsserted(() -> assertThat(rig.dispatcher().stats().unwritten()).isOne());
+
+    rig.fenceThatLosesOutcomes(0, "default", "shop");
+
+    eventually().untilAsserted(() -> assertThat(sink.seqs()).contains(3L));
+    assertThat(sink.seqs()).containsExactly(1L, 1L, 2L, 3L);
+    eventually().untilAsserted(() -> assertThat(rig.rows.due()).isEmpty());
+    assertThat(rig.rows.parked()).isEmpty();
+  }
+
+  private void eraseWithoutSync(long seq) {
+    var erasure = new StoreBatch();
+    erasure.delete(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
+    erasure.delete(ColumnFamily.DELIVERIES, HookKeyCodec.delivery(seq, ID));
+    rig.write(erasure);
+  }
+
+  @Test
   void outcomesLostInAFenceAreRepeatedInOrder() throws StoreException {
     FakeSink sink = ordered("retry.delays", "5s");
     sink.hang();

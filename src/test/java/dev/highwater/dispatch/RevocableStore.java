@@ -23,6 +23,7 @@ final class RevocableStore implements UnsyncedWriter, Store {
   private final List<Long> written = new ArrayList<>();
   private volatile boolean fenced;
   private volatile boolean revoked;
+  private boolean fencedAfterNextWrite;
 
   RevocableStore(CountingStore store, LongSupplier currentEpoch) {
     this.store = store;
@@ -43,6 +44,10 @@ final class RevocableStore implements UnsyncedWriter, Store {
   /** Blocks or allows writes, after any write in progress has finished. */
   synchronized void setFenced(boolean yes) {
     fenced = yes;
+  }
+
+  synchronized void fenceAfterNextWrite() {
+    fencedAfterNextWrite = true;
   }
 
   /** Ends all access, so that a crashed process cannot interfere with its successor. */
@@ -95,6 +100,8 @@ final class RevocableStore implements UnsyncedWriter, Store {
       throw new StoreUnavailableException("the queue is fenced");
     }
     store.apply(batch);
+    fenced = fencedAfterNextWrite;
+    fencedAfterNextWrite = false;
     batch.forEach(
         new StoreBatch.Visitor() {
           @Override

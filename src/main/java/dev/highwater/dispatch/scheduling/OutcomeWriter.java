@@ -109,11 +109,10 @@ public final class OutcomeWriter {
   List<DueDelivery> discardAfterFence() {
     List<DueDelivery> rows = new ArrayList<>();
     for (var entries = waiting.iterator(); entries.hasNext(); ) {
-      if (entries.next() instanceof Settled(var row, var result, var step)
+      if (entries.next() instanceof Settled(var row, var result, var _)
           && switch (result) {
             case DeliveryStateChange.Parked parked -> parked.failure() == null;
-            case DeliveryStateChange.Erased _ ->
-                step == null && row.lane().isOrdered() && !row.isAbandoned();
+            case DeliveryStateChange.Erased _ -> row.lane().isOrdered() && !row.isAbandoned();
             default -> false;
           }) {
         rows.add(row);
