@@ -38,7 +38,17 @@ final class PrimaryLocator implements AutoCloseable {
     this.remembered = remembered;
   }
 
-  RedisNode locate() throws IOException, InterruptedException {
+  /**
+   * What one node said.
+   *
+   * @param isDoubtful whether the node may be cut off from the majority, and so unaware of a
+   *     promotion
+   * @param nodes the node that was asked, then others of its cluster
+   */
+  record Answer(RedisNode primary, boolean isDoubtful, List<RedisNode> nodes) {}
+
+  /** Returns a doubtful answer only if no node gives another. */
+  Answer locate() throws IOException, InterruptedException {
     List<RedisNode> known = remembered.get();
     List<RedisNode> candidates =
         Stream.of(known.stream().limit(1).toList(), endpoint.seeds(), known)
@@ -46,21 +56,32 @@ final class PrimaryLocator implements AutoCloseable {
             .distinct()
             .toList();
     IOException failure = new UnknownHostException();
+    Answer doubtful = null;
     for (RedisNode node : candidates) {
       try {
-        return endpoint.topology() instanceof Sentinel sentinel
-            ? askSentinel(node, sentinel)
-            : askCluster(node, ((Cluster) endpoint.topology()).slot());
+        Answer answer =
+            endpoint.topology() instanceof Sentinel sentinel
+                ? askSentinel(node, sentinel)
+                : askCluster(node, ((Cluster) endpoint.topology()).slot());
+        if (!answer.isDoubtful()) {
+          remembered.set(answer.nodes());
+          return answer;
+        }
+        doubtful = doubtful == null ? answer : doubtful;
       } catch (IOException e) {
-        close();
         // A refusal says more than another node's silence.
         failure = failure instanceof RedisRefusedException ? failure : e;
       }
+      close();
     }
-    throw failure;
+    if (doubtful == null) {
+      throw failure;
+    }
+    remembered.set(doubtful.nodes());
+    return doubtful;
   }
 
-  private RedisNode askSentinel(RedisNode node, Sentinel sentinel)
+  private Answer askSentinel(RedisNode node, Sentinel sentinel)
       throws IOException, InterruptedException {
     if (connection == null) {
       try {
@@ -76,11 +97,15 @@ final class PrimaryLocator implements AutoCloseable {
     if (primary == null) {
       throw new RedisRefusedException(RedisRefusedException.UNKNOWN_MASTER);
     }
-    remembered.set(List.of(node));
-    return primary;
+    // An ACL may forbid the check, which is no reason for doubt.
+    boolean lacksQuorum =
+        connection.execute(CommandType.SENTINEL, "ckquorum", sentinel.master())
+                instanceof RedisReply.ErrorReply error
+            && error.code().equals("NOQUORUM");
+    return new Answer(primary, lacksQuorum, List.of(node));
   }
 
-  private RedisNode askCluster(RedisNode node, int slot) throws IOException, InterruptedException {
+  private Answer askCluster(RedisNode node, int slot) throws IOException, InterruptedException {
     if (connection == null) {
       connection = dialer.open(node, endpoint.login());
     }
@@ -93,20 +118,27 @@ final class PrimaryLocator implements AutoCloseable {
     for (RedisReply range : map.elements()) {
       RedisNode primary = nodeIn(range.at(2), node);
       if (primary != null && range.at(0).number() <= slot && slot <= range.at(1).number()) {
-        remember(node, Stream.concat(Stream.of(range), map.elements().stream()));
-        return primary;
+        boolean isDown =
+            connection.execute(CommandType.CLUSTER, "INFO") instanceof RedisReply.Text(String info)
+                && info.contains("cluster_state:fail");
+        return new Answer(
+            primary,
+            isDown,
+            nodesOf(node, Stream.concat(Stream.of(range), map.elements().stream())));
       }
     }
     throw new RedisRefusedException(RedisRefusedException.CLUSTER_DOWN);
   }
 
-  private void remember(RedisNode asked, Stream<RedisReply> ranges) {
+  private static List<RedisNode> nodesOf(RedisNode asked, Stream<RedisReply> ranges) {
     Stream<RedisNode> announced =
         ranges
             .flatMap(range -> range.elements().stream().skip(2))
             .flatMap(entry -> Stream.ofNullable(nodeIn(entry, asked)));
-    remembered.set(
-        Stream.concat(Stream.of(asked), announced).distinct().limit(MAX_REMEMBERED_NODES).toList());
+    return Stream.concat(Stream.of(asked), announced)
+        .distinct()
+        .limit(MAX_REMEMBERED_NODES)
+        .toList();
   }
 
   /** Reads a host and a port. An empty host stands for that of the node that was asked. */

@@ -52,7 +52,7 @@ final class RedisPrimary {
       RedisConnectionKey endpoint, RedisDialer dialer, PrimaryLocator locator)
       throws IOException, InterruptedException {
     try {
-      RedisNode node = locator.locate();
+      RedisNode node = locator.locate().primary();
       RedisPrimary primary = open(endpoint, dialer, node);
       primary.watcher =
           Thread.ofVirtual()
@@ -98,7 +98,8 @@ final class RedisPrimary {
           return;
         }
         try {
-          if (!locator.locate().equals(node)) {
+          PrimaryLocator.Answer answer = locator.locate();
+          if (!answer.isDoubtful() && !answer.primary().equals(node)) {
             connection.abort();
           }
         } catch (IOException e) {

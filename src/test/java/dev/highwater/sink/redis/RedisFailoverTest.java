@@ -101,15 +101,7 @@ class RedisFailoverTest {
     Server first = server("");
     Server second = replicaOf(first);
     Server sentinel = sentinel("127.0.0.1", first);
-    Sink sink =
-        sink(
-            EgressPolicy.ANY,
-            "url",
-            "redis://127.0.0.1:" + TestPort.choose() + "," + sentinel.url(),
-            "sentinel-master",
-            "main",
-            "sentinel-password",
-            "watch");
+    Sink sink = sentinelSink("redis://127.0.0.1:" + TestPort.choose() + "," + sentinel.url());
     deliver(sink, 1);
     sentinel.awaitInfo("slaves=1", "INFO");
 
@@ -146,6 +138,54 @@ class RedisFailoverTest {
     owner.process.freeze();
 
     deliverAcrossPromotionOf(replica, sink);
+  }
+
+  /** The two sentinels stand for the sides of a partition, after a promotion on the larger one. */
+  @Test
+  void leavesThePrimaryOfASentinelThatHasLostItsQuorum() throws Exception {
+    Server old = server("");
+    Server promoted = server("");
+    Server minority = sentinel("127.0.0.1", old);
+    Server majority = sentinel("127.0.0.1", promoted);
+    Sink sink = sentinelSink(minority.url() + "," + majority.url());
+    deliver(sink, 1);
+    assertArrived(old, 1);
+
+    minority.client.execute("SENTINEL", "SET", "main", "quorum", "2");
+
+    awaitDeliveryTo(promoted, sink);
+    deliver(sentinelSink(minority.url() + "," + majority.url()), 3);
+    assertArrived(promoted, 3);
+  }
+
+  @Test
+  void usesASentinelWithoutAQuorumIfNoOtherAnswers() throws Exception {
+    Server primary = server("");
+    Server sentinel = sentinel("127.0.0.1", primary);
+    sentinel.client.execute("SENTINEL", "SET", "main", "quorum", "2");
+
+    deliver(sentinelSink(sentinel.url() + ",redis://127.0.0.1:" + TestPort.choose()), 1);
+
+    assertArrived(primary, 1);
+  }
+
+  /** Like a primary that is cut off from its peers, the first node still claims the slot. */
+  @Test
+  void leavesAClusterNodeThatSeesTheClusterAsDown() throws Exception {
+    Server old = server("cluster-enabled yes");
+    Server promoted = server("cluster-enabled yes");
+    for (Server node : List.of(old, promoted)) {
+      node.client.execute("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+      node.awaitInfo("cluster_state:ok", "CLUSTER", "INFO");
+    }
+    Sink sink = sink(EgressPolicy.ANY, "url", old.url() + "," + promoted.url(), "cluster", "true");
+    deliver(sink, 1);
+
+    old.client.execute("CLUSTER", "DELSLOTS", "0");
+    old.awaitInfo("cluster_state:fail", "CLUSTER", "INFO");
+
+    deliver(sink, 2);
+    assertArrived(promoted, 2);
   }
 
   @Test
@@ -202,6 +242,15 @@ class RedisFailoverTest {
     assertArrived(successor, 2);
   }
 
+  private static void awaitDeliveryTo(Server server, Sink sink) {
+    await()
+        .untilAsserted(
+            () -> {
+              deliver(sink, 2);
+              assertThat(server.client.entries(STREAM)).isNotEmpty();
+            });
+  }
+
   private static void assertArrived(Server server, int seq) {
     try (var client = new RedisTestClient(server.client.address())) {
       assertThat(client.entries(STREAM).getLast())
@@ -234,6 +283,11 @@ class RedisFailoverTest {
             .create(new SinkFactoryInput(SourceRef.of("s"), "none", "main", settings));
     started.add(sink);
     return sink;
+  }
+
+  private Sink sentinelSink(String urls) {
+    return sink(
+        EgressPolicy.ANY, "url", urls, "sentinel-master", "main", "sentinel-password", "watch");
   }
 
   private Server replicaOf(Server primary) throws IOException {
