@@ -28,6 +28,13 @@ public final class StaticChecks {
           + " -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true"
           + " -XepOpt:NullAway:JSpecifyMode=true";
 
+  /** The optimizing JIT pays off in one run only if it compiles little and inlines little. */
+  private static final String JVM_OPTIONS =
+      "-J-XX:+IgnoreUnrecognizedVMOptions -J-XX:+UseTransparentHugePages -J-XX:+UseSerialGC"
+          + " -J-Xms1g -J-Xmx3g -J-XX:MaxInlineLevel=4 -J-XX:FreqInlineSize=60"
+          + " -J-XX:InlineSmallCode=600 -J-XX:Tier4InvocationThreshold=30000"
+          + " -J-XX:Tier4MinInvocationThreshold=4000 -J-XX:Tier4CompileThreshold=60000";
+
   public static void main(String[] args) throws IOException, InterruptedException {
     String build = args[1].replaceAll("\\W", "");
     Path pid = HOME.resolve(build + ".pid");
@@ -47,6 +54,10 @@ public final class StaticChecks {
 
   private static void run(Path pid, Path passed, String classPath)
       throws IOException, InterruptedException {
+    if (Files.exists(pid)) {
+      // Goals such as "compile package" pass this phase twice.
+      return;
+    }
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
@@ -79,9 +90,7 @@ public final class StaticChecks {
   }
 
   private static List<String> errorProneArguments(String mavenClassPath) throws IOException {
-    List<String> arguments =
-        new ArrayList<>(
-            List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-Xms1g", "-J-Xmx3g"));
+    List<String> arguments = new ArrayList<>(List.of(JVM_OPTIONS.split(" ")));
     for (String name : "api code comp file main model parser processing tree util".split(" ")) {
       arguments.add("-J--add-opens=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED");
     }
