@@ -348,6 +348,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -646,8 +651,21 @@
             <!-- A variable, so that processes started by tests inherit it. -->
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
           </environmentVariables>
-          <!-- The default order depends on the file system. -->
+          <!-- The default order depends on the file system. The suites are long and sort early. -->
           <runOrder>alphabetical</runOrder>
+          <includes>
+            <include>**/*Suite.java</include>
+            <include>**/*Test.java</include>
+          </includes>
+          <!-- These run in suites, to share costly set-up. TestSuitesTest checks the list. -->
+          <excludes>
+            <exclude>**/sink/**/*Test.java</exclude>
+            <exclude>**/Console*Test.java</exclude>
+            <exclude>**/LocalSearchTest.java</exclude>
+            <exclude>**/ReloadTest.java</exclude>
+            <exclude>**/*InterleavingsTest.java</exclude>
+            <exclude>**/*LinearizabilityTest.java</exclude>
+          </excludes>
           <systemPropertyVariables>
             <endurance>${endurance}</endurance>
           </systemPropertyVariables>

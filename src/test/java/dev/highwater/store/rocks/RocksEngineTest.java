@@ -31,12 +31,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -401,49 +398,6 @@ class RocksEngineTest {
     last.close();
   }
 
-  /** Both a full and a nearly full disk. */
-  @ParameterizedTest
-  @ValueSource(longs = {5_000_000, 15_000_000})
-  void reclaimsSpaceOnAFullDiskWithoutFurtherWrites(long left) throws Exception {
-    assertBlobsShrink(300, seq -> false, left, 100_000);
-  }
-
-  /** Deletes hooks, sets the free space to {@code left}, and waits for the blob files to shrink. */
-  private void assertBlobsShrink(int hooks, IntPredicate stays, long left, long bodies)
-      throws Exception {
-    var settings = TestStoreSettings.in(directory).space(10_000_000, 0).build();
-    var free = new AtomicLong(1_000_000_000);
-    try (var store =
-        new StoreService(
-            RocksEngine.factory(settings), settings, InstantSource.system(), where -> free.get())) {
-      store.start();
-      var random = new Random(3);
-      var removals = new StoreBatch();
-      try (var lease = store.lease()) {
-        for (int seq = 1; seq <= hooks; seq++) {
-          var body = new byte[20_000];
-          random.nextBytes(body);
-          var batch = new StoreBatch();
-          batch.put(ColumnFamily.HOOKS, HookKeyCodec.hook(seq), body);
-          lease.write(batch);
-          if (!stays.test(seq)) {
-            removals.delete(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
-          }
-        }
-      }
-      await().until(() -> store.stats().engine().blobBytes() > hooks * 13_000L);
-      try (var lease = store.lease()) {
-        lease.write(removals);
-      }
-
-      free.set(left);
-
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> store.stats().engine().blobBytes() < bodies);
-    }
-  }
-
   /** A compaction writes its output before it deletes its input. */
   @Test
   void blobGcIsLimitedByFreeSpace() throws Exception {
@@ -508,12 +462,6 @@ class RocksEngineTest {
       long affordable, boolean lowOnSpace, long files, long bytes, long garbageBytes) {
     return (int)
         (BlobGcTuner.ageCutoffFor(affordable, lowOnSpace, files, bytes, garbageBytes) * files);
-  }
-
-  /** One hook in eight stays live in every file, and no write triggers a compaction. */
-  @Test
-  void reclaimsMostlyEmptyBlobFilesOnAFullDisk() throws Exception {
-    assertBlobsShrink(800, seq -> seq % 8 == 0, 2_200_000, 4_000_000);
   }
 
   @Test

@@ -1,0 +1,11 @@
+package dev.highwater;
+
+import org.junit.platform.suite.api.IncludeClassNamePatterns;
+import org.junit.platform.suite.api.SelectPackages;
+import org.junit.platform.suite.api.Suite;
+
+/** Runs the sinks' tests in one JVM, so that the embedded brokers warm up once. */
+@Suite
+@SelectPackages("dev.highwater")
+@IncludeClassNamePatterns("dev\\.highwater\\.sink\\..*Test")
+class BrokerSuite {}
