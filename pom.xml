@@ -53,6 +53,9 @@
     <!-- The versions that the POMs of those two name. -->
     <error-prone-dataflow.version>3.41.0-eisop1</error-prone-dataflow.version>
     <nullaway-dataflow.version>4.3.1</nullaway-dataflow.version>
+    <!-- Override Spring Boot's version, which reports a suite's tests under the suite's name. -->
+    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+    <maven-failsafe-plugin.version>${maven-surefire-plugin.version}</maven-failsafe-plugin.version>
     <static-checks.skip>${exec.skip}</static-checks.skip>
     <exec.skip>false</exec.skip>
     <google-java-format.version>1.37.0</google-java-format.version>
