@@ -43,9 +43,14 @@ final class PrimaryLocator implements AutoCloseable {
    *
    * @param isDoubtful whether the node may be cut off from the majority, and so unaware of a
    *     promotion
+   * @param forbiddenCheck the command that would tell, if an ACL forbids it
    * @param nodes the node that was asked, then others of its cluster
    */
-  record Answer(RedisNode primary, boolean isDoubtful, List<RedisNode> nodes) {}
+  record Answer(
+      RedisNode primary,
+      boolean isDoubtful,
+      @Nullable String forbiddenCheck,
+      List<RedisNode> nodes) {}
 
   /** Returns a doubtful answer only if no node gives another. */
   Answer locate() throws IOException, InterruptedException {
@@ -90,19 +95,25 @@ final class PrimaryLocator implements AutoCloseable {
         throw new RedisRefusedException(RedisRefusedException.SENTINEL_LOGIN);
       }
     }
-    RedisNode primary =
-        nodeIn(
-            connection.execute(CommandType.SENTINEL, "get-master-addr-by-name", sentinel.master()),
-            node);
+    RedisReply address =
+        connection.execute(CommandType.SENTINEL, "get-master-addr-by-name", sentinel.master());
+    if (isError(address, "NOPERM")) {
+      throw new RedisRefusedException(RedisRefusedException.SENTINEL_PERMISSION);
+    }
+    RedisNode primary = nodeIn(address, node);
     if (primary == null) {
       throw new RedisRefusedException(RedisRefusedException.UNKNOWN_MASTER);
     }
-    // An ACL may forbid the check, which is no reason for doubt.
-    boolean lacksQuorum =
-        connection.execute(CommandType.SENTINEL, "ckquorum", sentinel.master())
-                instanceof RedisReply.ErrorReply error
-            && error.code().equals("NOQUORUM");
-    return new Answer(primary, lacksQuorum, List.of(node));
+    RedisReply quorum = connection.execute(CommandType.SENTINEL, "ckquorum", sentinel.master());
+    return new Answer(
+        primary,
+        isError(quorum, "NOQUORUM"),
+        isError(quorum, "NOPERM") ? "SENTINEL CKQUORUM" : null,
+        List.of(node));
+  }
+
+  private static boolean isError(RedisReply reply, String code) {
+    return reply instanceof RedisReply.ErrorReply error && error.code().equals(code);
   }
 
   private Answer askCluster(RedisNode node, int slot) throws IOException, InterruptedException {
@@ -118,12 +129,11 @@ final class PrimaryLocator implements AutoCloseable {
     for (RedisReply range : map.elements()) {
       RedisNode primary = nodeIn(range.at(2), node);
       if (primary != null && range.at(0).number() <= slot && slot <= range.at(1).number()) {
-        boolean isDown =
-            connection.execute(CommandType.CLUSTER, "INFO") instanceof RedisReply.Text(String info)
-                && info.contains("cluster_state:fail");
+        RedisReply info = connection.execute(CommandType.CLUSTER, "INFO");
         return new Answer(
             primary,
-            isDown,
+            info instanceof RedisReply.Text(String text) && text.contains("cluster_state:fail"),
+            isError(info, "NOPERM") ? "CLUSTER INFO" : null,
             nodesOf(node, Stream.concat(Stream.of(range), map.elements().stream())));
       }
     }

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connection to the server that takes an endpoint's writes. Thread-safe.
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * successor will never have.
  */
 final class RedisPrimary {
+  private static final Logger log = LoggerFactory.getLogger(RedisPrimary.class);
 
   /** The default of {@code proto-max-bulk-len}. */
   private static final long DEFAULT_MAX_BULK_BYTES = 512L * 1024 * 1024;
@@ -91,6 +94,7 @@ final class RedisPrimary {
   }
 
   private void watch(PrimaryLocator locator, RedisNode node) {
+    boolean isLogged = false;
     try (locator) {
       while (connection.isOpen()) {
         LockSupport.parkNanos(WATCH_INTERVAL.toNanos());
@@ -101,6 +105,10 @@ final class RedisPrimary {
           PrimaryLocator.Answer answer = locator.locate();
           if (!answer.isDoubtful() && !answer.primary().equals(node)) {
             connection.abort();
+          } else if (!isLogged) {
+            // Not at once, since a failover makes many short connections.
+            isLogged = true;
+            logInUse(node, answer.forbiddenCheck());
           }
         } catch (IOException e) {
           // While nobody can be asked, nobody is known to be a better choice.
@@ -108,6 +116,15 @@ final class RedisPrimary {
       }
     } catch (InterruptedException e) {
       // The connection is closing.
+    }
+  }
+
+  private static void logInUse(RedisNode node, @Nullable String forbiddenCheck) {
+    log.info("Using the Redis primary {}:{}", node.host(), node.port());
+    if (forbiddenCheck != null) {
+      log.warn(
+          "The Redis user may not run {}, so a partition can leave deliveries on a replaced primary",
+          forbiddenCheck);
     }
   }
 

@@ -10,6 +10,7 @@ final class RedisRefusedException extends IOException {
   static final String NO_DATABASE = "no database";
   static final String AUTH_FAILED = "auth failed";
   static final String SENTINEL_LOGIN = "sentinel login";
+  static final String SENTINEL_PERMISSION = "sentinel permission";
   static final String UNKNOWN_MASTER = "unknown master";
   static final String NO_CLUSTER = "no cluster";
 
@@ -53,6 +54,8 @@ final class RedisRefusedException extends IOException {
       case "MISCONF" -> "the server cannot write to its disk";
       case "NOREPLICAS" -> "the server has too few replicas";
       case SENTINEL_LOGIN -> "the sentinel refuses the login; check sentinel-password";
+      case SENTINEL_PERMISSION ->
+          "the sentinel's user may not run SENTINEL GET-MASTER-ADDR-BY-NAME";
       case UNKNOWN_MASTER -> "url is not a sentinel that knows sentinel-master";
       case NO_CLUSTER -> "url is not a cluster node, or the user may not run CLUSTER SLOTS";
       default -> "refused by the server";

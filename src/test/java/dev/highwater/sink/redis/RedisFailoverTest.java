@@ -28,7 +28,10 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /**
  * Promotions among real servers. One attempt must survive each, because a failed one would count
@@ -167,6 +170,27 @@ class RedisFailoverTest {
     deliver(sentinelSink(sentinel.url() + ",redis://127.0.0.1:" + TestPort.choose()), 1);
 
     assertArrived(primary, 1);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void namesThePermissionsThatASentinelsUserLacks(CapturedOutput output) throws Exception {
+    Server primary = server("");
+    Server sentinel = sentinel("127.0.0.1", primary);
+    sentinel.client.execute("ACL", "SETUSER", "default", "-@all", "+acl");
+    Sink sink = sentinelSink(sentinel.url());
+    assertThat(detail(sink))
+        .isEqualTo("the sentinel's user may not run SENTINEL GET-MASTER-ADDR-BY-NAME");
+
+    sentinel.client.execute("ACL", "SETUSER", "default", "+sentinel|get-master-addr-by-name");
+
+    awaitDeliveryTo(primary, sink);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(output.getOut())
+                    .contains("Using the Redis primary 127.0.0.1:" + primary.port())
+                    .containsOnlyOnce("may not run SENTINEL CKQUORUM"));
   }
 
   /** Like a primary that is cut off from its peers, the first node still claims the slot. */
