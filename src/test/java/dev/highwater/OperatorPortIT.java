@@ -33,6 +33,9 @@ class OperatorPortIT {
   private final List<AutoCloseable> opened = new ArrayList<>(List.of(client));
   private HighwaterProcess highwater;
 
+  /** Read before any test, since a POST to the operator port is audited, which takes a seq. */
+  private String meters;
+
   @BeforeAll
   void start(@TempDir Path home) throws Exception {
     var sink = new RecordingSink();
@@ -68,6 +71,7 @@ class OperatorPortIT {
             () ->
                 sink.deliveries().size() == 2
                     && highwater.meter("highwater_dispatch_attempts_seconds_count") >= 4);
+    meters = highwater.operator("/actuator/prometheus").body();
   }
 
   @AfterAll
@@ -121,8 +125,8 @@ class OperatorPortIT {
   }
 
   @Test
-  void everyStageHasItsMeters() throws IOException {
-    assertThat(highwater.operator("/actuator/prometheus").body())
+  void everyStageHasItsMeters() {
+    assertThat(meters)
         .contains(
             "highwater_intake_requests_total{outcome=\"accepted\",source=\"anyone\",tenant=\"default\"} 2.0",
             "highwater_intake_requests_total{outcome=\"unknown_source\",source=\"\",tenant=\"\"} 1.0",
