@@ -2,6 +2,7 @@ package dev.highwater.source.signature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.EnduranceMode;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.ProviderRegistry;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Random requests never verify and never make a verifier throw. */
 class VerifierFuzzTest {
   private static final long SEED = 20_260_101L;
-  private static final int ROUNDS = 20_000;
+  private static final int ROUNDS = EnduranceMode.rounds(4_000, 20_000);
 
   private static final String[] HEADERS = {
     "X-Hub-Signature-256",
