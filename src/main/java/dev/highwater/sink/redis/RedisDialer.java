@@ -32,7 +32,7 @@ final class RedisDialer {
 
   RedisDialer(RedisConnectionKey endpoint, EgressDialer dialer, RedisThreads threads) {
     this.endpoint = endpoint;
-    this.dialer = dialer.using(endpoint.bundle());
+    this.dialer = dialer;
     this.threads = threads;
   }
 
@@ -70,7 +70,8 @@ final class RedisDialer {
 
   private RedisConnection connect(InetSocketAddress target, String name)
       throws IOException, InterruptedException {
-    SSLEngine engine = endpoint.tls() ? dialer.tlsEngine(name, target.getPort()) : null;
+    SSLEngine engine =
+        endpoint.tls() ? dialer.using(endpoint.bundle()).tlsEngine(name, target.getPort()) : null;
     var connection =
         new RedisConnection(
             threads,
