@@ -122,8 +122,14 @@ class BrokerSslBundleTest {
         ssl_options.verify = verify_peer
         ssl_options.fail_if_no_peer_cert = true
         ssl_handshake_timeout = 30000
+        auth_mechanisms.1 = PLAIN
+        auth_mechanisms.2 = EXTERNAL
+        ssl_cert_login_from = common_name
+        default_user = client
+        default_pass = secret
         """
             .formatted(port, directory));
+    Files.writeString(directory.resolve("plugins"), "[rabbitmq_auth_mechanism_ssl].");
     String epmdPort = Integer.toString(TestPort.choose());
     // RabbitMQ would otherwise start a port mapper that outlives the test.
     try (var _ =
@@ -152,14 +158,23 @@ class BrokerSslBundleTest {
                 RABBITMQ)) {
       var admin = new ConnectionFactory();
       admin.setPort(port);
+      admin.setUsername("client");
+      admin.setPassword("secret");
       admin.useSslProtocol(registry.getBundle("mutual").createSslContext());
       try (Connection connection = admin.newConnection()) {
         connection.createChannel().queueDeclare("hooks", true, false, false, Map.of());
       }
-      check(
-          new RabbitSinkFactory(_ -> EgressPolicy.ANY, bundles),
-          "amqps://localhost:" + port,
-          Map.of("routing-key", "hooks"));
+      var factory = new RabbitSinkFactory(_ -> EgressPolicy.ANY, bundles);
+      String url = "amqps://localhost:" + port;
+      // There is no user "guest", so these log in by certificate.
+      check(factory, url, Map.of("routing-key", "hooks"));
+
+      Map<String, String> settings =
+          new HashMap<>(Map.of("url", url, "routing-key", "hooks", "ssl-bundle", "mutual"));
+      settings.putAll(Map.of("username", "client", "password", "wrong"));
+      assertThat(TestAttempts.deliverOne(factory, settings))
+          .as("a configured login comes before the certificate")
+          .isEqualTo("the broker refuses the credentials");
     }
   }
 

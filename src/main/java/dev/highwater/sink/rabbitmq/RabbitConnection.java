@@ -6,6 +6,8 @@ import com.rabbitmq.client.AddressResolver;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.DefaultSaslConfig;
+import com.rabbitmq.client.SaslMechanism;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import com.rabbitmq.client.impl.FrameHandlerFactory;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,6 +92,9 @@ final class RabbitConnection {
       var factory = new ConnectedSocketFactory(transport);
       factory.setUsername(endpoint.username());
       factory.setPassword(endpoint.password());
+      if (endpoint.prefersCertificateLogin()) {
+        factory.setSaslConfig(RabbitConnection::certificateOrPassword);
+      }
       factory.setVirtualHost(endpoint.virtualHost());
       // The address is unused, since the socket is already connected.
       AddressResolver resolver = () -> List.of(new Address(server.host(), server.port()));
@@ -98,6 +104,11 @@ final class RabbitConnection {
       plain.close();
       throw e;
     }
+  }
+
+  private static @Nullable SaslMechanism certificateOrPassword(String[] offered) {
+    SaslMechanism external = DefaultSaslConfig.EXTERNAL.getSaslMechanism(offered);
+    return external != null ? external : DefaultSaslConfig.PLAIN.getSaslMechanism(offered);
   }
 
   /** Creates connections over an already connected socket. */

@@ -18,6 +18,14 @@ record RabbitConnectionKey(
     String password,
     TlsBundles.@Nullable Bundle bundle,
     EgressPolicy egress) {
+  /** The default user name and password. */
+  static final String GUEST = "guest";
+
+  /** Whether to log in by client certificate if the broker offers that. */
+  boolean prefersCertificateLogin() {
+    return bundle != null && username.equals(GUEST) && password.equals(GUEST);
+  }
+
   /** Omits the credentials. */
   @Override
   public String toString() {

@@ -36,7 +36,6 @@ record RabbitSinkSettings(
     Duration timeout) {
   private static final BrokerUrl.Schemes SCHEMES =
       new BrokerUrl.Schemes("amqp", 5672, "amqps", 5671);
-  private static final String DEFAULT_USER = "guest";
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   /** The limit of an AMQP short string. */
@@ -44,8 +43,8 @@ record RabbitSinkSettings(
 
   RabbitSinkSettings {
     url = List.copyOf(Objects.requireNonNullElse(url, List.of()));
-    username = Objects.requireNonNullElse(username, DEFAULT_USER);
-    password = Objects.requireNonNullElse(password, DEFAULT_USER);
+    username = Objects.requireNonNullElse(username, RabbitConnectionKey.GUEST);
+    password = Objects.requireNonNullElse(password, RabbitConnectionKey.GUEST);
     exchange = Objects.requireNonNullElse(exchange, "");
     routingKey = Objects.requireNonNullElse(routingKey, "");
     persistent = Objects.requireNonNullElse(persistent, true);
