@@ -119,10 +119,7 @@ public final class AwsLogin implements AwsCredentialsProvider, SdkAutoCloseable 
 
   private static String reason(RuntimeException failure) {
     if (failure instanceof StsException refusal) {
-      String code =
-          refusal.awsErrorDetails() == null ? null : refusal.awsErrorDetails().errorCode();
-      boolean quotable = code != null && code.matches("[A-Za-z0-9.]{1,64}");
-      return "STS returned " + (quotable ? code : "an error") + " (" + refusal.statusCode() + ")";
+      return AwsErrors.describe("STS", refusal);
     }
     if (failure instanceof UncheckedIOException) {
       return "AWS_WEB_IDENTITY_TOKEN_FILE cannot be read";

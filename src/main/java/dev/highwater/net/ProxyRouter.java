@@ -15,6 +15,7 @@ import org.apache.hc.client5.http.routing.RoutingSupport;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.protocol.HttpContext;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +102,17 @@ public final class ProxyRouter implements HttpRoutePlanner, DnsResolver {
         tls,
         TunnelType.TUNNELLED,
         tls ? LayerType.LAYERED : LayerType.PLAIN);
+  }
+
+  /**
+   * The client returns a proxy's refusal of a tunnel as if it were the destination's response.
+   * Returns a description of such a refusal, or null for any other response.
+   */
+  public static @Nullable String refusalIn(HttpResponse response, HttpClientContext context) {
+    // The client records the route only once the tunnel is open.
+    return context.getHttpRoute() == null
+        ? "the proxy refused the tunnel (HTTP " + response.getCode() + ")"
+        : null;
   }
 
   /** Does not wait for a challenge, after which an upload would have to be sent again. */

@@ -20,6 +20,7 @@ import org.apache.hc.client5.http.impl.DefaultRedirectStrategy;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpRequest;
@@ -124,7 +125,12 @@ final class OidcDiscovery {
     var request = new HttpGet(url);
     request.setHeader("Accept", "application/json, application/jwk-set+json");
     try {
-      ClassicHttpResponse response = client.executeOpen(null, request, null);
+      HttpClientContext context = HttpClientContext.create();
+      ClassicHttpResponse response = client.executeOpen(null, request, context);
+      String refusal = ProxyRouter.refusalIn(response, context);
+      if (refusal != null) {
+        throw new IOException(url + ": " + refusal);
+      }
       int status = response.getCode();
       if (status / 100 != 2) {
         String message = url + " returned HTTP " + status;

@@ -1,5 +1,6 @@
 package dev.highwater.retention.objectstore;
 
+import dev.highwater.aws.AwsErrors;
 import dev.highwater.aws.AwsHttpClients;
 import dev.highwater.aws.AwsLogin;
 import dev.highwater.aws.AwsLoginException;
@@ -89,6 +90,10 @@ final class S3ObjectStore implements ObjectStore {
                     .connectionTimeout(CONNECT_TIMEOUT)
                     .socketTimeout(SOCKET_TIMEOUT));
     URI endpoint = s3.endpointUri();
+    if (endpoint != null) {
+      // If the environment turns these on, the SDK refuses any endpoint of ours.
+      builder.fipsEnabled(false).dualstackEnabled(false);
+    }
     if (endpoint != null && UnderscoreHosts.matches(endpoint)) {
       builder
           .endpointOverride(UnderscoreHostInterceptor.PLACEHOLDER)
@@ -392,7 +397,8 @@ final class S3ObjectStore implements ObjectStore {
               + "("
               + response.statusCode()
               + ")"
-              + regionHint(response),
+              + regionHint(response)
+              + AwsErrors.proxyHint(response),
           e);
     }
     String login = AwsLoginException.messageIn(e);

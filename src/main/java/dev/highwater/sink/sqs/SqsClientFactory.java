@@ -50,6 +50,9 @@ final class SqsClientFactory {
         .credentialsProvider(
             new AwsLogin(spec.identity(), region, () -> AwsHttpClients.routedBy(router)))
         .endpointOverride(endpoint.forSdk())
+        // If the environment turns these on, the SDK refuses any endpoint of ours.
+        .fipsEnabled(false)
+        .dualstackEnabled(false)
         .httpClientBuilder(http(router))
         .overrideConfiguration(
             override ->

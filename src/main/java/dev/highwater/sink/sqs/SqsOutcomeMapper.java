@@ -1,13 +1,11 @@
 package dev.highwater.sink.sqs;
 
+import dev.highwater.aws.AwsErrors;
 import dev.highwater.aws.AwsLoginException;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryOutcome;
 import java.time.Duration;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.springframework.util.unit.DataSize;
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 /**
@@ -15,9 +13,6 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  * everything else. Details quote only the error code.
  */
 final class SqsOutcomeMapper {
-  /** Restricts the quoted code, since a custom endpoint can send any text. */
-  private static final Pattern CODE = Pattern.compile("[A-Za-z0-9.]{1,64}");
-
   private final Duration timeout;
   private final DataSize maxBytes;
 
@@ -61,23 +56,15 @@ final class SqsOutcomeMapper {
   }
 
   private static DeliveryOutcome of(SqsException error) {
-    AwsErrorDetails details = error.awsErrorDetails();
-    String code = details == null ? null : details.errorCode();
-    String detail =
-        "SQS returned "
-            + (code != null && CODE.matcher(code).matches() ? code : "an error")
-            + " ("
-            + error.statusCode()
-            + ")";
-    return isTooLarge(code, error)
+    return isTooLarge(error)
         ? DeliveryOutcome.Permanent.tooLarge("the message is too large for the queue")
-        : failed(detail);
+        : failed(AwsErrors.describe("SQS", error));
   }
 
   /** Detects a queue limit below {@code max-bytes}, which has no error code of its own. */
-  private static boolean isTooLarge(@Nullable String code, SqsException error) {
+  private static boolean isTooLarge(SqsException error) {
     return error.statusCode() == 400
-        && "InvalidParameterValue".equals(code)
+        && "InvalidParameterValue".equals(AwsErrors.codeOf(error))
         && messageContains(error, "must be shorter than");
   }
 

@@ -138,8 +138,13 @@ final class HttpsFetcher implements UrlFetcher {
       throws IOException {
     request.setHeader("Accept", "*/*");
     try (CloseableHttpClient client = client(router, portOf(host))) {
-      ClassicHttpResponse response = client.executeOpen(host, request, HttpClientContext.create());
+      HttpClientContext context = HttpClientContext.create();
+      ClassicHttpResponse response = client.executeOpen(host, request, context);
       try {
+        String refusal = ProxyRouter.refusalIn(response, context);
+        if (refusal != null) {
+          throw new FetchFailedException(refusal);
+        }
         return read(response);
       } finally {
         // Closing the response instead would read it to the end.

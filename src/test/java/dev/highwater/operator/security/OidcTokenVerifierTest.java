@@ -248,6 +248,9 @@ class OidcTokenVerifierTest {
       assertThat(OidcDiscovery.fetchKeys(issuer.uri(), proxy.settings()).getKeys()).hasSize(1);
 
       assertThat(proxy.requests()).hasSize(2).endsWith("GET " + issuer.uri() + "/keys");
+      // The proxy serves only this machine, and refuses before it resolves the name.
+      assertThatThrownBy(() -> OidcDiscovery.fetchKeys("https://login.invalid", proxy.settings()))
+          .hasMessageEndingWith("the proxy refused the tunnel (HTTP 403)");
     }
   }
 

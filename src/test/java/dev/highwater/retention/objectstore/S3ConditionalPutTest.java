@@ -60,6 +60,7 @@ class S3ConditionalPutTest {
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       exchange.getRequestBody().readAllBytes();
+      exchange.getResponseHeaders().set("x-amz-request-id", "1");
       if (!exchange.getRequestMethod().equals("PUT")) {
         exchange.sendResponseHeaders(404, -1);
         return;

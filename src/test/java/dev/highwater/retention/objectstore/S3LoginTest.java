@@ -9,8 +9,11 @@ import dev.highwater.net.TestProxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class S3LoginTest {
 
@@ -37,6 +40,37 @@ class S3LoginTest {
             .withMessage("s3://hooks/: cannot assume role-arn: STS returned AccessDenied (403)");
       }
     }
+  }
+
+  @Test
+  void aProxysRefusalIsNotBlamedOnS3(@TempDir Path directory) throws IOException {
+    try (var s3 = LocalS3Server.start();
+        var proxy = new TestProxy(directory);
+        ObjectStore objects =
+            openWithKey(s3, OutboundProxy.of(proxy.url(), "", "", List.of(), List.of()))) {
+      assertThatIOException()
+          .isThrownBy(() -> objects.list(""))
+          .withMessage("s3://hooks/ answered (407); the response may be a proxy's");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aws.useFipsEndpoint", "aws.useDualstackEndpoint"})
+  void aConfiguredEndpointOverridesTheSdksChoice(String property) throws IOException {
+    try (var s3 = LocalS3Server.start()) {
+      s3.createBucket("hooks");
+      System.setProperty(property, "true");
+      try (ObjectStore objects = openWithKey(s3, OutboundProxy.NONE)) {
+        assertThat(objects.putIfAbsent("a", UploadContent.of(new byte[] {7}))).isTrue();
+      } finally {
+        System.clearProperty(property);
+      }
+    }
+  }
+
+  private static ObjectStore openWithKey(LocalS3Server s3, OutboundProxy proxy) {
+    var settings = new S3Properties(s3.endpoint().toString(), "", true, "own", "secret", "", "");
+    return StorageLocation.of("s3://hooks").open(settings, proxy);
   }
 
   private static ObjectStore open(LocalS3Server s3, String role, OutboundProxy proxy) {

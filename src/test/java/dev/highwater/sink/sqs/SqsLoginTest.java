@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose credentials sign a message, and by which route it travels. */
 class SqsLoginTest {
@@ -133,6 +135,31 @@ class SqsLoginTest {
           .endsWith("POST " + sts.url() + "/", "POST http://localhost:" + sqs.port() + "/");
       assertThat(signers).containsExactly("pod", "pod");
     }
+  }
+
+  @Test
+  void aProxysRefusalIsNotBlamedOnAws() throws Exception {
+    try (var proxy = new TestProxy(directory)) {
+      var noLogin = OutboundProxy.of(proxy.url(), "", "", List.of(), List.of());
+
+      assertThat(deliver(_ -> true, noLogin))
+          .endsWith("STS returned an error (407); the response may be a proxy's");
+      assertThat(deliver(_ -> true, noLogin, "access-key-id", "own", "secret-access-key", "s"))
+          .isEqualTo("SQS returned an error (407); the response may be a proxy's");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aws.useFipsEndpoint", "aws.useDualstackEndpoint"})
+  void theQueueUrlOverridesTheSdksChoiceOfEndpoint(String property) throws Exception {
+    System.setProperty(property, "true");
+    try {
+      deliver("access-key-id", "own", "secret-access-key", "s");
+    } finally {
+      System.clearProperty(property);
+    }
+
+    assertThat(signers).containsExactly("own");
   }
 
   private String deliver(String... more) throws InterruptedException {

@@ -74,6 +74,10 @@ class HttpsFetcherTest {
 
       assertThat(proxy.requests()).containsExactly("CONNECT 127.0.0.1:" + server.port());
       assertThat(server.requests()).containsExactly("GET " + authority + " /keys");
+
+      assertThatThrownBy(
+              () -> fetcher.restrictedBy((_, _, _) -> null).fetch(url.resolve("/none"), false))
+          .hasMessage("HTTP status 404");
     }
   }
 
@@ -82,7 +86,7 @@ class HttpsFetcherTest {
     try (var proxy = new TestProxy(directory)) {
       // The proxy serves only this machine, and refuses before it resolves the name.
       assertThatThrownBy(() -> get(LONG).through(proxy.settings()).fetch(URL))
-          .hasMessage("HTTP status 403");
+          .hasMessage("the proxy refused the tunnel (HTTP 403)");
 
       assertThat(proxy.requests()).containsExactly("CONNECT " + HOST + ":" + server.port());
     }
