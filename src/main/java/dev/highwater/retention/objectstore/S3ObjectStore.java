@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.DigestUtils;
@@ -137,7 +136,7 @@ final class S3ObjectStore implements ObjectStore {
         if (status == PRECONDITION_FAILED || status == NOT_MODIFIED) {
           return false;
         } else if (conditional
-            && (status == NOT_IMPLEMENTED || "NotImplemented".equals(codeOf(e)))) {
+            && (status == NOT_IMPLEMENTED || "NotImplemented".equals(AwsErrors.codeOf(e)))) {
           conditional = false;
         } else if (status == CONFLICT && attempt < MAX_PUT_ATTEMPTS) {
           // A concurrent operation got in the way; that does not mean the object exists.
@@ -357,11 +356,7 @@ final class S3ObjectStore implements ObjectStore {
   private static boolean isMissingKey(RuntimeException e) {
     return e instanceof S3Exception response
         && response.statusCode() == NOT_FOUND
-        && !"NoSuchBucket".equals(codeOf(response));
-  }
-
-  private static @Nullable String codeOf(S3Exception e) {
-    return e.awsErrorDetails() == null ? null : e.awsErrorDetails().errorCode();
+        && !"NoSuchBucket".equals(AwsErrors.codeOf(response));
   }
 
   /** A wrong region is otherwise a bare 301 or 400. */
@@ -389,7 +384,7 @@ final class S3ObjectStore implements ObjectStore {
   /** A one-line error with the server's error code but not its free text. */
   private IOException failure(RuntimeException e) {
     if (e instanceof S3Exception response) {
-      String code = codeOf(response);
+      String code = AwsErrors.codeOf(response);
       return new IOException(
           this
               + " answered "
