@@ -228,6 +228,7 @@ class Http1ProtocolTest extends PublicPortFixture {
         "POST /webhooks/open HTTP/1.1\r\nHost: h\r\nContent-Length: -1\r\n\r\n",
         "POST /webhooks/open HTTP/1.1\r\nHost: h\r\nContent-Length: 1e3\r\n\r\n",
         "POST /webhooks/open HTTP/1.1\r\nHost: h\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n",
+        "POST /webhooks/open HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: gzip, chunked\r\n\r\n",
         "POST /webhooks/open HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n",
         "POST /webhooks/open HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: cake\r\n\r\n",
         "POST /webhooks/open HTTP/7.3\r\nHost: h\r\n\r\n",
