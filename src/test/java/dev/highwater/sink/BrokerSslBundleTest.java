@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
@@ -105,7 +106,62 @@ class BrokerSslBundleTest {
   }
 
   @Test
-  void rabbitmq() throws Exception {
+  void rabbitmq() throws Throwable {
+    withRabbitMq(
+        """
+        ssl_options.fail_if_no_peer_cert = true
+        auth_mechanisms.1 = PLAIN
+        auth_mechanisms.2 = EXTERNAL
+        ssl_cert_login_from = common_name
+        default_user = client
+        default_pass = secret
+        """,
+        port -> {
+          var admin = new ConnectionFactory();
+          admin.setPort(port);
+          admin.setUsername("client");
+          admin.setPassword("secret");
+          admin.useSslProtocol(registry.getBundle("mutual").createSslContext());
+          try (Connection connection = admin.newConnection()) {
+            connection.createChannel().queueDeclare("hooks", true, false, false, Map.of());
+          }
+          var factory = new RabbitSinkFactory(_ -> EgressPolicy.ANY, bundles);
+          String url = "amqps://localhost:" + port;
+          // There is no user "guest", so these log in by certificate.
+          check(factory, url, Map.of("routing-key", "hooks"));
+
+          Map<String, String> settings =
+              new HashMap<>(Map.of("url", url, "routing-key", "hooks", "ssl-bundle", "mutual"));
+          settings.putAll(Map.of("username", "client", "password", "wrong"));
+          assertThat(TestAttempts.deliverOne(factory, settings))
+              .as("a configured login comes before the certificate")
+              .isEqualTo("the broker refuses the credentials");
+        });
+  }
+
+  @Test
+  void rabbitmqThatAcceptsOnlyCertificatesIsNamedAsTheCause() throws Throwable {
+    withRabbitMq(
+        """
+        ssl_options.fail_if_no_peer_cert = false
+        auth_mechanisms.1 = EXTERNAL
+        """,
+        port -> {
+          var factory = new RabbitSinkFactory(_ -> EgressPolicy.ANY, bundles);
+          Map<String, String> settings =
+              new HashMap<>(Map.of("url", "amqps://localhost:" + port, "routing-key", "hooks"));
+          settings.put("ssl-bundle", "renewed");
+          assertThat(TestAttempts.deliverOne(factory, settings))
+              .as("without a certificate, EXTERNAL is not tried")
+              .startsWith("the broker accepts no password");
+
+          settings.putAll(Map.of("ssl-bundle", "mutual", "username", "client", "password", "x"));
+          assertThat(TestAttempts.deliverOne(factory, settings))
+              .startsWith("the broker accepts no password");
+        });
+  }
+
+  private void withRabbitMq(String config, ThrowingConsumer<Integer> test) throws Throwable {
     if (!Files.isExecutable(Path.of(RABBITMQ))) {
       TestBroker.missing(
           "RabbitMQ is not installed. Install it with: apt-get install rabbitmq-server");
@@ -120,15 +176,10 @@ class BrokerSslBundleTest {
         ssl_options.certfile = %2$s/server.pem
         ssl_options.keyfile = %2$s/server.pem
         ssl_options.verify = verify_peer
-        ssl_options.fail_if_no_peer_cert = true
         ssl_handshake_timeout = 30000
-        auth_mechanisms.1 = PLAIN
-        auth_mechanisms.2 = EXTERNAL
-        ssl_cert_login_from = common_name
-        default_user = client
-        default_pass = secret
         """
-            .formatted(port, directory));
+                .formatted(port, directory)
+            + config);
     Files.writeString(directory.resolve("plugins"), "[rabbitmq_auth_mechanism_ssl].");
     String epmdPort = Integer.toString(TestPort.choose());
     // RabbitMQ would otherwise start a port mapper that outlives the test.
@@ -156,25 +207,7 @@ class BrokerSslBundleTest {
                 "RABBITMQ_ENABLED_PLUGINS_FILE=" + directory.resolve("plugins"),
                 "RABBITMQ_CONFIG_FILE=" + directory.resolve("rabbitmq.conf"),
                 RABBITMQ)) {
-      var admin = new ConnectionFactory();
-      admin.setPort(port);
-      admin.setUsername("client");
-      admin.setPassword("secret");
-      admin.useSslProtocol(registry.getBundle("mutual").createSslContext());
-      try (Connection connection = admin.newConnection()) {
-        connection.createChannel().queueDeclare("hooks", true, false, false, Map.of());
-      }
-      var factory = new RabbitSinkFactory(_ -> EgressPolicy.ANY, bundles);
-      String url = "amqps://localhost:" + port;
-      // There is no user "guest", so these log in by certificate.
-      check(factory, url, Map.of("routing-key", "hooks"));
-
-      Map<String, String> settings =
-          new HashMap<>(Map.of("url", url, "routing-key", "hooks", "ssl-bundle", "mutual"));
-      settings.putAll(Map.of("username", "client", "password", "wrong"));
-      assertThat(TestAttempts.deliverOne(factory, settings))
-          .as("a configured login comes before the certificate")
-          .isEqualTo("the broker refuses the credentials");
+      test.accept(port);
     }
   }
 

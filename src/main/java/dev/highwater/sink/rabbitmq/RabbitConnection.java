@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,7 +93,10 @@ final class RabbitConnection {
       var factory = new ConnectedSocketFactory(transport);
       factory.setUsername(endpoint.username());
       factory.setPassword(endpoint.password());
-      if (endpoint.prefersCertificateLogin()) {
+      // A broker may offer EXTERNAL even to a client that has sent no certificate.
+      if (endpoint.hasDefaultLogin()
+          && transport instanceof SSLSocket tls
+          && tls.getSession().getLocalCertificates() != null) {
         factory.setSaslConfig(RabbitConnection::certificateOrPassword);
       }
       factory.setVirtualHost(endpoint.virtualHost());

@@ -21,9 +21,8 @@ record RabbitConnectionKey(
   /** The default user name and password. */
   static final String GUEST = "guest";
 
-  /** Whether to log in by client certificate if the broker offers that. */
-  boolean prefersCertificateLogin() {
-    return bundle != null && username.equals(GUEST) && password.equals(GUEST);
+  boolean hasDefaultLogin() {
+    return username.equals(GUEST) && password.equals(GUEST);
   }
 
   /** Omits the credentials. */

@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.PossibleAuthenticationFailureException;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.highwater.sink.ConnectionErrors;
+import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ final class RabbitErrorFormatter {
     return switch (e) {
       // Also matches its subclass AuthenticationFailureException.
       case PossibleAuthenticationFailureException refused -> "the broker refuses the credentials";
+      case IOException mechanism
+          when String.valueOf(mechanism.getMessage()).startsWith("No compatible authentication") ->
+          "the broker accepts no password; use a client certificate without username and password";
       case TimeoutException slow -> "timed out";
       case ShutdownSignalException signal
           when signal.getReason() instanceof AMQP.Connection.Close c ->
