@@ -194,6 +194,7 @@ class ReloadTest {
     String id = problem.path("id").asString();
     String mute = "/api/v1/problems/" + id + "/mute";
     assertThat(api.call("PUT", mute, "{\"for\":\"31d\"}").is(400).body()).contains("1s to 30d");
+    assertThat(api.call("PUT", mute, "{\"for\":\"1M\"}").is(400).body()).contains("or months");
     JsonNode muted = api.call("PUT", mute, "{\"for\":\"2 hours\"}").is(200).json();
     assertThat(problemsOf("typo&muted=false")).isEmpty();
     assertThat(api.get("/api/v1/audit").body()).contains(mute);

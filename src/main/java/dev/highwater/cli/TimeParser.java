@@ -1,11 +1,12 @@
 package dev.highwater.cli;
 
+import dev.highwater.config.SettingValueParser;
 import java.time.Clock;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
@@ -45,6 +46,14 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
     return typed.strip().matches("\\d{4}-\\d\\d-\\d\\d");
   }
 
+  /** Reads a duration as the settings do, but refuses an ambiguous one. Null if it is none. */
+  static @Nullable Duration duration(String text) {
+    if (SettingValueParser.isMinutesOrMonths(text)) {
+      throw new TypeConversionException(SettingValueParser.MINUTES_OR_MONTHS);
+    }
+    return SettingValueParser.duration(text);
+  }
+
   @Override
   public Instant convert(String typed) {
     String text = typed.strip();
@@ -52,13 +61,15 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
       if (text.equalsIgnoreCase("now")) {
         return clock.instant();
       }
-      if (text.matches("\\d{1,4}w")) {
-        return clock.instant().minus(7L * Integer.parseInt(text.replace("w", "")), ChronoUnit.DAYS);
-      }
-      if (text.matches("(\\d+[dhms])+")) {
+      // Unlike a setting, an age may be centuries.
+      if (text.matches("\\d+d(\\d+[hms])*")) {
         return clock
             .instant()
             .minus(DurationFormatterUtils.parse(text, DurationFormat.Style.COMPOSITE));
+      }
+      Duration age = duration(text.replaceFirst("(?i) ago$", ""));
+      if (age != null && !age.isNegative()) {
+        return clock.instant().minus(age);
       }
       // The date command writes an offset without a colon, and people put a space before it.
       text = text.replaceFirst("(:[\\d.]+) ?([+-]\\d\\d):?(\\d\\d)$", "$1$2:$3");

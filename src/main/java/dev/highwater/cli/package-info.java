@@ -1,6 +1,6 @@
 /** The command line. Commands reach a running node only through its REST API. */
 @NullMarked
-@ApplicationModule(allowedDependencies = {"net"})
+@ApplicationModule(allowedDependencies = {"config", "net", "sink::http"})
 package dev.highwater.cli;
 
 import org.jspecify.annotations.NullMarked;

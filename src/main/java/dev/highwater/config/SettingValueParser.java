@@ -22,6 +22,10 @@ import org.springframework.util.unit.DataSize;
  * does not accept, and the caller names the setting.
  */
 public final class SettingValueParser {
+  /** Explains what {@link #isMinutesOrMonths} finds. */
+  public static final String MINUTES_OR_MONTHS =
+      "M could mean minutes or months; write m for minutes, or days such as 30d";
+
   private static final int MAX_LENGTH = 100;
   private static final Pattern SPACE = Pattern.compile("\\h");
   private static final Pattern DECIMAL =
@@ -147,6 +151,14 @@ public final class SettingValueParser {
     } catch (IllegalArgumentException | ArithmeticException _) {
       return null;
     }
+  }
+
+  /**
+   * Whether the text is such as {@code 1M}, which {@link #duration} reads as minutes because the
+   * settings of release 1.0.0 did. Anything else should refuse it.
+   */
+  public static boolean isMinutesOrMonths(String text) {
+    return text.matches("\\h*+[+-]?[\\d_.]++\\h*+M\\h*+");
   }
 
   private static @Nullable Duration sumOfParts(String value) {

@@ -1,6 +1,7 @@
 package dev.highwater.config;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,6 +41,7 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
   public @Nullable Object onSuccess(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
     ConfigurationProperty property = property(name, context);
+    warnIfAmbiguous(property, result);
     Object value = result;
     String own = property != null && result instanceof String ? ownMapValue(name, property) : null;
     if (own != null) {
@@ -68,9 +70,20 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
       throws Exception {
     ConfigurationProperty property = property(name, context);
     Object value = property == null ? null : read(property, target.getBoxedType().toClass());
+    warnIfAmbiguous(property, value);
     return value == null
         ? super.onFailure(name, target, context, error)
         : super.onSuccess(name, target, context, value);
+  }
+
+  /** Not refused, because release 1.0.0 started with it. */
+  private void warnIfAmbiguous(@Nullable ConfigurationProperty property, @Nullable Object value) {
+    if (property != null
+        && value instanceof Duration
+        && SettingValueParser.isMinutesOrMonths(text(property))) {
+      log.warn(
+          "{} is read as minutes. {}", property.getName(), SettingValueParser.MINUTES_OR_MONTHS);
+    }
   }
 
   private static @Nullable ConfigurationProperty property(

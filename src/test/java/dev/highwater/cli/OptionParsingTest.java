@@ -1,6 +1,7 @@
 package dev.highwater.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -18,6 +19,11 @@ class OptionParsingTest {
     "2026-12-26T19:00:00+0000, 2026-12-26T19:00:00Z",
     "2026-12-26 19:00:00 -0130, 2026-12-26T20:30:00Z",
     "90m, 2026-01-31T10:30:00Z",
+    "1H, 2026-01-31T11:00:00Z",
+    "1H30M, 2026-01-31T10:30:00Z",
+    "1.5 hours ago, 2026-01-31T10:30:00Z",
+    "PT1M, 2026-01-31T11:59:00Z",
+    "146097d, 1626-01-31T12:00:00Z",
     "1d2h, 2026-01-30T10:00:00Z",
     "2026-01-02, 2026-01-01T22:00:00Z",
     "2026-01-02 10:00, 2026-01-02T08:00:00Z",
@@ -27,6 +33,19 @@ class OptionParsingTest {
   void aTimeIsAnAgeOrALocalOrZonedTime(String typed, Instant expected) {
     var clock = Clock.fixed(Instant.parse("2026-01-31T12:00:00Z"), ZoneOffset.ofHours(2));
     assertThat(new TimeParser(clock).convert(typed)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1M, minutes or months",
+    "3 M ago, minutes or months",
+    "1mo, 3d",
+    "-1h, 3d",
+    "30, 3d"
+  })
+  void anAgeThatCouldBeMisreadIsRefused(String typed, String hint) {
+    assertThatThrownBy(() -> new TimeParser(Clock.systemUTC()).convert(typed))
+        .hasMessageContaining(hint);
   }
 
   @ParameterizedTest

@@ -158,7 +158,11 @@ final class ProblemsController {
   @RequiresRole(Role.OPERATOR)
   ProblemView mute(@PathVariable String id, @RequestBody MuteRequest request)
       throws StoreException {
-    Duration time = SettingValueParser.duration(Objects.requireNonNullElse(request.duration(), ""));
+    String text = Objects.requireNonNullElse(request.duration(), "");
+    if (SettingValueParser.isMinutesOrMonths(text)) {
+      throw ApiException.invalid("for: " + SettingValueParser.MINUTES_OR_MONTHS + ".");
+    }
+    Duration time = SettingValueParser.duration(text);
     if (time == null || time.toSeconds() < 1 || time.compareTo(MAX_MUTE) > 0) {
       throw ApiException.invalid("for must be a duration from 1s to 30d, such as 1h.");
     }
