@@ -105,11 +105,12 @@ public final class StoredSourceService {
   }
 
   private SourceChangeOutcome put(
-      SourceRef ref, byte[] json, OptionalLong expected, boolean deadLetter) {
+      SourceRef ref, byte[] sent, OptionalLong expected, boolean deadLetter) {
     if (directory.isConfigured(ref)) {
       return new ReadOnly();
     }
     try {
+      byte[] json = SourceDocument.withoutNulls(sent);
       SourceDocument submitted = SourceDocument.parse(json);
       // The command checks the revision again, so kept values cannot come from another one.
       Entry former = expected.isPresent() ? directory.entry(ref) : null;

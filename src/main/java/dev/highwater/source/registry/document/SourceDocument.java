@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -82,6 +83,24 @@ public record SourceDocument(Map<String, Object> tree) {
    * @throws InvalidDocumentException if invalid; the message never quotes a value
    */
   public static SourceDocument parse(byte[] json) throws InvalidDocumentException {
+    return parse(json, null);
+  }
+
+  /**
+   * Returns a submitted document without the settings that are null, which is how Go and Java
+   * clients write an empty list or an unset field. Release 1.0.0 could not read them once stored.
+   */
+  public static byte[] withoutNulls(byte[] json) throws InvalidDocumentException {
+    List<String> dropped = new ArrayList<>();
+    SourceDocument document = parse(json, dropped);
+    return dropped.isEmpty() ? json : document.toJson();
+  }
+
+  /**
+   * @param dropped receives the keys that are null; without it, they are refused
+   */
+  private static SourceDocument parse(byte[] json, @Nullable List<String> dropped)
+      throws InvalidDocumentException {
     if (json.length > MAX_BYTES) {
       throw new InvalidDocumentException(
           "", "has " + json.length + " bytes; at most " + MAX_BYTES + " are allowed");
@@ -90,7 +109,7 @@ public record SourceDocument(Map<String, Object> tree) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new InvalidDocumentException("", "must be one JSON object");
       }
-      Map<String, Object> tree = new TreeReader(parser).object("");
+      Map<String, Object> tree = new TreeReader(parser, dropped).object("");
       if (parser.nextToken() != null) {
         throw new InvalidDocumentException("", "has content after the JSON object");
       }
@@ -135,9 +154,11 @@ public record SourceDocument(Map<String, Object> tree) {
   /** Builds the tree in one pass; the parser limits the depth. */
   private static final class TreeReader {
     private final JsonParser parser;
+    private final @Nullable List<String> dropped;
     private int values;
 
-    TreeReader(JsonParser parser) {
+    TreeReader(JsonParser parser, @Nullable List<String> dropped) {
+      this.dropped = dropped;
       this.parser = parser;
     }
 
@@ -154,8 +175,13 @@ public record SourceDocument(Map<String, Object> tree) {
         if (!normalized.add(name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", ""))) {
           throw new InvalidDocumentException(child, "is a duplicate key");
         }
-        parser.nextToken();
-        object.put(name, value(child));
+        boolean isNull = parser.nextToken() == JsonToken.VALUE_NULL;
+        // A token's claim is a check, which must not vanish because its value was missing.
+        if (isNull && dropped != null && !DocumentSettings.pathOf(child).contains("claims.")) {
+          dropped.add(child);
+        } else {
+          object.put(name, value(child));
+        }
       }
       return object;
     }

@@ -63,7 +63,8 @@ public final class TenantRateLimitOverrides implements TenantLimitResolver {
     }
     RateLimit limit;
     try {
-      limit = documents.rateLimit(SourceDocument.parse(document).flat());
+      limit =
+          documents.rateLimit(SourceDocument.parse(SourceDocument.withoutNulls(document)).flat());
     } catch (InvalidDocumentException e) {
       return new Invalid(e.invalid().key(), e.invalid().problem());
     } catch (SourceConfigurationException e) {

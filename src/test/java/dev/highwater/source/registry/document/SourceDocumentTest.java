@@ -4,9 +4,11 @@ import static dev.highwater.source.registry.RegistryRig.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.source.registry.SourceChangeOutcome.Invalid;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +76,17 @@ class SourceDocumentTest {
     assertThat(invalid("{'a': {'b': null}}").key()).isEqualTo("a.b");
     assertThat(invalid("{'a': {'secrets[0]': 'canary'}}").key()).isEqualTo("a");
     assertThat(invalid("{'" + "x".repeat(201) + "': 1}").problem()).contains("longer than 200");
+  }
+
+  @Test
+  void aSubmittedNullIsLeftOutUnlessItIsAnEntryOfAListOrAClaim() throws Exception {
+    assertThat(SourceDocument.withoutNulls("{\"a\":[{\"b\":null}],\"c\":null}".getBytes(UTF_8)))
+        .asString(UTF_8)
+        .isEqualTo("{\"a\":[{}]}");
+    for (String json : List.of("{\"a\":[null]}", "{\"jwt\":{\"claims\":{\"sub\":null}}}")) {
+      assertThatThrownBy(() -> SourceDocument.withoutNulls(json.getBytes(UTF_8)))
+          .hasMessageContaining("is null");
+    }
   }
 
   @Test
