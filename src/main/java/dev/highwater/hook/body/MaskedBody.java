@@ -3,6 +3,7 @@ package dev.highwater.hook.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.ConfiguredSecrets;
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
@@ -35,6 +36,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Masking takes less heap than {@link LazyDecodedBody#heapToParse}.
  */
 public final class MaskedBody {
+
+  /** Bound the search for encoded copies, because the sender chooses the values. */
+  private static final int MAX_ENCODED_VALUES = 16;
+
+  private static final int MAX_ENCODED_VALUE_LENGTH = 512;
 
   /** How much of a body is masked. */
   public enum Extent {
@@ -275,6 +281,16 @@ public final class MaskedBody {
     var spans = new SecretSpans(text.getBytes(UTF_8));
     new SecretFieldFinder(spans, fields, true).findAfterNames();
     spans.addCopies(values, isCutOff);
-    return extent == Extent.WHOLE ? RequestSecrets.HIDDEN : new String(spans.masked(), UTF_8);
+    // A consumer may also quote the body encoded, as a serverless function's event has it.
+    var encoded =
+        new CredentialMasker(
+            values.stream()
+                .filter(value -> value.length() <= MAX_ENCODED_VALUE_LENGTH)
+                .distinct()
+                .limit(MAX_ENCODED_VALUES)
+                .toList());
+    return extent == Extent.WHOLE
+        ? RequestSecrets.HIDDEN
+        : encoded.mask(new String(spans.masked(), UTF_8), isCutOff);
   }
 }

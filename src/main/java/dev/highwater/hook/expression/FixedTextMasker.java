@@ -101,17 +101,20 @@ public final class FixedTextMasker {
 
   /** Returns the text, such as the expression's result, without the expression's tokens. */
   public static String mask(String expression, String text) {
-    List<String> tokens =
-        WORD.matcher(expression)
-            .results()
-            .map(MatchResult::group)
-            .filter(GENERATED.asMatchPredicate())
-            .distinct()
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .toList();
-    for (String token : tokens) {
+    for (String token : tokensIn(expression)) {
       text = text.replace(token, RequestSecrets.HIDDEN);
     }
     return text;
+  }
+
+  /** Returns the expression's tokens, the longest first. */
+  public static List<String> tokensIn(String expression) {
+    return WORD.matcher(expression)
+        .results()
+        .map(MatchResult::group)
+        .filter(GENERATED.asMatchPredicate())
+        .distinct()
+        .sorted(Comparator.comparingInt(String::length).reversed())
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.highwater.sink.http;
 
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;

@@ -3,6 +3,7 @@ package dev.highwater.sink.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.body.ContentEncoding;

@@ -15,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.Base64;
 import java.util.Random;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -130,6 +131,8 @@ class MaskedBodyTest {
 
     assertThat(body.maskQuoted("{\\\"token\\\":\\\"abc\\\"} s3cret\\/value, s3cret/v", true))
         .isEqualTo("{\\\"token\\\":\\\"(hidden)\\\"} (hidden), (hidden)");
+    String encoded = Base64.getEncoder().encodeToString("no s3cret\\/value".getBytes(UTF_8));
+    assertThat(body.maskQuoted(encoded, false)).isEqualTo("bm8g(hidden)==");
   }
 
   @Test

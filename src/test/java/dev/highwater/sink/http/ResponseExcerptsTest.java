@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.ResponseExcerpt;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
@@ -51,7 +53,34 @@ class ResponseExcerptsTest {
   @ValueSource(strings = {"", "a", "ab"})
   void hidesACredentialInsideBase64(String prefix) {
     assertThat(text(excerpt(Base64.getEncoder().encode((prefix + TOKEN).getBytes(UTF_8)))))
-        .matches(".{0,4}\\(hidden\\).{0,4}");
+        .matches(".{0,2}\\(hidden\\)=*");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pw12", "secret", "a/b+c/d+e/f+g/h+i", "a~~b??c~~d??e~~f", TOKEN})
+  void hidesACredentialInAnyBase64AndUnderEscapingOnEitherSideOfIt(String secret) {
+    var masker = new CredentialMasker(List.of(secret));
+    for (String inner : List.of(secret, secret.replace("/", "\\/"), percentEncoded(secret))) {
+      byte[] bytes = inner.getBytes(UTF_8);
+      String plain = Base64.getEncoder().encodeToString(bytes);
+      String wrapped = Base64.getMimeEncoder(8, new byte[] {'\n'}).encodeToString(bytes);
+      for (String echo :
+          List.of(
+              plain,
+              plain.replace("/", "\\/"),
+              percentEncoded(plain),
+              Base64.getUrlEncoder().withoutPadding().encodeToString(bytes),
+              wrapped,
+              wrapped.replace("\n", "\\n"))) {
+        assertThat(masker.mask("refused: [" + echo + "]", false))
+            .as(echo)
+            .matches("refused: \\[\\(hidden\\)(=|%3d)*]");
+      }
+    }
+  }
+
+  private static String percentEncoded(String text) {
+    return HexFormat.of().withPrefix("%").formatHex(text.getBytes(UTF_8));
   }
 
   @Test

@@ -1,11 +1,9 @@
-package dev.highwater.sink.http;
+package dev.highwater.hook;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,11 +15,12 @@ import java.util.stream.IntStream;
 
 /**
  * Hides known credentials in a consumer's text: whole or in part, in Base64, and under up to two
- * layers of JSON, URL or HTML escaping. Takes time linear in the text. Immutable.
+ * layers of JSON, URL or HTML escaping on either side of that. Takes time linear in the text.
+ * Immutable.
  */
-final class CredentialMasker {
+public final class CredentialMasker {
 
-  static final String HIDDEN = "(hidden)";
+  public static final String HIDDEN = RequestSecrets.HIDDEN;
 
   /** Any run of this many characters of a credential is hidden. */
   private static final int FRAGMENT = 12;
@@ -43,26 +42,27 @@ final class CredentialMasker {
   private static final Map<String, String> ENTITIES =
       Map.of("amp", "&", "lt", "<", "gt", ">", "quot", "\"", "apos", "'");
 
+  /** Both alphabets, with line breaks that may be escaped. Six digits hold four bytes. */
+  private static final Pattern BASE64 = Pattern.compile("[\\w+/\\r\\n\\\\-]{6,}");
+
+  private static final String BASE64_DIGITS =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
   private final Set<String> spellings = new HashSet<>();
   private final Set<String> fragments = new HashSet<>();
 
-  /** Text with, for each character and for its end, the offset in the original. */
-  private record Layer(String text, int[] offsets) {}
+  /** Decoded text with, for each character, the range of the original that it stands for. */
+  private record Layer(String text, int[] starts, int[] ends, boolean isCut, boolean isBase64) {}
 
-  CredentialMasker(Collection<String> credentials) {
+  public CredentialMasker(Collection<String> credentials) {
     for (String credential : credentials) {
-      if (TRIVIAL.matcher(credential).matches()) {
+      if (credential.isEmpty() || TRIVIAL.matcher(credential).matches()) {
         continue;
       }
       byte[] bytes = credential.getBytes(UTF_8);
       spellings.add(credential);
       spellings.add(new String(bytes, ISO_8859_1));
       spellings.add(URLEncoder.encode(credential, UTF_8));
-      // Within a longer Base64 text, it may start at any of three alignments.
-      for (int skip = 0; skip < 3 && bytes.length - skip >= FRAGMENT / 2; skip++) {
-        int end = bytes.length - (bytes.length - skip) % 3;
-        spellings.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, skip, end)));
-      }
     }
     for (String spelling : spellings) {
       for (int at = 0; at + FRAGMENT <= spelling.length(); at++) {
@@ -76,16 +76,19 @@ final class CredentialMasker {
    *
    * @param isCut whether the text may end in the middle of one
    */
-  String mask(String text, boolean isCut) {
+  public String mask(String text, boolean isCut) {
     if (spellings.isEmpty()) {
       return text;
     }
     var hidden = new BitSet();
-    var layer = new Layer(text, IntStream.rangeClosed(0, text.length()).toArray());
-    mark(layer, isCut, hidden);
-    for (int i = 0; i < ESCAPE_LAYERS && ESCAPE.matcher(layer.text()).find(); i++) {
-      layer = unescape(layer);
-      mark(layer, isCut, hidden);
+    int[] starts = IntStream.range(0, text.length()).toArray();
+    int[] ends = IntStream.rangeClosed(1, text.length()).toArray();
+    Layer plain = markAndUnescape(new Layer(text, starts, ends, isCut, false), hidden);
+    for (Matcher run = BASE64.matcher(plain.text()); run.find(); ) {
+      // The encoded text may start at any of four alignments within the run.
+      for (int skip = 0; skip < 4; skip++) {
+        var _ = markAndUnescape(decodeBase64(plain, run.start() + skip, run.end()), hidden);
+      }
     }
     var masked = new StringBuilder();
     int from = 0;
@@ -96,22 +99,33 @@ final class CredentialMasker {
     return masked.append(text, from, text.length()).toString();
   }
 
-  private void mark(Layer layer, boolean isCut, BitSet hidden) {
+  /** Returns the innermost layer. */
+  private Layer markAndUnescape(Layer outer, BitSet hidden) {
+    Layer layer = outer;
+    mark(layer, hidden);
+    for (int i = 0; i < ESCAPE_LAYERS && ESCAPE.matcher(layer.text()).find(); i++) {
+      layer = unescape(layer);
+      mark(layer, hidden);
+    }
+    return layer;
+  }
+
+  private void mark(Layer layer, BitSet hidden) {
     String text = layer.text();
-    int[] offsets = layer.offsets();
     for (int at = 0; at < text.length(); at++) {
       String run = text.substring(at, Math.min(at + FRAGMENT, text.length()));
-      if (fragments.contains(run) || (isCut && run.length() < FRAGMENT && startsCredential(run))) {
-        hidden.set(offsets[at], offsets[at + run.length()]);
+      if (fragments.contains(run)
+          || (layer.isCut() && run.length() < FRAGMENT && startsCredential(run))) {
+        hidden.set(layer.starts()[at], layer.ends()[at + run.length() - 1]);
       }
     }
     for (String spelling : spellings) {
-      if (spelling.length() < FRAGMENT) {
-        boolean isShortWord = SHORT_WORD.matcher(spelling).matches();
+      if (spelling.length() < FRAGMENT && text.contains(spelling)) {
+        boolean isShortWord = !layer.isBase64() && SHORT_WORD.matcher(spelling).matches();
         for (int at = text.indexOf(spelling); at >= 0; at = text.indexOf(spelling, at + 1)) {
           int end = at + spelling.length();
           if (!isShortWord || isWord(text, at, end)) {
-            hidden.set(offsets[at], offsets[end]);
+            hidden.set(layer.starts()[at], layer.ends()[end - 1]);
           }
         }
       }
@@ -133,15 +147,52 @@ final class CredentialMasker {
 
   private static Layer unescape(Layer layer) {
     var text = new StringBuilder();
-    int[] offsets = new int[layer.offsets().length];
-    int from = 0;
-    for (Matcher escape = ESCAPE.matcher(layer.text()); escape.find(); from = escape.end()) {
-      System.arraycopy(layer.offsets(), from, offsets, text.length(), escape.start() - from + 1);
-      text.append(layer.text(), from, escape.start()).append(meaningOf(escape));
+    int[] starts = new int[layer.text().length()];
+    int[] ends = new int[starts.length];
+    Matcher escape = ESCAPE.matcher(layer.text());
+    for (int from = 0; from < starts.length; ) {
+      boolean isFound = escape.find();
+      int to = isFound ? escape.start() : starts.length;
+      System.arraycopy(layer.starts(), from, starts, text.length(), to - from);
+      System.arraycopy(layer.ends(), from, ends, text.length(), to - from);
+      text.append(layer.text(), from, to);
+      from = isFound ? escape.end() : to;
+      if (isFound) {
+        starts[text.length()] = layer.starts()[to];
+        text.append(meaningOf(escape));
+        if (!text.isEmpty()) {
+          ends[text.length() - 1] = layer.ends()[from - 1];
+        }
+      }
     }
-    System.arraycopy(
-        layer.offsets(), from, offsets, text.length(), layer.text().length() - from + 1);
-    return new Layer(text.append(layer.text().substring(from)).toString(), offsets);
+    return new Layer(text.toString(), starts, ends, layer.isCut(), layer.isBase64());
+  }
+
+  /** Gives one character for each byte. */
+  private static Layer decodeBase64(Layer layer, int from, int to) {
+    var text = new StringBuilder();
+    int[] starts = new int[to - from];
+    int[] ends = new int[to - from];
+    int bits = 0;
+    int bitCount = 0;
+    int previous = from;
+    for (int at = from; at < to; at++) {
+      char c = layer.text().charAt(at);
+      int digit = BASE64_DIGITS.indexOf(c == '-' ? '+' : c == '_' ? '/' : c);
+      if (digit >= 0 && !layer.text().startsWith("\\", at - 1)) {
+        bits = bits << 6 | digit;
+        bitCount += 6;
+        if (bitCount >= 8) {
+          bitCount -= 8;
+          starts[text.length()] = layer.starts()[previous];
+          ends[text.length()] = layer.ends()[at];
+          text.append((char) (bits >> bitCount & 0xFF));
+        }
+        previous = at;
+      }
+    }
+    boolean isCut = layer.isCut() && to == layer.text().length();
+    return new Layer(text.toString(), starts, ends, isCut, true);
   }
 
   /** At most one character. */
