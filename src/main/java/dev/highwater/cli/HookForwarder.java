@@ -1,5 +1,7 @@
 package dev.highwater.cli;
 
+import dev.highwater.sink.http.ForwardedPart;
+import dev.highwater.sink.http.ForwardedTarget;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -176,8 +179,22 @@ final class HookForwarder implements AutoCloseable {
   }
 
   /** Sends a pulled item once. The node has already chosen its headers. */
-  Outcome post(List<Header> headers, byte[] body, Duration timeout) {
-    var request = new HttpUriRequestBase("POST", url);
+  Outcome send(
+      JsonNode item,
+      Set<ForwardedPart> parts,
+      List<Header> headers,
+      byte[] body,
+      Duration timeout) {
+    String method = item.path("method").asString("POST");
+    var request =
+        new HttpUriRequestBase(parts.contains(ForwardedPart.METHOD) ? method : "POST", url);
+    // A GET hook has its data in the query, so no sink may drop that.
+    boolean hasQuery = parts.contains(ForwardedPart.QUERY) || method.equals("GET");
+    request.setPath(
+        ForwardedTarget.of(
+            url,
+            parts.contains(ForwardedPart.PATH) ? item.path("path").asString("") : "",
+            hasQuery ? item.path("query").asString("") : ""));
     headers.stream()
         .filter(header -> !header.getName().matches("(?i)host|content-length|transfer-encoding"))
         .forEach(request::addHeader);

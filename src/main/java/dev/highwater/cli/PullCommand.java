@@ -1,6 +1,7 @@
 package dev.highwater.cli;
 
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.http.ForwardedPart;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -16,8 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.hc.core5.http.Header;
 import org.jspecify.annotations.Nullable;
-import org.springframework.format.annotation.DurationFormat;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -70,6 +70,16 @@ final class PullCommand implements Callable<Integer> {
   private URI applicationUrl = URI.create("");
 
   @Option(
+      names = "--forward",
+      split = ",",
+      paramLabel = "PART",
+      converter = Part.class,
+      description =
+          "Pass on the hook's method, path or query, such as method,path,query. Default: only the"
+              + " query of a GET hook.")
+  private Set<ForwardedPart> parts = Set.of();
+
+  @Option(
       names = "--token-file",
       paramLabel = "FILE",
       description =
@@ -119,16 +129,23 @@ final class PullCommand implements Callable<Integer> {
     }
   }
 
+  static final class Part implements ITypeConverter<ForwardedPart> {
+    @Override
+    public ForwardedPart convert(String text) {
+      try {
+        return ForwardedPart.valueOf(text.strip().toUpperCase(Locale.ROOT));
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(
+            "expected method, path or query; the application's URL goes in --forward-to");
+      }
+    }
+  }
+
   static final class Timeout implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      Duration timeout;
-      try {
-        timeout = DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.SECONDS);
-      } catch (IllegalArgumentException e) {
-        timeout = Duration.ZERO;
-      }
-      if (timeout.toSeconds() < 1 || timeout.compareTo(MAX_TIMEOUT) > 0) {
+      Duration timeout = TimeParser.duration(text.matches("\\d+") ? text + "s" : text);
+      if (timeout == null || timeout.toSeconds() < 1 || timeout.compareTo(MAX_TIMEOUT) > 0) {
         throw new TypeConversionException("expected a duration from 1s to 10m");
       }
       return timeout;
@@ -152,7 +169,7 @@ final class PullCommand implements Callable<Integer> {
           .addShutdownHook(new Thread(() -> finishRunningHooks(sink), "highwater-stop"));
       var free = new Semaphore(concurrency);
       try {
-        return run(new PulledHookForwarder(sink, application, timeout, out, clock), free);
+        return run(new PulledHookForwarder(sink, application, parts, timeout, out, clock), free);
       } finally {
         free.acquireUninterruptibly(concurrency);
       }

@@ -1,5 +1,6 @@
 package dev.highwater.cli;
 
+import dev.highwater.sink.http.ForwardedPart;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -23,7 +25,12 @@ import tools.jackson.databind.JsonNode;
  * @param timeout for the application, including the wait for it to accept connections
  */
 record PulledHookForwarder(
-    PullClient sink, HookForwarder application, Duration timeout, CommandOutput out, Clock clock) {
+    PullClient sink,
+    HookForwarder application,
+    Set<ForwardedPart> parts,
+    Duration timeout,
+    CommandOutput out,
+    Clock clock) {
   /** The part of a lease that is left for settling it, which may need another node. */
   private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(10);
 
@@ -81,7 +88,7 @@ record PulledHookForwarder(
         .forEachEntry((name, value) -> headers.add(HookForwarder.header(name, value.asString())));
     while (true) {
       Duration left = Duration.ofNanos(deadline - System.nanoTime());
-      HookForwarder.Outcome outcome = application.post(headers, body, left);
+      HookForwarder.Outcome outcome = application.send(item, parts, headers, body, left);
       if (!(outcome instanceof HookForwarder.Unreachable) || !pauseBefore(deadline)) {
         return outcome;
       }

@@ -3,6 +3,7 @@ package dev.highwater.dispatch;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * The state of the deliveries that this node offers for a pull sink. The dispatch thread writes;
@@ -14,6 +15,7 @@ public final class PullStats {
   private volatile int offered;
   private volatile int leased;
   private volatile long unpulledSince;
+  private volatile OptionalLong heldSince = OptionalLong.empty();
 
   /** Deliveries that a consumer could lease now. More may be due behind them. */
   public int offered() {
@@ -32,6 +34,17 @@ public final class PullStats {
   /** Since when, on the writer's clock, offers have waited without any being leased. */
   public OptionalLong unpulledSince() {
     return offered == 0 ? OptionalLong.empty() : OptionalLong.of(unpulledSince);
+  }
+
+  /** Since when, on the writer's clock, an order repair has waited for running leases. */
+  public OptionalLong heldSince() {
+    return heldSince;
+  }
+
+  public void held(boolean isHeld, LongSupplier now) {
+    if (isHeld != heldSince.isPresent()) {
+      heldSince = isHeld ? OptionalLong.of(now.getAsLong()) : OptionalLong.empty();
+    }
   }
 
   /** Runs the action once the sink is a pull sink, which most never are. It must not block. */

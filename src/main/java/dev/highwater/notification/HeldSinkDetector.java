@@ -40,10 +40,16 @@ public record HeldSinkDetector(
       SinkHold hold = holds.apply(sink);
       String readFailure = sink.readFailure();
       OptionalLong oldest = sink.oldestDue();
+      OptionalLong held = sink.pull().heldSince();
       if (sink.isPaused()) {
         found.add(paused(sink, hold instanceof SinkHold.Paused(Instant since) ? since : null));
       } else if (readFailure != null) {
         found.add(unreadable(sink, readFailure));
+      } else if (held.isPresent()) {
+        if (sink.pending() > sink.pull().leased()
+            && stamp.getAsLong() - held.getAsLong() > LATE.toMillis()) {
+          found.add(awaitsLeases(sink, timeOfStamp.apply(held.getAsLong())));
+        }
       } else if (isUnpulledFor(sink, UNPULLED)) {
         found.add(unpulled(sink, timeOfStamp.apply(sink.pull().unpulledSince().orElse(0))));
       } else if (hold instanceof SinkHold.Blocked blocked) {
@@ -116,6 +122,20 @@ public record HeldSinkDetector(
                 "Its pending deliveries cannot be read from the store: " + error,
                 "Check the disk. If the read keeps failing, stop the node and restore a backup.")
             .withCount(sink.pending())
+            .withLink(pageOf(sink)));
+  }
+
+  private static Trouble awaitsLeases(SinkStats sink, Instant since) {
+    return stalled(
+        sink,
+        Diagnosis.of(
+                "Sink " + nameOf(sink) + " is stalled behind running leases",
+                "The order of its keys must be rebuilt after an erasure, a change of order-by or a"
+                    + " store failure. It hands out nothing until its running leases have ended.",
+                "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
+                    + " their leases expire, at the latest after the sink's max-lease.")
+            .withSince(since)
+            .withCount(sink.pending() - sink.pull().leased())
             .withLink(pageOf(sink)));
   }
 

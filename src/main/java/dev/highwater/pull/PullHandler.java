@@ -1,13 +1,17 @@
 package dev.highwater.pull;
 
+import dev.highwater.config.DeclaredSettings;
 import dev.highwater.dispatch.PullAddress;
 import dev.highwater.dispatch.PullSinks;
 import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.RawQuery;
+import dev.highwater.hook.expression.FixedTextMasker;
 import dev.highwater.ingest.NormalizedRequestPath;
 import dev.highwater.ingest.ProblemResponse;
 import dev.highwater.ingest.tomcat.ClientDisconnects;
 import dev.highwater.pull.PullCallCounts.Result;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.ReadBudgetExceededException;
@@ -19,6 +23,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -84,13 +89,14 @@ record PullHandler(
     }
     PullAddress address = route.address();
     PullSinks.Installed sink = authorize(request, address);
+    refuseFieldsInQuery(request, route.action());
     try (var _ = ReadBudget.PROCESS.open(ReadBudget.CALLER_WAIT)) {
       PullRequest call = PullRequest.parse(readBody(request, route.action()), route.action());
       return switch (route.action()) {
         case LEASE -> lease(sink, call, request, response);
         case ACK -> change(call, response, leases -> board.end(address, leases, ACKNOWLEDGED));
         case NACK -> {
-          DeliveryOutcome failure = call.failure();
+          DeliveryOutcome failure = call.failure(credentialsOf(sink));
           yield change(call, response, leases -> board.end(address, leases, failure));
         }
         case EXTEND -> {
@@ -125,6 +131,29 @@ record PullHandler(
       throw PullRefusal.unavailable("The source is unusable until its operator repairs it.");
     }
     throw PullRefusal.invalidToken();
+  }
+
+  /** The sink's secrets that its consumer knows, and so may quote. */
+  private List<String> credentialsOf(PullSinks.Installed sink) {
+    List<String> credentials =
+        new ArrayList<>(DeclaredSettings.secretsIn(sink.settings()).toList());
+    Source source = sources.find(sink.address().source());
+    if (source != null) {
+      source.sinks().stream()
+          .filter(definition -> definition.name().equals(sink.address().sink()))
+          .flatMap(definition -> definition.common().transform().headers().values().stream())
+          .forEach(expression -> credentials.addAll(FixedTextMasker.tokensIn(expression)));
+    }
+    return credentials;
+  }
+
+  /** Ignoring {@code ?max=1} would lease more hooks than the consumer expects. */
+  private static void refuseFieldsInQuery(HttpServletRequest request, PullRoute.Action action)
+      throws PullRefusal {
+    String query = request.getQueryString();
+    if (query != null && !Collections.disjoint(RawQuery.names(query), action.fields)) {
+      throw PullRefusal.invalid("Send the fields in a JSON body, not in the query.");
+    }
   }
 
   private static byte[] readBody(HttpServletRequest request, PullRoute.Action action)

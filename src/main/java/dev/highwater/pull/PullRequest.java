@@ -1,13 +1,11 @@
 package dev.highwater.pull;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.highwater.config.SettingValueParser;
 import dev.highwater.dispatch.PullSinks;
-import dev.highwater.hook.Headers;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.sink.DeliveryOutcome;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The JSON body of a pull call. A value above its limit is lowered to it, so that a consumer need
- * not know the limits. A field that is null counts as absent.
+ * not know the limits. A field that is null or empty text counts as absent, because that is how a
+ * Go or Java client writes one that it has not set.
  */
 final class PullRequest {
   static final int MAX_ITEMS = 1_000;
@@ -34,7 +33,6 @@ final class PullRequest {
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
   private static final Duration MIN_LEASE = Duration.ofMillis(100);
   private static final Duration MAX_DURATION = Duration.ofDays(365);
-  private static final int MAX_REASON_LENGTH = 200;
 
   /** The tree of a body that is all brackets would take thirty times its size. */
   private static final StreamReadConstraints LIMITS =
@@ -67,13 +65,15 @@ final class PullRequest {
     if (!root.isObject()) {
       throw PullRefusal.invalid("The body must be a JSON object.");
     }
-    if (!action.fields.containsAll(root.propertyNames())) {
+    var request = new PullRequest(root);
+    if (root.propertyNames().stream()
+        .anyMatch(name -> !action.fields.contains(name) && request.field(name) != null)) {
       throw PullRefusal.invalid(
           "The body has an unknown field. This call takes: "
               + String.join(", ", action.fields)
               + ".");
     }
-    return new PullRequest(root);
+    return request;
   }
 
   int max() throws PullRefusal {
@@ -105,6 +105,10 @@ final class PullRequest {
   SequencedSet<String> leases() throws PullRefusal {
     JsonNode list = field("leases");
     String rule = "leases must be a list of up to " + MAX_LEASES + " lease values from items.";
+    // Go and Java write an empty list as null.
+    if (fields.path("leases").isNull()) {
+      return new LinkedHashSet<>();
+    }
     if (list == null || !list.isArray() || list.size() > MAX_LEASES) {
       throw PullRefusal.invalid(rule);
     }
@@ -118,8 +122,8 @@ final class PullRequest {
     return leases;
   }
 
-  /** The outcome that a nack asks for. */
-  DeliveryOutcome failure() throws PullRefusal {
+  /** The outcome that a nack asks for, without these credentials in its reason. */
+  DeliveryOutcome failure(Collection<String> credentials) throws PullRefusal {
     JsonNode dead = field("dead");
     if (dead != null && !dead.isBoolean()) {
       throw PullRefusal.invalid("dead must be true or false.");
@@ -127,12 +131,12 @@ final class PullRequest {
     Duration delay = duration("delay");
     String detail = "rejected by the consumer";
     return dead != null && dead.booleanValue()
-        ? new DeliveryOutcome.Permanent(detail, false, reason())
-        : new DeliveryOutcome.Transient(detail, delay, reason());
+        ? new DeliveryOutcome.Permanent(detail, false, reason(credentials))
+        : new DeliveryOutcome.Transient(detail, delay, reason(credentials));
   }
 
-  /** One short line. It may quote the hook, so it is the attempt's response, not its detail. */
-  private @Nullable ResponseExcerpt reason() throws PullRefusal {
+  /** It may quote the hook, so it is the attempt's response, not its detail. */
+  private @Nullable ResponseExcerpt reason(Collection<String> credentials) throws PullRefusal {
     JsonNode reason = field("reason");
     if (reason == null) {
       return null;
@@ -140,27 +144,7 @@ final class PullRequest {
     if (!reason.isString()) {
       throw PullRefusal.invalid("reason must be text.");
     }
-    String text = reason.stringValue().strip();
-    var line = new StringBuilder();
-    text.codePoints()
-        .limit(MAX_REASON_LENGTH)
-        .forEach(c -> line.appendCodePoint(isPrintable(c) ? c : ' '));
-    boolean isCut = text.codePointCount(0, text.length()) > MAX_REASON_LENGTH;
-    return line.isEmpty()
-        ? null
-        : new ResponseExcerpt(Headers.none(), line.toString().getBytes(UTF_8), true, isCut);
-  }
-
-  private static boolean isPrintable(int codePoint) {
-    return switch (Character.getType(codePoint)) {
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.SURROGATE,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR ->
-          false;
-      default -> true;
-    };
+    return NackReason.of(reason.stringValue(), credentials);
   }
 
   private @Nullable Duration duration(String name) throws PullRefusal {
@@ -174,6 +158,9 @@ final class PullRequest {
       duration =
           Duration.ofMillis((long) Math.min(seconds * 1000, (double) MAX_DURATION.toMillis()));
     } else if (value.isString()) {
+      if (SettingValueParser.isMinutesOrMonths(value.stringValue())) {
+        throw PullRefusal.invalid(name + ": " + SettingValueParser.MINUTES_OR_MONTHS + ".");
+      }
       duration = SettingValueParser.duration(value.stringValue());
     }
     if (duration == null || duration.isNegative()) {
@@ -198,7 +185,9 @@ final class PullRequest {
 
   private @Nullable JsonNode field(String name) {
     JsonNode value = fields.get(name);
-    return value == null || value.isNull() ? null : value;
+    return value == null || value.isNull() || (value.isString() && value.stringValue().isEmpty())
+        ? null
+        : value;
   }
 
   private static Duration shorter(Duration one, Duration other) {

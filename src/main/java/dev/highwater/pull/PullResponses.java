@@ -81,6 +81,9 @@ final class PullResponses {
     json.writeStringProperty("receivedAt", Instant.ofEpochMilli(item.receivedAt()).toString());
     json.writeStringProperty("eventType", item.event().type());
     json.writeStringProperty("eventId", item.event().id());
+    json.writeStringProperty("method", item.message().method());
+    json.writeStringProperty("path", item.message().path());
+    json.writeStringProperty("query", item.message().query());
     json.writeObjectPropertyStart("headers");
     item.message().headers().forEach(json::writeStringProperty);
     json.writeEndObject();

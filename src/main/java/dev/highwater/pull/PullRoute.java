@@ -3,6 +3,7 @@ package dev.highwater.pull;
 import dev.highwater.dispatch.PullAddress;
 import dev.highwater.hook.SourceRef;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the path of a pull call says. */
@@ -31,7 +32,11 @@ record PullRoute(PullAddress address, Action action) {
 
   /** Returns null if the path, which starts with {@link #PREFIX}, has no route's shape. */
   static @Nullable PullRoute parse(String path) {
-    String[] parts = path.substring(PREFIX.length()).split("/", -1);
+    // A base URL often ends with a slash, which a client may repeat before the action.
+    String[] parts =
+        Stream.of(path.substring(PREFIX.length()).split("/", -1))
+            .filter(part -> !part.isEmpty())
+            .toArray(String[]::new);
     if (parts.length < 3
         || parts.length > 4
         || !SourceRef.isName(parts[0])

@@ -8,6 +8,7 @@
       "config",
       "hook",
       "hook::body",
+      "hook::expression",
       "store",
       "store::codec",
       "queue",

@@ -14,6 +14,10 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -44,7 +48,7 @@ class PullCommandTest {
   private Path tokenFile;
 
   /** The body has one character for each byte. */
-  private record Request(Headers headers, String body) {}
+  private record Request(String line, Headers headers, String body) {}
 
   @BeforeEach
   void writeToken(@TempDir Path directory) throws IOException {
@@ -62,7 +66,8 @@ class PullCommandTest {
     String path = "/api/v1/tenants/" + source.replace("/", "/sources/");
     String settings =
         """
-        {"type":"none","sinks":[{"name":"app","type":"pull","token":"%s","retry":{"delays":["1ms"]}}]}
+        {"type":"none","methods":["GET","POST","PUT"],"sub-paths":true,
+         "sinks":[{"name":"app","type":"pull","token":"%s","retry":{"delays":["1ms"]}}]}
         """
             .formatted(TOKEN);
     a.api().post(path, settings).is(201);
@@ -84,7 +89,8 @@ class PullCommandTest {
         "/",
         exchange -> {
           String body = new String(exchange.getRequestBody().readAllBytes(), ISO_8859_1);
-          received.add(new Request(exchange.getRequestHeaders(), body));
+          String line = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+          received.add(new Request(line, exchange.getRequestHeaders(), body));
           boolean isFirst = "1".equals(exchange.getRequestHeaders().getFirst("highwater-attempt"));
           switch (isFirst ? body : "") {
             case "hang" -> {
@@ -158,6 +164,35 @@ class PullCommandTest {
         .containsEntry("X-shop", List.of(value))
         .containsEntry("Authorization", List.of("mine"));
     awaitDelivered(headers.getFirst("webhook-id"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "PUT | --json | POST /app?key=mine",
+        "GET | --json | POST /app?key=mine&v=%C3%A9",
+        "PUT | --forward=method,path,query | PUT /app/orders/7?key=mine&v=%C3%A9"
+      })
+  void forwardsMethodPathAndQueryAsAnHttpSinkDoes(String method, String option, String expected)
+      throws Exception {
+    createSource();
+    String url =
+        "http://127.0.0.1:%d/webhooks/%s/orders/7?v=%%C3%%A9&KEY=theirs"
+            .formatted(a.publicPort(), source);
+    try (var http = HttpClient.newHttpClient()) {
+      http.send(
+          HttpRequest.newBuilder(URI.create(url))
+              .method(method, HttpRequest.BodyPublishers.noBody())
+              .build(),
+          HttpResponse.BodyHandlers.discarding());
+    }
+
+    startPulling(option + " --forward-to 127.0.0.1:" + startApplication(0) + "/app?key=mine");
+
+    await().until(() -> !received.isEmpty());
+    awaitDelivered(received.getFirst().headers().getFirst("webhook-id"));
+    assertThat(received).extracting(Request::line).containsExactly(expected);
   }
 
   @Test
@@ -236,6 +271,8 @@ class PullCommandTest {
     "app, expected https://HOST/pull/",
     "hooks.example.com:8080/pull/default/shop/app, expected https://HOST/pull/",
     "shop/app --timeout 0, from 1s to 10m",
+    "shop/app --timeout 1M, minutes or months",
+    "shop/app --forward 3000, expected method",
     "shop/app --concurrency 0, must be 1 to 100"
   })
   void explainsInvalidArguments(String arguments, String explanation) {

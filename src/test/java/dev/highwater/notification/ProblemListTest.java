@@ -191,6 +191,25 @@ class ProblemListTest {
   }
 
   @Test
+  void aPullSinkIsStalledOnceItsOrderRepairHasWaitedForLeasesForAMinute() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.pull().update(0, 2, 0);
+    sink.pull().held(true, () -> 0);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink), _ -> null, () -> now.toEpochMilli(), Instant::ofEpochMilli));
+    assertThat(after(HeldSinkDetector.LATE, node)).isEmpty();
+    assertThat(after(SECOND, node))
+        .extracting(Problem::kind, Problem::since, Problem::count)
+        .containsExactly(tuple("stalled", Instant.EPOCH, 5L));
+
+    sink.pull().held(false, () -> 0);
+    assertThat(after(SECOND, node)).isEmpty();
+  }
+
+  @Test
   void oneHookThatFailsDoesNotShowThatASinkIsDown() {
     SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
     ProblemMonitor node =

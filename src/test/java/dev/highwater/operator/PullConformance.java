@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.dispatch.PullAddress;
 import dev.highwater.dispatch.PullSinks;
+import dev.highwater.dispatch.PullStats;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import dev.highwater.pull.OfferSignals;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -191,6 +193,70 @@ public abstract class PullConformance extends OperatorConformance {
     String problems = "/api/v1/problems?source=" + source;
     assertThat(await().until(() -> a.get(problems).body(), list -> list.contains("dead_letters")))
         .doesNotContain("SeCrEt", "cannot handle");
+  }
+
+  @Test
+  protected void aNacksReasonIsStoredWithoutTheSinksOwnSecrets() {
+    String previous = "the-token-before-0123456789";
+    String key = "k3y0fTheApplicat1on";
+    String claim = "Zy".repeat(32);
+    definePull(
+        ",'previous-token':'%s','transform':{'headers':{'x-key':'\\'%s\\''}}"
+            .formatted(previous, key));
+    String id = send(0, "a");
+    String encoded = Base64.getEncoder().encodeToString(previous.getBytes(UTF_8));
+    String filler = "x ".repeat(70);
+    String reason = String.join(" ", encoded, key, "/claims/" + claim, filler + TOKEN);
+
+    applied("/nack", lease(1, ""), ",'dead':true,'reason':'%s'".formatted(reason));
+
+    awaitState(a, id, "dead");
+    assertThat(b.get("/api/v1/hooks/" + id + "/attempts").json().findValuesAsString("body"))
+        .containsExactly("(hidden) (hidden) /claims/(hidden) " + filler + "(hidden)");
+  }
+
+  @Test
+  protected void anItemHasTheMethodSubPathAndQueryWithoutSecrets() {
+    store(
+        SourceRef.of(source),
+        "'type':'gitlab','secrets':['s3cr3t-value'],'methods':['GET','POST'],'sub-paths':true",
+        sink(""));
+    String target = "/webhooks/default/" + source + "/a%20b/7?v=%C3%A9&v=2";
+
+    nodes
+        .getFirst()
+        .provider()
+        .call("GET", target + "&copy=s3cr3t-value", null, "X-Gitlab-Token", "s3cr3t-value")
+        .is(201);
+
+    JsonNode item = lease(1, "").getFirst();
+    assertThat(item.path("method").asString()).isEqualTo("GET");
+    assertThat(item.path("path").asString()).isEqualTo("/a%20b/7");
+    assertThat(item.path("query").asString()).isEqualTo("v=%C3%A9&v=2");
+  }
+
+  @Test
+  protected void whatAGoOrJavaClientLeavesUnsetCountsAsAbsent() {
+    store(SourceRef.of(source), UNSIGNED + ",'allow-from':null", sink(",'filter':null"));
+    send(0, "a");
+
+    assertThat(call("/ack", "{'leases':null}").is(200).json().path("applied").asInt()).isZero();
+    assertThat(applied("/ack/", lease(1, ",'lease':''"), ",'reason':'','delay':null")).isOne();
+  }
+
+  @Test
+  protected void anOrderRepairThatWaitsForALeaseIsNotedAndGoesOnAfterIt() {
+    definePull(",'order-by':'body:$.a'");
+    send(0, "{\"a\":1,\"b\":1}");
+    List<JsonNode> running = lease(1, ",'lease':'1h'");
+
+    definePull(",'order-by':'body:$.b'");
+    String next = send(0, "{\"a\":2,\"b\":2}");
+
+    await().until(() -> pullStats().anyMatch(stats -> stats.heldSince().isPresent()));
+    assertThat(applied("/ack", running, "")).isOne();
+    assertThat(ids(lease(1, ""))).containsExactly(next);
+    await().until(() -> pullStats().allMatch(stats -> stats.heldSince().isEmpty()));
   }
 
   @Test
@@ -403,6 +469,8 @@ public abstract class PullConformance extends OperatorConformance {
     assertThat(invalid("", "{'max':0}")).contains("max must");
     assertThat(invalid("", "{'wait':'soon'}")).contains("wait must");
     assertThat(invalid("", "{'lease':-1}")).contains("lease must");
+    assertThat(invalid("", "{'lease':'1M'}")).contains("minutes or months");
+    assertThat(invalid("?max=1", "")).contains("not in the query");
     assertThat(invalid("", "max=1")).contains("JSON");
     assertThat(invalid("", " ".repeat(5_000))).contains("4096 bytes");
     String most = ("'" + "0".repeat(48) + "',").repeat(9_999) + "'last'";
@@ -436,16 +504,15 @@ public abstract class PullConformance extends OperatorConformance {
   }
 
   protected final void awaitOffers(int count) {
-    await()
-        .until(
-            () ->
-                nodes.stream()
-                        .map(ConformanceNode::beans)
-                        .distinct()
-                        .map(beans -> beans.getBean(PullSinks.class).find(address))
-                        .mapToInt(sink -> sink == null ? 0 : sink.stats().pull().offered())
-                        .sum()
-                    == count);
+    await().until(() -> pullStats().mapToInt(PullStats::offered).sum() == count);
+  }
+
+  private Stream<PullStats> pullStats() {
+    return nodes.stream()
+        .map(ConformanceNode::beans)
+        .distinct()
+        .flatMap(beans -> Stream.ofNullable(beans.getBean(PullSinks.class).find(address)))
+        .map(sink -> sink.stats().pull());
   }
 
   private JsonNode pullOf(String id) {

@@ -71,6 +71,7 @@ public final class OfferTracker {
         withdrawAll(lane);
       }
       lane.stats().pull().update(offers.unleased(), offers.leased(), offers.unpulledSince());
+      lane.stats().pull().held(lane.keyOrder().isRepairing() && offers.leased() > 0, stamp);
     }
   }
 
@@ -96,7 +97,7 @@ public final class OfferTracker {
 
   private static long sizeOf(Hook.Content hook) {
     Headers headers = hook.headers();
-    long bytes = hook.body().length;
+    long bytes = (long) hook.body().length + hook.target().length();
     for (int i = 0; i < headers.size(); i++) {
       bytes += headers.name(i).length() + headers.value(i).length();
     }

@@ -11,25 +11,29 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Combines a sink's URL with a hook's sub-path and query, both as they were sent. */
-final class ForwardedTarget {
+public final class ForwardedTarget {
   private ForwardedTarget() {}
 
   /** Returns the path and query to request. */
   static String of(URI url, Set<ForwardedPart> parts, Hook.Content hook) {
+    int mark = hook.target().indexOf('?');
+    return of(
+        url,
+        parts.contains(ForwardedPart.PATH)
+            ? HookPath.of(hook.source(), hook.target()).subPath()
+            : "",
+        parts.contains(ForwardedPart.QUERY) && mark >= 0 ? hook.target().substring(mark + 1) : "");
+  }
+
+  /** Returns the path and query to request. A part that is not forwarded is empty. */
+  public static String of(URI url, String subPath, String sentQuery) {
     URI ascii = URI.create(url.toASCIIString());
     String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
-    if (parts.contains(ForwardedPart.PATH)) {
-      String subPath = HookPath.of(hook.source(), hook.target()).subPath();
-      // Intake refuses unsafe ones; this check does not depend on how the hook was stored.
-      if (!subPath.isEmpty() && HookPath.isSafe(subPath)) {
-        path = path.replaceFirst("/$", "") + subPath;
-      }
+    // Intake refuses unsafe ones; this check does not depend on how the hook was stored.
+    if (subPath.startsWith("/") && HookPath.isSafe(subPath)) {
+      path = path.replaceFirst("/$", "") + subPath;
     }
-    String query = Objects.requireNonNullElse(ascii.getRawQuery(), "");
-    int mark = hook.target().indexOf('?');
-    if (parts.contains(ForwardedPart.QUERY) && mark >= 0) {
-      query = merge(query, hook.target().substring(mark + 1));
-    }
+    String query = merge(Objects.requireNonNullElse(ascii.getRawQuery(), ""), sentQuery);
     return query.isEmpty() ? path : path + "?" + query;
   }
 

@@ -1,6 +1,7 @@
 package dev.highwater.sink.pull;
 
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookPath;
 import dev.highwater.sink.ClaimCheckDocument;
 import dev.highwater.sink.ClaimCheckReference;
 import dev.highwater.sink.DeliveryAttempt;
@@ -46,7 +47,10 @@ public final class PullSink implements Sink {
     Hook.Content hook = attempt.hook().content();
     ClaimCheckReference claim = attempt.claim();
     byte[] body = claim == null ? hook.body() : ClaimCheckDocument.of(claim, hook);
-    RECEIVER.get().accept(new PullMessage(headersOf(attempt), body));
+    String path = HookPath.of(hook.source(), hook.target()).subPath();
+    int mark = hook.target().indexOf('?');
+    String query = mark < 0 ? "" : hook.target().substring(mark + 1);
+    RECEIVER.get().accept(new PullMessage(hook.method(), path, query, headersOf(attempt), body));
     return RENDERED;
   }
 

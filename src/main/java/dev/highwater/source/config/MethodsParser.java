@@ -145,8 +145,9 @@ final class MethodsParser {
   }
 
   private static void requireQuery(String key, SinkDefinition sink) {
-    // A log sink delivers nowhere.
+    // A log sink delivers nowhere, and a pulled item always has the query.
     if (sink.type().equals("log")
+        || sink.type().equals("pull")
         || sink.settings().entrySet().stream().anyMatch(MethodsParser::forwardsQuery)
         || readsQuery(sink.common().transform().body(), Expression.Kind.BODY)
         || sink.common().transform().headers().values().stream()
