@@ -1,7 +1,9 @@
 package dev.highwater.source;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -13,6 +15,7 @@ import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.filter.BodyPath;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -29,8 +32,13 @@ public final class EventRule {
 
   public static final EventRule NONE = new EventRule(EventField.NONE, EventField.NONE);
 
-  /** Longer ids and types are cut. */
-  public static final int MAX_LENGTH = 256;
+  /** Longer types are cut, and so are ids in the index. */
+  private static final int MAX_LENGTH = 256;
+
+  /** A longer id is shortened to less than this, so shortening it again changes nothing. */
+  private static final int MAX_ID_LENGTH = 300;
+
+  private static final int ID_HASH_BYTES = 16;
 
   private final EventField id;
   private final EventField type;
@@ -73,12 +81,12 @@ public final class EventRule {
   /** Of a whole body, this and {@link #typeOf} give the first event's. */
   public @Nullable String idOf(Headers headers, BodyValues body) {
     String value = id.read(headers, body);
-    return value == null ? null : normalize(value);
+    return value == null ? null : normalizeId(value);
   }
 
   public @Nullable String typeOf(Headers headers, BodyValues body) {
     String value = type.read(headers, body);
-    return value == null ? null : normalize(value);
+    return value == null ? null : cut(value);
   }
 
   /** Returns the body's events. Those of a batch differ in what the rule reads from its list. */
@@ -153,13 +161,14 @@ public final class EventRule {
   public EventKey keyOf(Headers headers, LazyDecodedBody body) {
     if (!id.readsList()) {
       String value = idOf(headers, body);
-      return new EventKey(fingerprint, value == null ? 0 : EventKey.hashOf(value));
+      return new EventKey(fingerprint, value == null ? 0 : EventKey.hashOf(indexedAs(value)));
     }
     return EventKey.ofAll(
         fingerprint,
         eventsOf(headers, body, List.of()).all().stream()
             .map(Event::id)
             .filter(Objects::nonNull)
+            .map(EventRule::indexedAs)
             .distinct()
             .toList());
   }
@@ -231,8 +240,26 @@ public final class EventRule {
     return fingerprint;
   }
 
-  /** Strips and cuts a value, so that it compares with the ids and types of hooks. */
-  public static String normalize(String value) {
+  /**
+   * Strips and shortens an id, so that it compares with those of hooks. A hash of the whole
+   * replaces the end of a long one, because erasure and consumers must tell such ids apart.
+   */
+  public static String normalizeId(String value) {
+    String id = value.strip();
+    if (id.length() <= MAX_ID_LENGTH) {
+      return id;
+    }
+    int end = Character.isLowSurrogate(id.charAt(MAX_LENGTH)) ? MAX_LENGTH + 1 : MAX_LENGTH;
+    byte[] hash = DedupeKey.sha256(id.getBytes(UTF_8));
+    return id.substring(0, end) + "~" + HexFormat.of().formatHex(hash, 0, ID_HASH_BYTES);
+  }
+
+  /** The start of an id, which is all that the index hashes. Part of the stored format. */
+  public static String indexedAs(String id) {
+    return cut(id);
+  }
+
+  private static String cut(String value) {
     String text = value.strip();
     if (text.length() <= MAX_LENGTH) {
       return text;

@@ -117,6 +117,38 @@ public abstract class SplitConformance extends OperatorConformance {
   }
 
   @Test
+  protected void anErasureByKeyThatMissesThePartsOfADeletedSourceFails() {
+    define(BY_HEADER + SPLIT + ",'event-id':{'body':'id'}", "one");
+    send(0, items(1, 3), "x-id", "request");
+    deleteSource();
+
+    assertThat(eraseKey("2").is(404).body()).contains("erase them by hook id");
+
+    assertThat(eraseKey("request").is(200).json().path("hooks").asInt()).isEqualTo(3);
+    assertThat(eraseKey("2").is(200).json().path("hooks").asInt()).isZero();
+  }
+
+  @Test
+  protected void longIdsWithTheSameBeginningAreDifferentEvents() {
+    String start = "x".repeat(400);
+    String body = "{\"items\":[{\"id\":\"%s1\"},{\"id\":\"%<s2\"}]}".formatted(start);
+    String byId = "hooks?tenant=default&source=" + source + "&event-id=" + start;
+    define(BY_ELEMENT, "one");
+    String id = send(0, body);
+
+    assertThat(ids(b, byId + 2)).containsExactly(part(id, 2));
+    String shown = b.get("/api/v1/hooks/" + id).is(200).json().path("eventId").asString();
+    assertThat(ids(b, "hooks?event-id=" + shown + "&source=" + source)).containsExactly(id);
+    b.delete("/api/v1/" + byId + 1).is(200);
+    assertThat(stored()).containsExactly(part(id, 2));
+
+    define(UNSIGNED + ",'event-id':{'body':'items.0.id'}", "one");
+    String batch = send(0, body);
+    assertThat(ids(b, byId + 2)).containsExactly(batch, part(id, 2));
+    b.delete("/api/v1/" + byId + 2).is(409);
+  }
+
+  @Test
   protected void aJoinedValueOfAHashsLengthDoesNotMakeTheFirstValueAKey() {
     define(UNSIGNED + SPLIT + ",'dedupe':{'join':[{'body':'shop'},{'body':'id'}]}", "one");
     send(0, "{\"items\":[{\"shop\":\"s\",\"id\":\"" + "f".repeat(32) + "\"}]}");

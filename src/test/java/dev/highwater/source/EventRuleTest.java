@@ -101,7 +101,11 @@ class EventRuleTest {
 
   @Test
   void aLongIdIsCutBetweenCharacters() {
-    assertThat(EventRule.normalize("a" + "😀".repeat(200))).isEqualTo("a" + "😀".repeat(127));
+    String shown = EventRule.normalizeId("a" + "😀".repeat(200));
+
+    assertThat(shown).matches("a" + "😀".repeat(128) + "~[0-9a-f]{32}");
+    assertThat(EventRule.normalizeId(shown)).isEqualTo(shown);
+    assertThat(EventRule.indexedAs(shown)).isEqualTo("a" + "😀".repeat(127));
   }
 
   @Test

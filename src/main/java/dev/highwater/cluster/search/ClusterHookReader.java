@@ -196,8 +196,9 @@ final class ClusterHookReader {
 
     OptionalLong run(long start) throws SQLException {
       List<SourceRef> sources = HookIndexQueries.sources(tx, criteria);
+      String eventId = criteria.indexedEventId();
       List<Long> shortlist =
-          criteria.eventId() == null ? null : events.candidates(tx, criteria, criteria.eventId());
+          eventId == null ? null : events.candidates(tx, criteria, eventId);
       long position = start;
       for (boolean first = true; ; first = false) {
         long below = position;

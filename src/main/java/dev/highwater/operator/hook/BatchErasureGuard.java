@@ -50,7 +50,7 @@ final class BatchErasureGuard {
       if (sources.eventRuleOf(hook.source()).hasBatchIds()) {
         EventRule.Events events = ReadBudget.briefly(() -> eventsOf(hook, (_, _) -> true));
         if (events != null) {
-          check(hook, events, EventRule.normalize(eventId));
+          check(hook, events, EventRule.normalizeId(eventId));
         }
       }
     }
@@ -69,7 +69,7 @@ final class BatchErasureGuard {
     if (!rule.hasIds()) {
       return missed;
     }
-    String eventId = EventRule.normalize(text);
+    String eventId = EventRule.normalizeId(text);
     long below = Long.MAX_VALUE;
     for (int pages = 0; pages < MAX_PAGES; pages++) {
       HookPage page = search.page(HookQuery.byEventId(source, text), below, PAGE_SIZE);
@@ -109,6 +109,18 @@ final class BatchErasureGuard {
     throw ApiException.conflict(
         "Nothing was erased: the key may belong to a batch with other events. Erase by event-id, or"
             + " repeat with whole-batch=true.");
+  }
+
+  /** Whether one of the source's newest hooks was split from a request. */
+  boolean hasParts(SourceRef source) throws StoreException {
+    var all = new HookQuery(source.tenant(), source.name(), null, 0, Long.MAX_VALUE, null);
+    for (HookSummary hook : search.page(all, Long.MAX_VALUE, PAGE_SIZE).hooks()) {
+      HookWithDeliveries found = ReadBudget.briefly(() -> search.findHead(hook.id()));
+      if (found != null && HookPart.isPart(found.head().content().headers())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -123,7 +123,9 @@ final class ErasureController {
             "event-id must not be empty, requires tenant and source, and excludes key and seq.");
       }
       SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
-      requireEventIds(ref);
+      if (sources.find(ref) == null) {
+        throw unreadableEventIds(ref);
+      }
       return eraseFound(ref, eventId, wholeBatch, cursor);
     }
     if (seq != null) {
@@ -153,6 +155,10 @@ final class ErasureController {
       }
       // Bodies are read, to compare their hashes, before anything is erased.
       ErasureResult last = done(ReadBudget.briefly(() -> erasure.eraseByEventId(event)));
+      if (known == null && last.hooks() == 0 && batches.hasParts(ref)) {
+        // The key may be the id of an element, which only the source's settings would show.
+        throw unreadableEventIds(ref);
+      }
       return new ErasureResult(hooks + last.hooks(), last.next(), last.unconfirmedMembers());
     }
     if (key != null || !SourceRef.isName(tenant)) {
@@ -166,14 +172,12 @@ final class ErasureController {
   }
 
   /** A search without the source's settings finds nothing, although its hooks may be stored. */
-  private void requireEventIds(SourceRef ref) {
-    if (sources.find(ref) == null) {
-      throw ApiException.notFound(
-          "Nothing was erased: source "
-              + ref
-              + " does not exist or is unusable, so its event ids cannot be read. Find its hooks"
-              + " with q or header and erase them by hook id, or restore the source.");
-    }
+  private static ApiException unreadableEventIds(SourceRef ref) {
+    return ApiException.notFound(
+        "Nothing was erased: source "
+            + ref
+            + " does not exist or is unusable, so its event ids cannot be read. Find its hooks"
+            + " with q or header and erase them by hook id, or restore the source.");
   }
 
   private ErasureResult eraseFound(

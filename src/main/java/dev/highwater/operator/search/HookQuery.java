@@ -51,7 +51,7 @@ public record HookQuery(
 
   public HookQuery {
     state = state == null && progress != null ? progress.state() : state;
-    eventId = eventId == null ? null : EventRule.normalize(eventId);
+    eventId = eventId == null ? null : EventRule.normalizeId(eventId);
     if (since < 0 || until < since) {
       throw new IllegalArgumentException("since must be 0 or more, and until not before it");
     }
@@ -71,6 +71,11 @@ public record HookQuery(
   public static HookQuery byEventId(SourceRef source, String eventId) {
     return new HookQuery(
         source.tenant(), source.name(), null, 0, Long.MAX_VALUE, null, eventId, null, null, null);
+  }
+
+  /** What to look up in the event index; null if any id matches. */
+  public @Nullable String indexedEventId() {
+    return eventId == null ? null : EventRule.indexedAs(eventId);
   }
 
   public boolean matchesSource(SourceRef ref) {

@@ -117,7 +117,8 @@ public final class LocalHookSearch implements HookSearch {
   private HookPage page(StoreHandle handle, HookQuery query, long from, long end, int limit)
       throws StoreException {
     try (var scan = new HookPageScan(handle, query, directory, from, limit, nanoTime)) {
-      if (query.eventId() != null) {
+      String eventId = query.indexedEventId();
+      if (eventId != null) {
         var candidates = new EventIdCandidates(handle, from, end);
         Set<Integer> batchRules = new HashSet<>();
         for (Source source : directory.all()) {
@@ -130,9 +131,9 @@ public final class LocalHookSearch implements HookSearch {
             onUnindexed.run();
           }
         }
-        candidates.addIndexed(query.eventId());
+        candidates.addIndexed(eventId);
         for (int rule : batchRules) {
-          candidates.addBatches(rule, query.eventId());
+          candidates.addBatches(rule, eventId);
         }
         long rest = scan.scan(candidates.iterator(), HookPageScan.MAX_HOOKS);
         return scan.page(candidates.floor() > from ? Math.max(rest, candidates.floor()) : rest);
