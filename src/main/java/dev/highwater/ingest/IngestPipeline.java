@@ -403,7 +403,9 @@ final class IngestPipeline {
       return new Result(ProblemResponse.rateLimited(wait), body.length);
     }
     return largeBodies.run(
-        verified.request().view(), () -> route(incoming, verified, rates, reservation));
+        source.ref(),
+        verified.request().view(),
+        () -> route(incoming, verified, rates, reservation));
   }
 
   private Progress route(

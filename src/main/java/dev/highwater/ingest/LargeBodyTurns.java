@@ -1,31 +1,69 @@
 package dev.highwater.ingest;
 
+import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.LazyDecodedBody;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
  * Limits how many large bodies are searched for ids and filtered at once. That can take seconds for
  * a batch, and a virtual thread keeps its CPU meanwhile, so a burst of them would otherwise stall
- * every small hook. Thread-safe.
+ * every small hook. A burst waits in its source's own queue, so sources alternate. Thread-safe.
  */
 final class LargeBodyTurns {
+  /** A shorter pause can end before the carrier has looked for other work. */
+  private static final long PAUSE_NANOS = 1_000_000;
+
+  private final int maxRunning;
   private final Semaphore turns;
+
+  /** Only the sources that have a large body running or waiting. */
+  private final ConcurrentMap<SourceRef, SourceQueue> queues = new ConcurrentHashMap<>();
+
+  private record SourceQueue(Semaphore turns, int bodies) {}
 
   /** Leaves one of several CPUs to the other requests. */
   LargeBodyTurns(int cpus) {
-    this.turns = new Semaphore(Math.max(1, cpus - 1), true);
+    this.maxRunning = Math.max(1, cpus - 1);
+    this.turns = new Semaphore(maxRunning, true);
   }
 
   /** Runs work that reads the body and never blocks. A large body first waits for its turn. */
-  <T> T run(LazyDecodedBody body, Supplier<T> work) {
-    if (!body.mayBeLarge()) {
+  <T> T run(SourceRef source, LazyDecodedBody body, Supplier<T> work) {
+    if (!body.isLarge()) {
       return work.get();
     }
-    if (!turns.tryAcquire()) {
+    Semaphore ofSource = join(source);
+    try {
+      return inTurn(ofSource, body, () -> inTurn(turns, body, work));
+    } finally {
+      queues.computeIfPresent(
+          source,
+          (_, queue) -> queue.bodies() == 1 ? null : new SourceQueue(ofSource, queue.bodies() - 1));
+    }
+  }
+
+  private Semaphore join(SourceRef source) {
+    return queues
+        .compute(
+            source,
+            (_, queue) ->
+                queue == null
+                    ? new SourceQueue(new Semaphore(maxRunning, true), 1)
+                    : new SourceQueue(queue.turns(), queue.bodies() + 1))
+        .turns();
+  }
+
+  private static <T> T inTurn(Semaphore turns, LazyDecodedBody body, Supplier<T> work) {
+    if (turns.hasQueuedThreads() || !turns.tryAcquire()) {
       // The intake budget covers only the bytes as they were received.
       body.dropCopies();
       turns.acquireUninterruptibly();
+      // A carrier runs the thread that it woke ahead of new ones, so one CPU would serve no other.
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
     try {
       return work.get();

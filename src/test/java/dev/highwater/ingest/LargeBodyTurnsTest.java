@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.Headers;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.LazyDecodedBody;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("fast")
 class LargeBodyTurnsTest {
+  private static final SourceRef SHOP = SourceRef.of("shop");
+
   private final LargeBodyTurns turns = new LargeBodyTurns(2);
 
   @Test
@@ -24,23 +28,47 @@ class LargeBodyTurnsTest {
     var started = new CompletableFuture<Boolean>();
     var finish = new CompletableFuture<Boolean>();
     var plain = new LazyDecodedBody(Headers.of(), new byte[100_000]);
-    Thread.ofVirtual().start(() -> turns.run(plain, () -> started.complete(true) && finish.join()));
+    Thread.ofVirtual()
+        .start(() -> turns.run(SHOP, plain, () -> started.complete(true) && finish.join()));
     started.join();
 
-    byte[] zipped = gzip("{\"id\":\"a\"}");
+    byte[] zipped = gzip("{\"id\":\"a\"}" + " ".repeat(100_000));
     var compressed = new LazyDecodedBody(Headers.of("content-encoding", "gzip"), zipped);
     assertThat(compressed.scan(List.of("id")).isPresent()).isTrue();
     var second =
         new FutureTask<>(
-            () -> turns.run(compressed, () -> compressed.scan(List.of("id")).isPresent()));
+            () -> turns.run(SHOP, compressed, () -> compressed.scan(List.of("id")).isPresent()));
     Thread waiting = Thread.ofPlatform().daemon().start(second);
     await().until(() -> waiting.getState() == Thread.State.WAITING);
 
     assertThat(compressed.heldBytes()).isEqualTo(zipped.length);
-    assertThat(turns.run(new LazyDecodedBody(Headers.of(), new byte[100]), () -> "small"))
+    assertThat(turns.run(SHOP, new LazyDecodedBody(Headers.of(), new byte[100]), () -> "small"))
         .isEqualTo("small");
+    var smallZipped = new LazyDecodedBody(Headers.of("content-encoding", "gzip"), gzip("{}"));
+    assertThat(turns.run(SHOP, smallZipped, () -> "small")).isEqualTo("small");
     finish.complete(true);
     assertThat(second.get()).isTrue();
+  }
+
+  @Test
+  void aLargeBodyPassesTheBurstOfAnotherSource() throws Exception {
+    var finish = new CompletableFuture<Boolean>();
+    var order = new LinkedBlockingQueue<String>();
+    for (String source : List.of("burst", "burst", "burst", "other")) {
+      var body = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+      Thread thread =
+          Thread.ofPlatform()
+              .daemon()
+              .start(
+                  () ->
+                      turns.run(
+                          SourceRef.of(source), body, () -> order.add(source) && finish.join()));
+      await().until(() -> thread.getState() == Thread.State.WAITING);
+    }
+
+    finish.complete(true);
+
+    assertThat(List.of(order.take(), order.take())).containsExactly("burst", "other");
   }
 
   private static byte[] gzip(String text) throws IOException {

@@ -40,6 +40,8 @@ public final class LazyDecodedBody implements BodyValues {
 
   private static final int ALWAYS_INFLATED_BYTES = 256 << 10;
 
+  private static final int MAX_SMALL_BYTES = 64 << 10;
+
   /** The form field in which GitHub, Slack and others put their JSON. */
   static final String PAYLOAD = "payload";
 
@@ -346,9 +348,14 @@ public final class LazyDecodedBody implements BodyValues {
     };
   }
 
-  /** Whether reading it can take long: it has over 64 KiB, or is compressed. */
-  public boolean mayBeLarge() {
-    return raw.length > 64 << 10 || ContentEncoding.isDeclared(headers);
+  /** Whether reading it can take long: it has over 64 KiB as received or when decompressed. */
+  public boolean isLarge() {
+    if (raw.length > MAX_SMALL_BYTES) {
+      return true;
+    }
+    ContentEncoding encoding =
+        ContentEncoding.isDeclared(headers) ? ContentEncoding.of(headers, raw) : null;
+    return encoding != null && encoding.inflatedLength(raw, MAX_SMALL_BYTES) > MAX_SMALL_BYTES;
   }
 
   /** Frees the decoded copies. The next read decodes the body again. */
