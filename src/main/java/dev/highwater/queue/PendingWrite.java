@@ -42,6 +42,11 @@ sealed interface PendingWrite extends WaitingCaller {
     return this instanceof PendingCommand || this instanceof PendingCommitted;
   }
 
+  /** Whether it has so many rows that others notice the wait. */
+  default boolean isSlow() {
+    return this instanceof PendingParts parts && parts.rows() > IncomingHooks.MAX_QUICK_ROWS;
+  }
+
   /** A hook waiting to be written. */
   record PendingHook(
       Hook.Content content,
@@ -78,6 +83,7 @@ sealed interface PendingWrite extends WaitingCaller {
       boolean firstDecides,
       WriteCommand.@Nullable IncomingHook envelope,
       long bytes,
+      int rows,
       long deadline,
       long queuedAt)
       implements PendingWrite {
@@ -96,7 +102,13 @@ sealed interface PendingWrite extends WaitingCaller {
                 new CompletableFuture<>()));
       }
       return new PendingParts(
-          hooks, parts.firstDecides(), parts.envelope(), parts.bytes(), deadline, queuedAt);
+          hooks,
+          parts.firstDecides(),
+          parts.envelope(),
+          parts.bytes(),
+          parts.rows(),
+          deadline,
+          queuedAt);
     }
 
     /** Retains no body. */

@@ -23,7 +23,9 @@ import dev.highwater.store.codec.QuarantineCodec;
 import dev.highwater.task.MonitoredTask;
 import dev.highwater.task.TaskStatus;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -87,6 +89,9 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
   private final GroupCommitPacer pacing;
 
   private final ConcurrentLinkedQueue<PendingWrite> waiting = new ConcurrentLinkedQueue<>();
+
+  /** Taken out of {@link #waiting} to go first; see {@link #letHooksPass}. */
+  private final ConcurrentLinkedQueue<PendingWrite> passing = new ConcurrentLinkedQueue<>();
 
   /** A command holds its permit until it completes, including the wait for the fsync. */
   private final LockFreeIntakeLimiter commandLimiter =
@@ -381,12 +386,17 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
             continue;
           }
         }
-        PendingWrite first = waiting.poll();
+        Queue<PendingWrite> queue = passing.isEmpty() ? waiting : passing;
+        PendingWrite first = queue.poll();
         if (first != null) {
           long began = nanoTime.getAsLong();
-          List<PendingWrite> writes = collect(first, began);
+          List<PendingWrite> writes = collect(first, queue, began);
           if (!writes.isEmpty()) {
+            boolean isSlow = writes.getLast().isSlow();
             groups.commit(writes, now, began);
+            if (isSlow) {
+              letHooksPass();
+            }
           }
         } else if (stopping) {
           time.save(store, now.fenceCount());
@@ -406,6 +416,23 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
     }
   }
 
+  /**
+   * Moves the hooks that have waited for one slow request ahead of the next. None has had its
+   * response, so no sender relies on their order. A cluster's local writes do keep theirs.
+   */
+  private void letHooksPass() {
+    for (Iterator<PendingWrite> writes = waiting.iterator(); writes.hasNext(); ) {
+      PendingWrite write = writes.next();
+      if (write instanceof PendingWrite.PendingCommitted) {
+        return;
+      }
+      if (!write.isSlow() && !write.needsOwnGroup()) {
+        writes.remove();
+        passing.add(write);
+      }
+    }
+  }
+
   private boolean isIdle() {
     return waiting.isEmpty() && !stopping && !marks.read().fenced();
   }
@@ -414,11 +441,11 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
    * Collects the next group: one command, or hooks and quarantine entries up to the limits. Writes
    * past their deadline are refused.
    */
-  private List<PendingWrite> collect(PendingWrite first, long now) {
+  private List<PendingWrite> collect(PendingWrite first, Queue<PendingWrite> rest, long now) {
     List<PendingWrite> writes = new ArrayList<>();
     long bytes = 0;
     int records = 0;
-    for (PendingWrite next = first; next != null; next = waiting.poll()) {
+    for (PendingWrite next = first; next != null; next = rest.poll()) {
       if (now - next.deadline() > 0) {
         next.refuse(IngestErrorCode.OVERLOAD, observer);
       } else {
@@ -426,9 +453,10 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
         bytes += next.bytes();
         records += next.records();
       }
-      PendingWrite after = waiting.peek();
+      PendingWrite after = rest.peek();
       boolean full =
           after == null
+              || next.isSlow()
               || records + after.records() > settings.maxGroup()
               || bytes + after.bytes() > settings.maxGroupBytes().toBytes();
       boolean commandBoundary =
@@ -465,9 +493,11 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
   }
 
   private void refuseWaiting() {
-    for (PendingWrite write = waiting.poll(); write != null; write = waiting.poll()) {
-      write.refuse(
-          stopping ? IngestErrorCode.DRAINING : IngestErrorCode.STORE_UNAVAILABLE, observer);
+    for (Queue<PendingWrite> queue : List.of(passing, waiting)) {
+      for (PendingWrite write = queue.poll(); write != null; write = queue.poll()) {
+        write.refuse(
+            stopping ? IngestErrorCode.DRAINING : IngestErrorCode.STORE_UNAVAILABLE, observer);
+      }
     }
   }
 }

@@ -164,6 +164,20 @@ class ReplicatedWritePathTest extends TwoNodeFixture {
   }
 
   @Test
+  void eachOfManyPartsHasItsOwnSinksAndDeliveries() {
+    String both = "{\"first\":1,\"second\":1}";
+    a.send("routed", "[" + both + ",{},{\"second\":1}," + both + ",{}".repeat(1_000) + "]");
+
+    assertThat(
+            database.strings(
+                """
+                SELECT cardinality(sinks) || ' ' || count(sink) || ' ' || count(*) FILTER (WHERE sink LIKE '%/second')
+                FROM hw_hook h LEFT JOIN hw_delivery ON hook_id = id
+                WHERE source = 'routed' GROUP BY id ORDER BY h.seq LIMIT 5"""))
+        .containsExactly("2 2 1", "0 0 0", "1 1 1", "2 2 1", "0 0 0");
+  }
+
+  @Test
   void oneContendedKeyHoldsBackAllPartsOfItsRequestAndLeavesNoKey() throws Exception {
     String first = b.send("batches", "[{\"id\":\"seen-1\"}]");
     CompletableFuture<String> contended;

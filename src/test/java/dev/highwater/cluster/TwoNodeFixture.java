@@ -40,6 +40,17 @@ abstract class TwoNodeFixture {
           .set(cluster.source("delayed"))
           .set(cluster.source("batches"))
           .set(cluster.source("enclosed"))
+          .set(cluster.source("routed"))
+          .set(
+              "highwater.sources.routed.split=$",
+              "highwater.sources.routed.sinks[0].filter[0].body=first",
+              "highwater.sources.routed.sinks[0].filter[0].exists=true",
+              "highwater.sources.routed.sinks[1].name=second",
+              "highwater.sources.routed.sinks[1].type=http",
+              "highwater.sources.routed.sinks[1].url=" + consumer.url("second"),
+              "highwater.sources.routed.sinks[1].order-by=source",
+              "highwater.sources.routed.sinks[1].filter[0].body=second",
+              "highwater.sources.routed.sinks[1].filter[0].exists=true")
           .set(cluster.source("widened"))
           .set(
               "highwater.sources.widened.sinks[1].name=extra",

@@ -14,6 +14,7 @@ import dev.highwater.hook.IntakeResult.Refused;
 import dev.highwater.hook.IntakeResult.Stored;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.command.Decision;
+import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.store.ColumnFamily;
@@ -21,7 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.unit.DataSize;
@@ -65,6 +68,28 @@ class WritePipelineTest {
       assertThat(rig.disk.syncs()).isEqualTo(2);
       assertThat(rig.marks.read().gap()).isZero();
     }
+  }
+
+  @Test
+  void aHookWaitsForOneRequestOfManyPartsAndPassesTheOthers() throws Exception {
+    try (var rig = WritePathRig.unstarted(directory)) {
+      var results = List.of(submitManyParts(rig, "a"), submitManyParts(rig, "b"), rig.submit("c"));
+
+      rig.start();
+
+      results.forEach(CompletableFuture::join);
+      assertThat(rig.bodies().stream().distinct()).containsExactly("a", "c", "b");
+    }
+  }
+
+  private static CompletableFuture<?> submitManyParts(WritePathRig rig, String body) {
+    var parts =
+        Stream.generate(() -> rig.content(WritePathRig.SOURCE, body, null, "POST"))
+            .limit(IncomingHooks.MAX_QUICK_ROWS + 1)
+            .map(content -> new WriteCommand.IncomingHook(content, new int[0], null))
+            .toList();
+    var permit = Objects.requireNonNull(rig.budget.tryAcquire("default"));
+    return rig.writer.submit(new IncomingHooks(parts, false, null), permit);
   }
 
   @Test

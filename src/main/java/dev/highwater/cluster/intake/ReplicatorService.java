@@ -43,8 +43,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Threads.</b> Any thread submits. One thread, {@code highwater-replicator}, commits; it does
  * not wait for the fsync. Intake permits bound its queues. A large hook visits {@link
- * LargeHookTransfers} first, and commits alone. The parts of a split request stay together: one
- * transaction inserts all that are new, or none.
+ * LargeHookTransfers} first. It and a request of many rows commit alone, from the {@link
+ * SlowCommitQueue}. The parts of a split request stay together: one transaction inserts all that
+ * are new, or none.
  *
  * <p><b>Errors.</b> Everything that can refuse a hook runs before its transaction. Once a commit
  * may have been sent, the hook is repeated under the same id until its deadline, and every failure
@@ -77,6 +78,8 @@ public final class ReplicatorService implements HookSubmitter {
   private final GroupByteLimit groupBytes;
 
   private final BlockingQueue<RequestAwaitingCommit> waiting = new LinkedBlockingQueue<>();
+
+  private final SlowCommitQueue<RequestAwaitingCommit> slow = new SlowCommitQueue<>();
 
   /** Hooks whose transaction failed or whose key was contended; retried apart from new ones. */
   private final ArrayDeque<RequestAwaitingCommit> retries = new ArrayDeque<>();
@@ -182,28 +185,56 @@ public final class ReplicatorService implements HookSubmitter {
   }
 
   private void run() throws InterruptedException {
-    while (!stopping || !transfers.isIdle() || !waiting.isEmpty() || !retries.isEmpty()) {
-      RequestAwaitingCommit first = waiting.poll(RETRY_NANOS, TimeUnit.NANOSECONDS);
-      if (first != null) {
+    while (!stopping
+        || !transfers.isIdle()
+        || !waiting.isEmpty()
+        || !slow.isEmpty()
+        || !retries.isEmpty()) {
+      RequestAwaitingCommit first =
+          waiting.poll(slow.isEmpty() ? RETRY_NANOS : 0, TimeUnit.NANOSECONDS);
+      if (first != null && first.isSlow()) {
+        slow.add(first);
+      } else if (first != null) {
         while (linger.shouldWait(1 + waiting.size(), System.nanoTime())) {
           LockSupport.parkNanos(this, ReplicationLinger.POLL_NANOS);
         }
         long began = System.nanoTime();
         List<RequestAwaitingCommit> group = collect(first, waiting);
-        // The optimistic mode does not look for an earlier commit of a hook that is back from a
-        // transfer.
-        boolean repeats = group.stream().anyMatch(RequestAwaitingCommit::mayBeCommitted);
-        replicate(group, repeats ? IntakeTransaction.Mode.KEYS_FIRST : modes.select(began));
+        replicateNew(group, began);
         linger.groupEnded(group.size(), began, System.nanoTime());
       }
+      if (!slow.isEmpty()) {
+        replicateSlowIfDue();
+      }
       if (!retries.isEmpty() && System.nanoTime() - retriedAt >= RETRY_NANOS) {
-        replicate(collect(retries.remove(), retries), IntakeTransaction.Mode.KEYS_SINGLY);
+        RequestAwaitingCommit oldest = retries.remove();
+        if (oldest.isSlow()) {
+          slow.add(oldest);
+        } else {
+          replicate(collect(oldest, retries), IntakeTransaction.Mode.KEYS_SINGLY);
+        }
         retriedAt = System.nanoTime();
       }
       if (first == null && retries.isEmpty() && !stopping) {
         failures.probeIfDue();
       }
     }
+  }
+
+  private void replicateSlowIfDue() {
+    long began = System.nanoTime();
+    RequestAwaitingCommit request = slow.poll(!waiting.isEmpty(), began);
+    if (request != null) {
+      replicateNew(List.of(request), began);
+      slow.commitEnded(began, System.nanoTime());
+    }
+  }
+
+  private void replicateNew(List<RequestAwaitingCommit> group, long now) {
+    // The optimistic mode does not look for an earlier commit of a hook that is back from a
+    // transfer or a retry.
+    boolean repeats = group.stream().anyMatch(RequestAwaitingCommit::mayBeCommitted);
+    replicate(group, repeats ? IntakeTransaction.Mode.KEYS_FIRST : modes.select(now));
   }
 
   private List<RequestAwaitingCommit> collect(
@@ -218,8 +249,8 @@ public final class ReplicatorService implements HookSubmitter {
       RequestAwaitingCommit after = rest.peek();
       if (after == null
           || hooks + after.size() > settings.maxGroup()
-          || next.isLarge()
-          || after.isLarge()
+          || next.isSlow()
+          || after.isSlow()
           || bytes + after.bytes() > groupBytes.bytes()) {
         break;
       }

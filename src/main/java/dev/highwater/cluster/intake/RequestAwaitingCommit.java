@@ -35,10 +35,14 @@ import org.jspecify.annotations.Nullable;
  * copies a bounded number of their originals.
  */
 final class RequestAwaitingCommit {
+  /** What a row counts for in the time limit: a quarter of a millisecond. */
+  private static final int BYTES_PER_ROW = 64;
+
   private final List<HookAwaitingCommit> hooks;
   private final @Nullable HookAwaitingCommit envelope;
   private final boolean firstDecides;
   private final long bytes;
+  private final int rows;
   private final IntakeLimiter.Permit permit;
   private final CompletableFuture<SplitResult> result = new CompletableFuture<>();
 
@@ -63,8 +67,12 @@ final class RequestAwaitingCommit {
     this.firstDecides = incoming.firstDecides();
     this.bytes =
         hooks.size() == 1 && envelope == null ? incoming.first().body().length : incoming.bytes();
+    this.rows = incoming.rows();
     this.permit = permit;
-    this.deadline = isLarge() ? deadline + Database.transferTime(bytes).toNanos() : deadline;
+    this.deadline =
+        isSlow()
+            ? deadline + Database.transferTime(bytes + (long) rows * BYTES_PER_ROW).toNanos()
+            : deadline;
   }
 
   Hook.Content first() {
@@ -119,6 +127,11 @@ final class RequestAwaitingCommit {
 
   boolean isLarge() {
     return bytes > StagedValue.LARGE_BYTES;
+  }
+
+  /** Whether it takes so long to commit that it gets a transaction of its own. */
+  boolean isSlow() {
+    return isLarge() || rows > IncomingHooks.MAX_QUICK_ROWS;
   }
 
   boolean needsTransfer() {

@@ -1,33 +1,56 @@
 package dev.highwater.cluster.rows;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
-/** New hooks and their deliveries as the array parameters of {@link HookTable}'s insert. */
+/**
+ * New hooks and their deliveries as the array parameters of {@link HookTable}'s insert. Hooks with
+ * the same sinks and deliveries share a <i>route</i>, which is sent once. Otherwise the deliveries
+ * of a split request would be megabytes, which cannot be staged.
+ */
 final class HookInsertColumns {
   final HookId[] ids;
   final long[] receivedAt;
   final int[] bodyBytes;
   final String[] tenants;
   final String[] sources;
-
-  /** Each hook's sink names, separated by commas. */
-  final String[] sinks;
-
   final byte[][] contents;
   final long[] eventSources;
   final long[] eventKeys;
   final String[] eventBatches;
 
-  /** For each delivery, the index of its hook in the arrays above, from 1. */
-  final int[] deliveryHooks;
+  /** For each hook, the index of its route in the arrays below, from 1. */
+  final int[] routes;
 
+  /** Each route's sink names, separated by commas. */
+  final String[] sinks;
+
+  /** The same for the sink paths and the owners of its deliveries. */
   final String[] deliverySinks;
-  final int[] deliveryOwners;
+
+  final String[] deliveryOwners;
+
+  private record Route(List<String> sinks, List<String> deliverySinks, List<Integer> owners) {
+    static Route of(HookTable.NewHook hook) {
+      List<String> paths = new ArrayList<>(hook.deliveries().size());
+      List<Integer> owners = new ArrayList<>(hook.deliveries().size());
+      for (DeliveryRow delivery : hook.deliveries()) {
+        paths.add(delivery.sink());
+        owners.add(delivery.owner());
+      }
+      return new Route(hook.row().sinks(), paths, owners);
+    }
+  }
 
   HookInsertColumns(List<HookTable.NewHook> hooks) {
     int count = hooks.size();
@@ -36,18 +59,14 @@ final class HookInsertColumns {
     bodyBytes = new int[count];
     tenants = new String[count];
     sources = new String[count];
-    sinks = new String[count];
     contents = new byte[count][];
     eventSources = new long[count];
     eventKeys = new long[count];
     eventBatches = new String[count];
-    int deliveries = hooks.stream().mapToInt(hook -> hook.deliveries().size()).sum();
-    deliveryHooks = new int[deliveries];
-    deliverySinks = new String[deliveries];
-    deliveryOwners = new int[deliveries];
+    routes = new int[count];
 
     Map<SourceRef, Long> sourceHashes = new HashMap<>();
-    int next = 0;
+    Map<Route, Integer> numbers = new LinkedHashMap<>();
     for (int i = 0; i < count; i++) {
       HookTable.NewHook hook = hooks.get(i);
       Hook.Content content = hook.row().content();
@@ -56,16 +75,20 @@ final class HookInsertColumns {
       bodyBytes[i] = content.body().length;
       tenants[i] = content.source().tenant();
       sources[i] = content.source().name();
-      sinks[i] = String.join(",", hook.row().sinks());
       contents[i] = hook.content();
       eventSources[i] = sourceHashes.computeIfAbsent(content.source(), EventColumns::source);
       eventKeys[i] = EventColumns.key(content.eventKey());
       eventBatches[i] = EventColumns.batch(content.eventKey());
-      for (DeliveryRow delivery : hook.deliveries()) {
-        deliveryHooks[next] = i + 1;
-        deliverySinks[next] = delivery.sink();
-        deliveryOwners[next++] = delivery.owner();
-      }
+      routes[i] = numbers.computeIfAbsent(Route.of(hook), _ -> numbers.size() + 1);
     }
+    sinks = joined(numbers.keySet(), Route::sinks);
+    deliverySinks = joined(numbers.keySet(), Route::deliverySinks);
+    deliveryOwners = joined(numbers.keySet(), Route::owners);
+  }
+
+  private static String[] joined(Set<Route> routes, Function<Route, List<?>> column) {
+    return routes.stream()
+        .map(route -> column.apply(route).stream().map(Object::toString).collect(joining(",")))
+        .toArray(String[]::new);
   }
 }

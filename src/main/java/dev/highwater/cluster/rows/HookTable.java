@@ -47,17 +47,19 @@ public final class HookTable {
         WITH p AS MATERIALIZED (
           SELECT *, ARRAY(SELECT nextval('hw_hook_seq_seq') FROM generate_series(1, cardinality(ids))) AS seqs
           FROM (SELECT ?::integer AS member, ?::bigint AS position, ?::uuid[] AS ids, ?::bigint[] AS times,
-            ?::integer[] AS sizes) given
+            ?::integer[] AS sizes, ?::integer[] AS routes) given
           WHERE ? OR hw_claim_keys_if_new(?, ?, ?, ?)),
         j AS (INSERT INTO hw_journal SELECT member, position, ids FROM p WHERE member <> 0),
         d AS (
           INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink, owner, position)
           SELECT ids[hook], seqs[hook], sizes[hook], times[hook], sink, owner, CASE owner WHEN {NO_OWNER} THEN 0 ELSE position END
-          FROM (SELECT *, unnest(?::integer[]) AS hook, unnest(?::text[]) AS sink, unnest(?::integer[]) AS owner FROM p) u)
+          FROM (SELECT *, unnest(string_to_array((?::text[])[route], ',')) AS sink,
+              unnest(string_to_array((?::text[])[route], ',')::integer[]) AS owner
+            FROM (SELECT *, generate_series(1, cardinality(ids)) AS hook, unnest(routes) AS route FROM p) h) u)
         INSERT INTO hw_hook (id, seq, body_bytes, received_at, position, member, tenant, source, sinks, content, event_source, event_key, event_batch)
         OVERRIDING SYSTEM VALUE
         SELECT unnest(ids), unnest(seqs), unnest(sizes), unnest(times), position, member, unnest(?::text[]), unnest(?::text[]),
-          string_to_array(unnest(?::text[]), ','), unnest(?::bytea[]), unnest(?::bigint[]), unnest(?::bigint[]),
+          string_to_array((?::text[])[unnest(routes)], ','), unnest(?::bytea[]), unnest(?::bigint[]), unnest(?::bigint[]),
           unnest(array_replace(?::text[], '', NULL))::integer[]
         FROM p""";
 
@@ -262,12 +264,12 @@ public final class HookTable {
         columns.ids,
         columns.receivedAt,
         columns.bodyBytes,
+        columns.routes,
         keys.isEmpty(),
         keys.stream().map(DedupeKeyTable.KeyClaim::digest).toArray(UUID[]::new),
         keys.stream().map(DedupeKeyTable.KeyClaim::hookId).toArray(HookId[]::new),
         keys.stream().mapToLong(DedupeKeyTable.KeyClaim::windowMillis).toArray(),
         keys.stream().map(DedupeKeyTable.KeyClaim::key).toArray(byte[][]::new),
-        columns.deliveryHooks,
         columns.deliverySinks,
         columns.deliveryOwners,
         columns.tenants,

@@ -197,8 +197,7 @@ final class ClusterHookReader {
     OptionalLong run(long start) throws SQLException {
       List<SourceRef> sources = HookIndexQueries.sources(tx, criteria);
       String eventId = criteria.indexedEventId();
-      List<Long> shortlist =
-          eventId == null ? null : events.candidates(tx, criteria, eventId);
+      List<Long> shortlist = eventId == null ? null : events.candidates(tx, criteria, eventId);
       long position = start;
       for (boolean first = true; ; first = false) {
         long below = position;

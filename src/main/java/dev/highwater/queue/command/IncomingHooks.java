@@ -21,6 +21,9 @@ public record IncomingHooks(
   /** About what the rows of a hook take beside its request. */
   private static final int ROW_BYTES = 256;
 
+  /** About as many as a full group of ordinary hooks has. A request with more delays others. */
+  public static final int MAX_QUICK_ROWS = 1_000;
+
   public static IncomingHooks of(IncomingHook only) {
     return new IncomingHooks(List.of(only), false, null);
   }
@@ -40,6 +43,15 @@ public record IncomingHooks(
       }
     }
     return bytes;
+  }
+
+  /** The number of hooks and deliveries. */
+  public int rows() {
+    int rows = all.size();
+    for (IncomingHook hook : all) {
+      rows += hook.sinkIds().length;
+    }
+    return rows;
   }
 
   public IncomingHooks map(UnaryOperator<Hook.Content> change) {
