@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.dispatch.LocalDeliveryGate;
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
@@ -59,8 +60,8 @@ class LocalNodeConfiguration {
   }
 
   @Bean
-  DeliveryGate deliveryGate() {
-    return DeliveryGate.OPEN;
+  DeliveryGate deliveryGate(WriteQueueStatusReader queue) {
+    return new LocalDeliveryGate(queue::clockHistory);
   }
 
   @Bean

@@ -9,7 +9,7 @@ import dev.highwater.hook.SourceRef;
  * Dispatcher#gateOpened}.
  */
 public interface DeliveryGate {
-  /** For {@code wal: local}. */
+  /** Holds nothing back, and takes no hook for late. */
   DeliveryGate OPEN = new DeliveryGate() {};
 
   /** No delivery of a hook up to this seq starts; 0 for none, {@link Long#MAX_VALUE} for all. */
@@ -22,7 +22,7 @@ public interface DeliveryGate {
     return true;
   }
 
-  /** Whether this sink, which has {@code version}, knows what other nodes have delivered. */
+  /** Whether this sink, which remembers versions, knows what other nodes have delivered. */
   default boolean hasVersions(SourceRef source, String sink) {
     return true;
   }
@@ -30,6 +30,14 @@ public interface DeliveryGate {
   /** When the hook arrived, on the writer's clock. That is before it was taken over, if it was. */
   default long arrivalOf(Hook hook) {
     return hook.at();
+  }
+
+  /**
+   * When a hook was stored that had been in quarantine or on another node, on the clock that dates
+   * ids. Returns its time of arrival if it was not late, or a step of that clock may explain it.
+   */
+  default long lateUntil(Hook hook) {
+    return hook.content().arrivedAt();
   }
 
   default ProbeTurns probeTurns() {

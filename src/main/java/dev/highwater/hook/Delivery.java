@@ -250,6 +250,11 @@ public record Delivery(
     return replay != null || redeliveredAt != 0;
   }
 
+  /** Whether it was made due again after its end, and not only {@link #resumed}. */
+  public boolean isReplay() {
+    return !round().isEmpty();
+  }
+
   /** Whether it ended without being sent, because a filter withheld it or a hook superseded it. */
   public boolean isSkipped() {
     return state == State.DELIVERED && lastError.startsWith(SKIPPED);

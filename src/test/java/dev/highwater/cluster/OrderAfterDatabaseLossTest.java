@@ -3,6 +3,8 @@ package dev.highwater.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.hook.ClusterClock;
+import dev.highwater.hook.HookId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,6 +153,22 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     revoke(holder);
 
     String old = peerOf(cluster.node(holder)).send("versioned", "{\"k\":1,\"v\":4}");
+
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", old);
+    assertThat(consumer.attemptsOf(old)).isEmpty();
+  }
+
+  @Test
+  void debounceSkipsAHookThatIsUploadedAfterANewerOneWasDelivered() {
+    disconnect(a);
+    revoke("a");
+    String old = a.send("debounced", "old");
+    long arrived = HookId.parse(old).unixMillis();
+    await().until(() -> b.bean(ClusterClock.class).millis() > arrived + 100);
+    String newest = b.send("debounced", "new");
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", newest);
+
+    reconnect(a);
 
     awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", old);
     assertThat(consumer.attemptsOf(old)).isEmpty();

@@ -37,6 +37,7 @@ abstract class TwoNodeFixture {
           .set(cluster.source("paced"))
           .set(cluster.source("serial"))
           .set(cluster.source("versioned"))
+          .set(cluster.source("debounced"))
           .set(cluster.source("delayed"))
           .set(cluster.source("batches"))
           .set(cluster.source("enclosed"))
@@ -71,6 +72,9 @@ abstract class TwoNodeFixture {
               "highwater.sources.paced.sinks[0].rate-limit.hooks-per-second=100",
               "highwater.sources.versioned.sinks[0].order-by=body:k",
               "highwater.sources.versioned.sinks[0].version=body:v",
+              "highwater.sources.debounced.on-outage=local",
+              "highwater.sources.debounced.sinks[0].order-by=source",
+              "highwater.sources.debounced.sinks[0].debounce.quiet=50ms",
               "highwater.sources.delayed.sinks[0].delay=1h",
               "highwater.sources.serial.on-outage=local",
               "highwater.sources.serial.sinks[0].order-by=source",

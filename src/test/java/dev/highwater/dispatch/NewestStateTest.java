@@ -5,6 +5,8 @@ import static dev.highwater.dispatch.DispatchRig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.queue.ClockHistory;
+import dev.highwater.store.codec.TimeValue;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.HookId;
@@ -159,6 +161,134 @@ class NewestStateTest extends KeyedOrderFixture {
 
     awaitPending(0);
     assertThat(sink.seqs()).isEqualTo(hasVersions ? List.of(4L) : List.of(2L, 4L));
+  }
+
+  /** Stores a hook of key a whose id is that many seconds after the rig's start. */
+  private void sendDated(int second) {
+    rig.acceptBody(
+        SHOP, VerificationStatus.VERIFIED, "{\"k\":\"a\",\"v\":1}", DispatchRig.WALL + 1_000L * second);
+  }
+
+  /** Starts ten seconds on, so that hooks dated before then are stored late. */
+  private FakeSink startLate(String settings, ClockHistory history) throws StoreException {
+    rig.gate = new LocalDeliveryGate(() -> history);
+    advance(10);
+    return start(settings);
+  }
+
+  /** The rig's wall clock, after it was set back by that many seconds. */
+  private static ClockHistory setBack(int seconds) {
+    return new ClockHistory(
+        0, List.of(new TimeValue.Step(0, START - DispatchRig.WALL + 1_000L * seconds)));
+  }
+
+  private void advanceUntilNothingIsPending() {
+    eventually()
+        .untilAsserted(
+            () -> {
+              advance(1);
+              assertThat(stats().pending()).isZero();
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {DEBOUNCE, BOTH, DEBOUNCE + ";delay=1s"})
+  void burstEndsOnItsLastArrivalInWhateverOrderItWasStored(String settings) throws StoreException {
+    FakeSink sink = startLate(settings, setBack(0));
+    IntStream.of(1, 3, 5, 2, 4, 0).forEach(this::sendDated);
+    eventually().until(() -> rig.rows.parked().size() == 5);
+
+    advanceUntilNothingIsPending();
+
+    assertThat(sink.seqs()).containsExactly(3L);
+    assertThat(List.of(1, 2, 4, 5, 6)).allMatch(seq -> skipOf(seq) != null);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {DEBOUNCE, BOTH})
+  void hookThatIsStoredLateIsSkippedForOneThatWasDeliveredMeanwhile(String settings)
+      throws StoreException {
+    FakeSink sink = startLate(settings, setBack(0));
+    sendDated(10);
+    advanceUntilNothingIsPending();
+    rig.crash();
+    rig.start();
+
+    sendDated(2);
+    advanceUntilNothingIsPending();
+
+    assertThat(sink.seqs()).isEmpty();
+    assertThat(skipOf(2))
+        .isEqualTo(
+            new DeliveryNote.Superseded(
+                DeliveryNote.Rule.DEBOUNCE, HookId.of(DispatchRig.WALL + 10_000, 1, 1)));
+  }
+
+  @Test
+  void hookIsNotSkippedBecauseTheClockWasSetBack() throws StoreException {
+    FakeSink sink = startLate(DEBOUNCE, setBack(8));
+    sendDated(9);
+    sendDated(2);
+
+    advanceUntilNothingIsPending();
+
+    assertThat(sink.seqs()).endsWith(2L);
+  }
+
+  private DeliveryRequest.Result retry(long seq, @Nullable HookId job) {
+    return rig.dispatcher()
+        .request(new DeliveryRequest(DeliveryRequest.Action.RETRY, ID, seq, job))
+        .join();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,0,false", "3,0,false", "2,3600,false", "3,3600,false", "1,0,true", "1,3600,true"})
+  void retryEndsTheBurstAndSendsItsNewestHook(long seq, int delay, boolean byReplay)
+      throws StoreException {
+    FakeSink sink = start(DEBOUNCE + (delay == 0 ? "" : ";delay=" + delay + "s"));
+    send(1, 2, 3);
+    awaitWaiting(1, 5_000 + 1_000L * delay);
+    eventually().until(() -> rig.rows.parked().size() == 2);
+
+    assertThat(retry(seq, byReplay ? HookId.of(1, 1, 1) : null))
+        .isEqualTo(DeliveryRequest.Result.DONE);
+
+    assertNothingIsLeft();
+    assertThat(sink.seqs()).containsExactly(3L);
+  }
+
+  @Test
+  void retrySendsTheNewestHookPastAnOpenBreaker() throws StoreException {
+    FakeSink sink = start(DEBOUNCE + ";retry.delays=10h;breaker.failures=1;breaker.wait=1h");
+    sink.respondWith(failsOn(1L));
+    send(1);
+    awaitBurst(0);
+    advance(5);
+    eventually().until(() -> stats().breaker().state() == BreakerStatus.State.OPEN);
+    send(2, 3);
+    eventually().until(() -> rig.rows.parked().size() == 2);
+
+    assertThat(retry(3, null)).isEqualTo(DeliveryRequest.Result.DONE);
+
+    assertNothingIsLeft();
+    assertThat(sink.seqs()).containsExactly(1L, 3L);
+  }
+
+  @Test
+  void hookThatFailsItsRetryIsStillSuperseded() throws StoreException {
+    FakeSink sink = start(DEBOUNCE + ";retry.delays=10h");
+    sink.respondWith(failsOn(1L));
+    send(1);
+    awaitBurst(0);
+    retry(1, null);
+    eventually().until(() -> stats().failed() == 1);
+    send(2);
+    eventually().until(() -> rig.rows.parked().size() == 1);
+
+    advance(5);
+
+    assertNothingIsLeft();
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
   }
 
   @Test

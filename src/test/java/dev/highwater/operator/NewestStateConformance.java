@@ -104,11 +104,33 @@ public abstract class NewestStateConformance extends OperatorConformance {
           .isBetween(end.minusSeconds(60), end.plusSeconds(60));
       assertThat(consumer.attemptsOf(id)).isEmpty();
     }
+    if (rule.equals("debounce")) {
+      String newest = hooks.getLast();
+      // It is only queued until dispatch has parked it.
+      await().until(() -> a.post("/api/v1/hooks/" + newest + "/redeliver", null).status() == 202);
+      consumer.awaitDelivery(newest);
+      assertThat(consumer.attemptsOf(hooks.getFirst())).isEmpty();
+      return;
+    }
     for (String id : hooks) {
       await().until(() -> isDueLater(delivery(id)));
       a.post("/api/v1/hooks/" + id + "/redeliver", null).is(202);
       consumer.awaitDelivery(id);
     }
+  }
+
+  @Test
+  protected void replayOfWaitingHooksSendsTheNewestOfABurst() {
+    defineSink(SourceRef.of(source), "'order-by':'body:k','debounce':{'quiet':'1h'}");
+    List<String> hooks = List.of(send(0, "{\"k\":1}"), send(0, "{\"k\":1}"));
+    // Dispatch reaches this one after it has parked the others.
+    consumer.awaitDelivery(send(0, "{}"));
+
+    String job = replay("'kind':'stored','was':['waiting']");
+
+    consumer.awaitDelivery(hooks.getLast());
+    assertThat(consumer.attemptsOf(hooks.getFirst())).isEmpty();
+    await().until(() -> a.get(job).json().path("state").asString(), "done"::equals);
   }
 
   private static boolean isDueLater(JsonNode delivery) {

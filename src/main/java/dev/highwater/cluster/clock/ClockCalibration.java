@@ -33,6 +33,9 @@ public final class ClockCalibration {
   /** A tombstone may be this much older than a measurement, and yet be applied after it. */
   private static final long TOMBSTONE_DELAY_MILLIS = 5_000;
 
+  /** A smaller correction is drift. */
+  private static final long MIN_STEP_BACK_MILLIS = 50;
+
   private final DatabaseClock clock;
   private final DurableMarks marks;
   private final UnsyncedWriter writes;
@@ -46,6 +49,7 @@ public final class ClockCalibration {
   private OptionalLong applied = OptionalLong.empty();
   private volatile GuessedDates guessed;
   private volatile Correction correction;
+  private volatile Correction lastStepBack;
   private long measuredAt;
   private long lastSkew;
   private boolean skewed;
@@ -56,6 +60,7 @@ public final class ClockCalibration {
     this.marks = marks;
     this.writes = writes;
     this.correction = stored == null ? Correction.NONE : stored.correction();
+    this.lastStepBack = correction;
     this.lastSkew = stored == null ? 0 : stored.skew();
     this.measuredAt = clock.millis();
     this.guessedAfter = stored == null ? 0 : marks.read().appliedSeq();
@@ -97,6 +102,9 @@ public final class ClockCalibration {
                 now - moved);
       }
     }
+    if (!first && moved <= -MIN_STEP_BACK_MILLIS) {
+      lastStepBack = new Correction(0, 0, moved, measuredAt - TOMBSTONE_DELAY_MILLIS, now - moved);
+    }
     measuredAt = now;
   }
 
@@ -120,6 +128,14 @@ public final class ClockCalibration {
   /** The same for the time in its id, which is early only if the node's clock was slow. */
   public long idLagOf(long seq) {
     return Math.max(0, guessed.of(seq).idLag());
+  }
+
+  /** Whether the database's clock may have shown that time twice, around its last step back. */
+  public boolean wasRepeated(long databaseMillis) {
+    Correction step = lastStepBack;
+    return step.millis() < 0
+        && databaseMillis >= step.unseenFrom() + step.millis()
+        && databaseMillis <= step.unseenUntil();
   }
 
   /** Whether the local hook with that seq and id had arrived when the database read that time. */

@@ -1,5 +1,6 @@
 package dev.highwater.cluster.member;
 
+import dev.highwater.cluster.clock.ClockCalibration;
 import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.DeliveryGate;
@@ -33,6 +34,7 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   private final DurableMarks marks;
   private final long leaseNanos;
   private final DeliveryTimes times;
+  private final ClockCalibration clock;
   private final Runnable opened;
   private final AtomicReference<@Nullable Hold> hold = new AtomicReference<>();
   private final ClusterProbeTurns probeTurns = new ClusterProbeTurns(System::nanoTime);
@@ -52,8 +54,9 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   private final AtomicBoolean timedOut = new AtomicBoolean();
 
   ClusterDeliveryGate(
-      DurableMarks marks, DeliveryTimes times, Duration takeoverAfter, Runnable opened) {
+      DurableMarks marks, DeliveryTimes times, ClockCalibration clock, Duration takeoverAfter, Runnable opened) {
     this.times = times;
+    this.clock = clock;
     this.marks = marks;
     this.leaseNanos = takeoverAfter.toNanos();
     this.opened = opened;
@@ -105,6 +108,12 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   @Override
   public long arrivalOf(Hook hook) {
     return times.arrival(hook.at(), hook.content().arrivedAt());
+  }
+
+  @Override
+  public long lateUntil(Hook hook) {
+    long arrived = hook.content().arrivedAt();
+    return clock.wasRepeated(arrived) ? arrived : hook.at() - times.lead();
   }
 
   public Set<String> leases() {

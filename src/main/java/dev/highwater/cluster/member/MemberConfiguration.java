@@ -27,11 +27,12 @@ class MemberConfiguration {
   ClusterDeliveryGate deliveryGate(
       DurableMarks marks,
       DeliveryTimes times,
+      ClockCalibration clock,
       ClusterProperties properties,
       ObjectProvider<Dispatcher> dispatcher) {
     // Resolved lazily, because the dispatcher depends on the gate.
     return new ClusterDeliveryGate(
-        marks, times, properties.takeoverAfter(), () -> dispatcher.getObject().gateOpened());
+        marks, times, clock, properties.takeoverAfter(), () -> dispatcher.getObject().gateOpened());
   }
 
   @Bean

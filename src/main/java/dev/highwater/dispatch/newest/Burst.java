@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sink the instance under whose settings it ended
  * @param endedAt on the writer's clock
+ * @param isRequested whether an operator ended it, so that its hooks skip their delay too
  * @param lastSeq the last delivery that belongs to it
  * @param highest the best of the parked hooks that have a version
  * @param lastVersionless the last of the others
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Burst(
     SinkInstance sink,
     long endedAt,
+    boolean isRequested,
     long lastSeq,
     @Nullable Candidate highest,
     @Nullable Candidate lastVersionless,
@@ -33,6 +35,21 @@ public record Burst(
    * A parked hook that may supersede others.
    *
    * @param version null if it is unreadable, or the sink has no such rule
+   * @param lateUntil see {@link dev.highwater.dispatch.DeliveryGate#lateUntil}
    */
-  public record Candidate(long seq, HookId id, @Nullable StateVersion version) {}
+  public record Candidate(long seq, HookId id, @Nullable StateVersion version, long lateUntil) {
+
+    /** Members' clocks differ, so hooks that are closer than this count in their stored order. */
+    private static final long MIN_GAP_MILLIS = 10;
+
+    /** Whether the other hook arrived after this one had, but before this one was stored. */
+    boolean wasOvertakenBy(HookId other) {
+      return other.unixMillis() - id.unixMillis() >= MIN_GAP_MILLIS && other.unixMillis() <= lateUntil;
+    }
+
+    /** Whether a hook that was stored before that time can have overtaken this one. */
+    boolean mayBeOvertakenBefore(long time) {
+      return time - id.unixMillis() >= MIN_GAP_MILLIS;
+    }
+  }
 }

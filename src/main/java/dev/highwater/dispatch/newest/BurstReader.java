@@ -1,5 +1,6 @@
 package dev.highwater.dispatch.newest;
 
+import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.ordering.OrderBlockedDelivery;
 import dev.highwater.dispatch.ordering.OrderRowReader;
@@ -20,7 +21,6 @@ import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the hooks that are parked behind the head of a key. Used by the dispatch thread. */
@@ -36,12 +36,12 @@ final class BurstReader {
 
   private final Store store;
   private final OrderRowReader orderReader;
-  private final ToLongFunction<Hook> arrival;
+  private final DeliveryGateEnforcer gate;
 
-  BurstReader(Store store, OrderRowReader orderReader, ToLongFunction<Hook> arrival) {
+  BurstReader(Store store, OrderRowReader orderReader, DeliveryGateEnforcer gate) {
     this.store = store;
     this.orderReader = orderReader;
-    this.arrival = arrival;
+    this.gate = gate;
   }
 
   /** Returns when the first or the last parked candidate arrived. */
@@ -51,7 +51,7 @@ final class BurstReader {
         lane.keyOrder().parked(lane, key, orderReader, from, MAX_PASSED_OVER)) {
       Hook hook = candidate(lane, sink, row.seq());
       if (hook != null) {
-        return OptionalLong.of(arrival.applyAsLong(hook));
+        return OptionalLong.of(gate.arrivalOf(hook));
       }
     }
     return OptionalLong.empty();
@@ -62,13 +62,15 @@ final class BurstReader {
    * the last arrival without a version.
    *
    * @param kind the head's version, if it has one
+   * @param isRequested whether an operator has ended the burst
    */
   Burst close(
-      DueDelivery head, SinkInstance sink, OrderKey key, @Nullable StateVersion kind, long now)
+      DueDelivery head, SinkInstance sink, OrderKey key, @Nullable StateVersion kind, long now, boolean isRequested)
       throws StoreException {
     // With a delay the last hooks belong to a later burst, and there may be any number of them.
     Direction from = sink.newest().delay() == 0 ? Direction.BACKWARD : Direction.FORWARD;
-    return read(head, key, kind, new Burst(sink, now, head.seq(), null, null, true), from);
+    long endedAt = isRequested ? now + sink.newest().delay() : now;
+    return read(head, key, kind, new Burst(sink, endedAt, isRequested, head.seq(), null, null, true), from);
   }
 
   /**
@@ -101,7 +103,7 @@ final class BurstReader {
       Hook hook = candidate(lane, sink, row.seq());
       if (hook != null
           && from == Direction.FORWARD
-          && arrival.applyAsLong(hook) + sink.newest().delay() > burst.endedAt()) {
+          && gate.arrivalOf(hook) + sink.newest().delay() > burst.endedAt()) {
         hasUnread = false;
         break;
       }
@@ -113,20 +115,20 @@ final class BurstReader {
       } else if (next != null) {
         best = newerOf(next, best);
       }
-      if (versionless != null && rule == null && from == Direction.BACKWARD) {
+      if (rule == null && from == Direction.BACKWARD && next != null && versionless != null && !versionless.mayBeOvertakenBefore(next.lateUntil())) {
         hasUnread = false;
         break;
       }
     }
-    return new Burst(sink, burst.endedAt(), lastSeq, best, versionless, hasUnread);
+    return new Burst(sink, burst.endedAt(), burst.isRequested(), lastSeq, best, versionless, hasUnread);
   }
 
   /** Returns null if the hook's version is of another kind. */
-  private static Burst.@Nullable Candidate comparable(
+  private Burst.@Nullable Candidate comparable(
       long seq, Hook hook, @Nullable VersionRule rule, @Nullable StateVersion kind) {
     StateVersion version = rule == null ? null : rule.of(hook.content());
     return version == null || kind == null || kind.isTime() == version.isTime()
-        ? new Burst.Candidate(seq, hook.content().id(), version)
+        ? new Burst.Candidate(seq, hook.content().id(), version, gate.lateUntil(hook))
         : null;
   }
 
@@ -135,19 +137,21 @@ final class BurstReader {
   }
 
   private static boolean isNewer(Burst.Candidate one, Burst.Candidate other) {
+    boolean isLater =
+        one.seq() > other.seq() ? !one.wasOvertakenBy(other.id()) : other.wasOvertakenBy(one.id());
     StateVersion version = one.version();
     StateVersion others = other.version();
     if (version == null || others == null) {
-      return one.seq() > other.seq();
+      return isLater;
     }
-    return one.seq() > other.seq() ? version.isAtLeast(others) : others.isOlderThan(version);
+    return isLater ? version.isAtLeast(others) : others.isOlderThan(version);
   }
 
   /** Returns the hook unless it is gone, replayed, forged, or would not be sent to the sink. */
   private @Nullable Hook candidate(DeliveryLane lane, SinkInstance sink, long seq)
       throws StoreException {
     Delivery delivery = pending(store, lane, seq);
-    if (delivery == null || delivery.isRepeat()) {
+    if (delivery == null || delivery.isReplay()) {
       return null;
     }
     try (var handle = store.acquire()) {

@@ -49,7 +49,7 @@ public final class FailingHeadWaker {
     }
     try {
       Delivery head = BurstReader.pending(store, lane, seq);
-      if (head != null && head.isFailing() && !head.isRepeat()) {
+      if (head != null && head.isFailing() && !head.isReplay()) {
         move(lane, head, wakeTime(lane.newest(), head.retryState(), parked.at()));
       }
     } catch (StoreException _) {

@@ -1,5 +1,7 @@
 package dev.highwater.dispatch.newest;
 
+import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
+import java.math.BigDecimal;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.ordering.OrderRowReader;
 import dev.highwater.dispatch.ordering.OrderRule;
@@ -20,7 +22,6 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
 import dev.highwater.store.codec.RememberedVersion;
 import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,18 +44,13 @@ public final class NewestJudge {
   private static final long UNREADABLE_WAIT_MILLIS = 5_000;
 
   private final Store store;
-  private final ToLongFunction<Hook> arrival;
+  private final DeliveryGateEnforcer gate;
   private final BurstReader bursts;
 
-  /**
-   * Creates a judge.
-   *
-   * @param arrival gives the time on the writer's clock from which a hook's waits count
-   */
-  public NewestJudge(Store store, OrderRowReader orderReader, ToLongFunction<Hook> arrival) {
+  public NewestJudge(Store store, OrderRowReader orderReader, DeliveryGateEnforcer gate) {
     this.store = store;
-    this.arrival = arrival;
-    this.bursts = new BurstReader(store, orderReader, arrival);
+    this.gate = gate;
+    this.bursts = new BurstReader(store, orderReader, gate);
   }
 
   /**
@@ -83,28 +79,49 @@ public final class NewestJudge {
     Delivery delivery = loaded.delivery();
     OrderKey key = row.orderKey();
     VersionRule rule = policy.version();
-    StateVersion version = null;
+    StateVersion version = key == null || rule == null ? null : versionOf(row.lane(), rule, hook);
+    StateVersion own = rule == null && policy.debounces() ? arrivalAsVersion(hook) : version;
     row.versionRaise(null);
-    if (key != null && rule != null) {
-      version = versionOf(row.lane(), rule, hook);
-      RememberedVersion newer =
-          version == null ? null : compare(row, key, rule, version, hook, now);
-      if (newer != null && !delivery.isRepeat() && maySkip(sink, hook)) {
-        return superseded(hook, DeliveryNote.Rule.VERSION, newer.hook());
-      }
-    }
-    if (delivery.isRepeat()) {
+    RememberedVersion known =
+        key == null || own == null ? null : compare(row, key, policy, own, hook, now);
+    if (delivery.isReplay()) {
       return null;
     }
-    DeliveryStateChange debounced =
-        key != null && policy.debounces() ? debounce(row, sink, key, loaded, version, now) : null;
-    if (debounced != null) {
-      return debounced;
+    if (known != null && version != null && version.isOlderThan(known.version()) && maySkip(sink, hook)) {
+      return superseded(hook, DeliveryNote.Rule.VERSION, known.hook());
     }
-    long until = arrival.applyAsLong(hook) + policy.delay();
-    return policy.delay() > 0 && until > now && delivery.lastAttemptAt() == 0
+    boolean isRequested = isRequested(delivery);
+    if (key != null && policy.debounces()) {
+      DeliveryStateChange debounced = debounce(row, sink, key, loaded, version, now);
+      if (debounced != null) {
+        return debounced;
+      }
+      if (known != null && wasOvertaken(hook, version, known) && maySkip(sink, hook)) {
+        return superseded(hook, DeliveryNote.Rule.DEBOUNCE, known.hook());
+      }
+      Burst burst = row.lane().keyOrder().burst(key);
+      isRequested |= burst != null && burst.isRequested() && row.seq() <= burst.lastSeq();
+    }
+    long until = gate.arrivalOf(hook) + policy.delay();
+    return policy.delay() > 0 && until > now && delivery.lastAttemptAt() == 0 && !isRequested
         ? new DeliveryStateChange.Waiting(until, DeliveryNote.Rule.DELAY)
         : null;
+  }
+
+  /** An operator's retry ends the waits of a delivery, but a newer hook may still replace it. */
+  private static boolean isRequested(Delivery delivery) {
+    return delivery.isRepeat() && delivery.lastAttemptAt() == 0;
+  }
+
+  private static StateVersion arrivalAsVersion(Hook hook) {
+    return new StateVersion(true, BigDecimal.valueOf(hook.content().arrivedAt(), 3));
+  }
+
+  /** Whether the consumer has a hook that arrived later, and whose version is as high. */
+  private boolean wasOvertaken(Hook hook, @Nullable StateVersion version, RememberedVersion known) {
+    return (version == null || known.version().isAtLeast(version))
+        && new Burst.Candidate(hook.seq(), hook.content().id(), version, gate.lateUntil(hook))
+            .wasOvertakenBy(known.hook());
   }
 
   private static @Nullable StateVersion versionOf(DeliveryLane lane, VersionRule rule, Hook hook) {
@@ -120,9 +137,9 @@ public final class NewestJudge {
     return version;
   }
 
-  /** Returns the remembered version if it is newer. Otherwise notes what a success would raise. */
+  /** Returns the remembered version if one applies, and notes what a success would raise. */
   private @Nullable RememberedVersion compare(
-      DueDelivery row, OrderKey key, VersionRule rule, StateVersion version, Hook hook, long now)
+      DueDelivery row, OrderKey key, NewestPolicy policy, StateVersion version, Hook hook, long now)
       throws StoreException {
     int sinkId = row.lane().id();
     RememberedVersion known = row.lane().keyOrder().unwrittenVersion(key);
@@ -131,16 +148,13 @@ public final class NewestJudge {
         known = VersionRows.read(handle, RememberedVersion.rowKey(sinkId, key));
       }
     }
-    if (known != null && known.appliesTo(rule.id(), now) && version.isOlderThan(known.version())) {
-      return known;
-    }
     long expiresAt = now + RememberedVersion.LIFETIME.toMillis();
     var next =
-        new RememberedVersion(sinkId, key, rule.id(), version, hook.content().id(), expiresAt);
+        new RememberedVersion(sinkId, key, policy.ruleId(), version, hook.content().id(), expiresAt);
     if (hook.content().verification() != VerificationStatus.FAILED && next.replaces(known, now)) {
       row.versionRaise(new VersionRaise(next, known));
     }
-    return null;
+    return known != null && known.appliesTo(policy.ruleId(), now) ? known : null;
   }
 
   private @Nullable DeliveryStateChange debounce(
@@ -152,7 +166,10 @@ public final class NewestJudge {
       long now)
       throws StoreException {
     Burst burst = row.lane().keyOrder().burst(key);
-    if (burst == null || burst.sink() != sink || row.seq() > burst.lastSeq()) {
+    boolean isRequested = isRequested(loaded.delivery());
+    if (isRequested) {
+      burst = null;
+    } else if (burst == null || burst.sink() != sink || row.seq() > burst.lastSeq()) {
       DeliveryStateChange wait = awaitEnd(row, sink, key, loaded, now);
       if (wait != null) {
         // The breaker would choose a failing head again at once, and its own wait is long over.
@@ -161,7 +178,8 @@ public final class NewestJudge {
       burst = null;
     }
     if (burst == null || hasLostItsNewest(row, burst.newestFor(version))) {
-      burst = bursts.close(row, sink, key, version, now);
+      isRequested |= burst != null && burst.isRequested();
+      burst = bursts.close(row, sink, key, version, now, isRequested);
       row.lane().keyOrder().burstEnded(key, burst);
     }
     Burst.Candidate newer = newerThan(row, version, burst);
@@ -236,7 +254,7 @@ public final class NewestJudge {
       long until = sink.newest().endOfBurst(first, last.getAsLong());
       return until > now ? new DeliveryStateChange.Postponed(until) : null;
     }
-    long first = arrival.applyAsLong(loaded.hook());
+    long first = gate.arrivalOf(loaded.hook());
     long until = sink.newest().endOfBurst(first, last.orElse(first));
     // Going to the end of the lane once lets the backlog of its key be parked first.
     boolean mayMissBacklog =

@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
  * A sink's {@code delay}, {@code debounce} and {@code version}. Times are milliseconds.
  *
  * @param quiet 0 without {@code debounce}
+ * @param ruleId identifies what the remembered versions mean. Without {@code version}, a debounced
+ *     sink remembers times of arrival in their place
  */
-public record NewestPolicy(long delay, long quiet, long atMost, @Nullable VersionRule version) {
+public record NewestPolicy(long delay, long quiet, long atMost, @Nullable VersionRule version, long ruleId) {
 
-  public static final NewestPolicy NONE = new NewestPolicy(0, 0, 0, null);
+  public static final NewestPolicy NONE = new NewestPolicy(0, 0, 0, null, 0);
 
   /**
    * Reads the settings.
@@ -21,13 +23,17 @@ public record NewestPolicy(long delay, long quiet, long atMost, @Nullable Versio
    */
   public static NewestPolicy of(CommonSinkSettings settings, OrderRule order) {
     DebounceSettings debounce = settings.debounce();
+    OrderRule.Keyed keyed = order instanceof OrderRule.Keyed rule ? rule : null;
+    VersionRule version =
+        settings.version() == null || keyed == null
+            ? null
+            : VersionRule.parse(settings.version(), keyed);
     return new NewestPolicy(
         settings.delay() == null ? 0 : settings.delay().toMillis(),
         debounce == null ? 0 : debounce.quiet().toMillis(),
         debounce == null ? 0 : debounce.effectiveAtMost().toMillis(),
-        settings.version() != null && order instanceof OrderRule.Keyed keyed
-            ? VersionRule.parse(settings.version(), keyed)
-            : null);
+        version,
+        version != null ? version.id() : keyed == null ? 0 : keyed.id());
   }
 
   public boolean isUnused() {
@@ -36,6 +42,10 @@ public record NewestPolicy(long delay, long quiet, long atMost, @Nullable Versio
 
   public boolean debounces() {
     return quiet > 0;
+  }
+
+  public boolean remembersVersions() {
+    return debounces() || version != null;
   }
 
   /** The longest that a delivery waits on purpose. */

@@ -27,7 +27,7 @@ public final class OrderRowReader {
   }
 
   /** Returns the key's head row, or null if it has none. A corrupt row yields head 0. */
-  @Nullable OrderHeadValue head(DeliveryLane lane, OrderKey key) throws StoreException {
+  public @Nullable OrderHeadValue head(DeliveryLane lane, OrderKey key) throws StoreException {
     try (var handle = store.acquire()) {
       byte[] value = handle.get(RowKind.ORDER, OrderingKeyCodec.orderHead(lane.id(), key));
       return value == null ? null : decodeHead(lane, value);

@@ -1,5 +1,6 @@
 package dev.highwater.dispatch.priority;
 
+import dev.highwater.store.codec.OrderHeadValue;
 import dev.highwater.dispatch.DeliveryRequest;
 import dev.highwater.dispatch.DeliveryRequest.Result;
 import dev.highwater.dispatch.SinkInstance;
@@ -158,6 +159,11 @@ final class RequestHandler {
     if (found == null) {
       return isRepairing ? new Step.Defer() : new Step.Answer(Result.UNAVAILABLE);
     }
+    OrderKey key = found.parkedUnder();
+    // A replay comes to the head by itself.
+    if (isRetry && key != null && sink.newest().debounces() && request.replay() == null) {
+      return endBurst(lane, key, request, now);
+    }
     Step refusal = isRetry ? refuseRetry(lane, sink, found, now) : null;
     DueDelivery row = refusal == null ? found.row().claim(lane) : null;
     if (row == null) {
@@ -165,6 +171,22 @@ final class RequestHandler {
     }
     row.erasureCount(erasures);
     return new Step.Write(isRetry ? retry(row, delivery, request, now) : giveUp(row, found, now));
+  }
+
+  /** Retries the head of a debounced key, which then gives way to the key's newest hook. */
+  private Step endBurst(DeliveryLane lane, OrderKey key, DeliveryRequest request, long now)
+      throws StoreException {
+    OrderHeadValue stored = orderReader.head(lane, key);
+    Delivery head = stored == null ? null : reader.delivery(lane, stored.head());
+    if (head == null || head.seq() == request.seq()) {
+      return new Step.Defer();
+    }
+    DueDelivery held = lane.held(head.seq());
+    if (head.isReplay() || (held != null && held.isRunning())) {
+      return new Step.Answer(Result.BEHIND);
+    }
+    return decide(
+        lane, new DeliveryRequest(request.action(), request.sinkId(), head.seq(), null), now);
   }
 
   private @Nullable Location locate(

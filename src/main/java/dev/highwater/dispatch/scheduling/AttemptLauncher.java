@@ -83,7 +83,7 @@ final class AttemptLauncher {
     this.scans = scans;
     this.loader = loader;
     this.orderReader = new OrderRowReader(store);
-    this.newest = new NewestJudge(store, orderReader, gate::arrivalOf);
+    this.newest = new NewestJudge(store, orderReader, gate);
     this.failingHeads = new FailingHeadWaker(store, outcomes);
     this.attempts = attempts;
     this.offers = offers;

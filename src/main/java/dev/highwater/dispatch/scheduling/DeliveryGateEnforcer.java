@@ -34,12 +34,16 @@ public final class DeliveryGateEnforcer {
     return gate.probeTurns();
   }
 
-  long arrivalOf(Hook hook) {
+  public long arrivalOf(Hook hook) {
     return gate.arrivalOf(hook);
   }
 
+  public long lateUntil(Hook hook) {
+    return gate.lateUntil(hook);
+  }
+
   private long heldUpToSeq(DeliveryLane lane) {
-    if (lane.newest().version() != null && !gate.hasVersions(lane.source(), lane.name())) {
+    if (lane.newest().remembersVersions() && !gate.hasVersions(lane.source(), lane.name())) {
       return Long.MAX_VALUE;
     }
     long seq = gate.heldUpToSeq();

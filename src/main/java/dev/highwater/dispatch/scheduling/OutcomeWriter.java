@@ -252,9 +252,8 @@ public final class OutcomeWriter {
         case DeliveryStateChange.Held s -> {}
         case DeliveryStateChange.Parked s -> {}
         case DeliveryStateChange.Requeued s -> {}
-        case DeliveryStateChange.Waiting _,
-            DeliveryStateChange.WaitingInPlace _,
-            DeliveryStateChange.Superseded _ -> {}
+        case DeliveryStateChange.Superseded s -> counters.delivered(replay);
+        case DeliveryStateChange.Waiting _, DeliveryStateChange.WaitingInPlace _ -> {}
         case DeliveryStateChange.Sorted s -> {}
       }
     }

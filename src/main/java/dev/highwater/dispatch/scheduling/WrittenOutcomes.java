@@ -26,7 +26,11 @@ final class WrittenOutcomes {
       count(lane, row, settled.result());
     }
     if (settled.step() != null) {
-      promoteNext(lane, settled.step());
+      // An operator's retry passes to the hook that takes this one's place.
+      boolean isRequested =
+          row.reason() == AttemptReason.REQUESTED
+              && settled.result() instanceof DeliveryStateChange.Superseded;
+      promoteNext(lane, settled.step(), isRequested ? AttemptReason.REQUESTED : AttemptReason.DUE);
     }
   }
 
@@ -106,14 +110,14 @@ final class WrittenOutcomes {
   }
 
   /** Hands a key's new head straight to the lane, which avoids rescanning from its position. */
-  private static void promoteNext(DeliveryLane lane, OrderingRowUpdate step) {
+  private static void promoteNext(DeliveryLane lane, OrderingRowUpdate step, AttemptReason reason) {
     OrderBlockedDelivery next = lane.keyOrder().written(step);
     OrderBlockedDelivery due = step.due();
     if (next != null) {
       var row = new DueDelivery(lane, next.at(), next.seq(), next.length());
       row.orderKey(step.key());
       row.wasParkedFor(lane.newest().longestWait());
-      lane.addFirst(row, AttemptReason.DUE);
+      lane.addFirst(row, reason);
     } else if (due != null) {
       lane.lowerFloor(due.at());
     }

@@ -1,0 +1,19 @@
+package dev.highwater.dispatch;
+
+import dev.highwater.hook.Hook;
+import dev.highwater.queue.ClockHistory;
+import java.util.function.Supplier;
+
+/** The gate of a single node, which holds nothing back. */
+public record LocalDeliveryGate(Supplier<ClockHistory> history) implements DeliveryGate {
+
+  /** Above the steps of the wall clock that its history leaves out. */
+  private static final long MIN_LATE_MILLIS = 2_000;
+
+  @Override
+  public long lateUntil(Hook hook) {
+    long arrived = hook.content().arrivedAt();
+    long stored = history.get().timeOf(hook.at());
+    return stored - arrived > MIN_LATE_MILLIS ? stored : arrived;
+  }
+}
