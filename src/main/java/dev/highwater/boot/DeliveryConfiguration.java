@@ -24,7 +24,6 @@ import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.admission.BacklogLimit;
 import dev.highwater.queue.admission.DrainGate;
-import dev.highwater.queue.admission.MultiTenantFlag;
 import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.queue.rows.ConfiguredSinks;
 import dev.highwater.queue.rows.SinkIds;
@@ -190,13 +189,12 @@ class DeliveryConfiguration {
       EgressPolicySelector egress,
       ClaimUrlFactory claims,
       ClusterClock clock,
-      MultiTenantFlag tenancy,
       ObjectProvider<AttemptObserver> observer,
       ObjectProvider<OpenTelemetryIntakeTracer> traces,
       FatalErrorHandler fatalErrors) {
     OpenTelemetryIntakeTracer collected = traces.getIfAvailable();
     long heap = Runtime.getRuntime().maxMemory();
-    var inflated = new BodyMemoryBudget(heap / 8, tenancy);
+    var inflated = new BodyMemoryBudget(heap / 8);
     return new Dispatcher(
         properties.cappedToHeap(heap),
         store,

@@ -1,8 +1,8 @@
 package dev.highwater.boot;
 
-import dev.highwater.dispatch.LocalDeliveryGate;
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.LocalDeliveryGate;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkPauseService;
 import dev.highwater.hook.ClusterClock;

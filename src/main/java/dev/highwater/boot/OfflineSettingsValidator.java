@@ -161,7 +161,7 @@ public final class OfflineSettingsValidator implements AutoCloseable {
     List<Source> all =
         DeliveryConfiguration.readSources(settings, settings, calls, new WatchedFiles()).all();
     boolean hasClaims = bind(binder, ClaimCheckProperties.class).externalUrl() != null;
-    var inflated = new BodyMemoryBudget(ANY_HEAP / 8, () -> false);
+    var inflated = new BodyMemoryBudget(ANY_HEAP / 8);
     List<SinkFactory> factories =
         transports.getBeansOfType(SinkFactory.class).values().stream()
             .map(factory -> new InflatingSinkFactory(factory, inflated))

@@ -15,8 +15,8 @@ public record DeliveryRequest(Action action, int sinkId, long seq, @Nullable Hoo
   public enum Action {
     /**
      * Restarts its attempts and makes the first now, even behind an open breaker. It keeps its
-     * place in its order key, and obeys a pause and a rate limit. On a debounced key, it ends
-     * the burst, whose newest hook is then attempted.
+     * place in its order key, and obeys a pause and a rate limit. On a debounced key, it ends the
+     * burst, whose newest hook is then attempted.
      */
     RETRY,
     /** Makes it a dead letter, which frees its order key. */

@@ -26,7 +26,7 @@ final class SinkInstanceFactory {
   private final EnvelopeSource envelopes;
   private final Map<String, SinkFactory> factories = new TreeMap<>();
   private final BodyMemoryBudget transformedBodies =
-      new BodyMemoryBudget(Runtime.getRuntime().maxMemory() / 8, () -> true);
+      new BodyMemoryBudget(Runtime.getRuntime().maxMemory() / 8);
 
   /**
    * Indexes the factories by type.

@@ -3,6 +3,7 @@ package dev.highwater.dispatch;
 import dev.highwater.hook.SourceRef;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public final class SinkStats {
   private final AtomicLong deadLetters = new AtomicLong();
   private final AtomicLong deadLetterBytes = new AtomicLong();
   private final PullStats pull = new PullStats();
+  private final AtomicInteger crowdedOutAttempts = new AtomicInteger();
+  private volatile boolean crowdedOut;
   private volatile int inFlight;
   private volatile int concurrencyLimit;
   private volatile long oldestDue = NONE;
@@ -83,6 +86,21 @@ public final class SinkStats {
   /** Running attempts, which for a pull sink are its leases. */
   public int inFlight() {
     return inFlight;
+  }
+
+  /** Whether deliveries wait for memory that the bodies of other sinks hold. */
+  public boolean lacksMemory() {
+    return crowdedOut || crowdedOutAttempts.get() > 0;
+  }
+
+  /** Records whether the next attempt cannot start for that reason. */
+  public void lacksMemory(boolean value) {
+    crowdedOut = value;
+  }
+
+  /** Counts the attempts that have started, and wait for that reason. */
+  public AtomicInteger crowdedOutAttempts() {
+    return crowdedOutAttempts;
   }
 
   /** How many attempts this node may currently run. */

@@ -168,18 +168,25 @@ public record HeldSinkDetector(
 
   private static Trouble behind(SinkStats sink, Instant due) {
     SinkStats.Failure failure = sink.isFailing() ? sink.lastFailure() : null;
+    String cause = "The consumer's speed, the sink's limits or its ordering hold them back.";
+    String remedy =
+        "Let it catch up, speed up the consumer, or raise the sink's concurrency or rate limit.";
+    if (failure != null) {
+      cause = "The last attempt failed: " + failure.reason();
+    } else if (sink.lacksMemory()) {
+      cause = "They wait for memory that the large bodies of other sinks hold.";
+      remedy =
+          "Pause the sinks whose consumers hang, shorten their timeout, or raise the heap and"
+              + " highwater.dispatch.max-bytes.";
+    }
     return Trouble.unannounced(
         TroubleKind.LATE_SINK,
         sink.source(),
         sink.sink(),
         Diagnosis.of(
                 "Sink " + nameOf(sink) + " is behind",
-                "Deliveries have been due for over a minute. "
-                    + (failure == null
-                        ? "The consumer's speed, the sink's limits or its ordering hold them back."
-                        : "The last attempt failed: " + failure.reason()),
-                "Let it catch up, speed up the consumer, or raise the sink's concurrency or rate"
-                    + " limit.")
+                "Deliveries have been due for over a minute. " + cause,
+                remedy)
             .withSince(due)
             .withCount(sink.pending())
             .withLink(pageOf(sink)));

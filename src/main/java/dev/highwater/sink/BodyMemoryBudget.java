@@ -1,26 +1,73 @@
 package dev.highwater.sink;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Memory for the bodies that attempts compute. An attempt waits for the sink's, the tenant's and
- * the global budget, in that order, so that stalled sinks cannot take it all. Thread-safe.
+ * Memory for the bodies that attempts compute. Thread-safe.
+ *
+ * <p>A hanging sink keeps its bytes until its timeout, so no body may take what others need. A
+ * sink's first body leaves its own size or an eighth free, which keeps room for smaller ones. With
+ * further bodies, a sink holds at most a third of what stays free, and takes none while another
+ * sink waits with its first. If several tenants have sinks here, the same rules also apply within
+ * each tenant's half of the budget.
  */
 public final class BodyMemoryBudget {
-  private static final int UNIT_BYTES = 1024;
 
-  private final long bytes;
-  private final BooleanSupplier severalTenants;
-  private final Semaphore permits;
+  /** If the attempt's thread binds it, counts the attempts that wait because of other sinks. */
+  public static final ScopedValue<AtomicInteger> CROWDED_OUT = ScopedValue.newInstance();
 
-  /** Keyed by tenant. */
-  private final ConcurrentMap<String, TenantShare> tenantShares = new ConcurrentHashMap<>();
+  private static final int FREE_PER_HELD = 3;
 
-  /** One tenant's share of the budget, and the number of sinks using it. */
-  private record TenantShare(Semaphore permits, int sinks) {}
+  /** This object's lock guards all pools, shares and waiters. */
+  private final Pool total;
+
+  private final Map<String, Pool> tenants = new HashMap<>();
+
+  /** In order of arrival; at most one for each running attempt. */
+  private final Set<Waiter> waiting = new LinkedHashSet<>();
+
+  private static final class Pool {
+    private final long size;
+    private long used;
+    private int sinks;
+
+    Pool(long size) {
+      this.size = size;
+    }
+
+    boolean admits(long held, long length) {
+      long left = size - used - length;
+      return held == 0
+          ? left >= Math.min(length, size / 8)
+          : FREE_PER_HELD * (held + length) <= left;
+    }
+  }
+
+  private static final class Waiter {
+    private final Share share;
+    private final long length;
+    private final AtomicInteger crowdedOut = CROWDED_OUT.orElse(new AtomicInteger());
+    private final CountDownLatch admitted = new CountDownLatch(1);
+    private boolean isCrowdedOut;
+
+    Waiter(Share share, long length) {
+      this.share = share;
+      this.length = length;
+    }
+
+    void crowdedOut(boolean value) {
+      if (value != isCrowdedOut) {
+        isCrowdedOut = value;
+        crowdedOut.addAndGet(value ? 1 : -1);
+      }
+    }
+  }
 
   /** The part of an attempt that holds the body. */
   public interface Sending {
@@ -31,69 +78,112 @@ public final class BodyMemoryBudget {
    * Creates a budget.
    *
    * @param bytes at least 1 MiB
-   * @param severalTenants whether more than one tenant exists; if so, each gets at most half
    */
-  public BodyMemoryBudget(long bytes, BooleanSupplier severalTenants) {
-    this.bytes = bytes;
-    this.severalTenants = severalTenants;
-    this.permits = new Semaphore(unitsOf(bytes), true);
+  public BodyMemoryBudget(long bytes) {
+    this.total = new Pool(bytes);
   }
 
   long bytesPerSink() {
-    return bytes / 4;
+    return total.size / 4;
   }
 
   /** Adds a sink of this tenant. */
-  public Share join(String tenant) {
-    TenantShare share =
-        tenantShares.merge(
-            tenant,
-            new TenantShare(new Semaphore(unitsOf(bytes / 2), true), 1),
-            (known, _) -> new TenantShare(known.permits(), known.sinks() + 1));
-    return new Share(tenant, share.permits());
+  public synchronized Share join(String tenant) {
+    Pool pool = tenants.computeIfAbsent(tenant, _ -> new Pool(total.size / 2));
+    pool.sinks++;
+    return new Share(tenant, pool);
   }
 
-  private static int unitsOf(long bytes) {
-    return (int) Math.min(Integer.MAX_VALUE, (bytes + UNIT_BYTES - 1) / UNIT_BYTES);
+  private synchronized void enqueue(Waiter waiter) {
+    waiting.add(waiter);
+    admit();
+  }
+
+  private synchronized void release(Waiter waiter) {
+    if (waiting.remove(waiter)) {
+      waiter.crowdedOut(false);
+    } else {
+      waiter.share.add(-waiter.length);
+    }
+    admit();
+  }
+
+  /** First bodies go before further ones, which could otherwise starve a large one. */
+  private void admit() {
+    Set<Pool> awaited = new HashSet<>();
+    // A sink's bodies keep their order, or its small ones would starve its large ones.
+    Set<Share> blocked = new HashSet<>();
+    for (boolean first : new boolean[] {true, false}) {
+      for (var waiters = waiting.iterator(); waiters.hasNext(); ) {
+        Waiter waiter = waiters.next();
+        if ((waiter.share.held == 0) != first || blocked.contains(waiter.share)) {
+          continue;
+        }
+        if (admit(waiter, awaited)) {
+          waiters.remove();
+        } else {
+          blocked.add(waiter.share);
+        }
+      }
+    }
+  }
+
+  /** {@code awaited} collects the pools in which a first body has no room. */
+  private boolean admit(Waiter waiter, Set<Pool> awaited) {
+    Share share = waiter.share;
+    Pool own = tenants.size() > 1 ? share.tenantPool : total;
+    for (Pool pool : new Pool[] {own, total}) {
+      if (!pool.admits(share.held, waiter.length) || (share.held > 0 && awaited.contains(pool))) {
+        if (share.held == 0) {
+          awaited.add(pool);
+        }
+        boolean wouldFitAlone = (FREE_PER_HELD + 1) * (share.held + waiter.length) <= own.size;
+        waiter.crowdedOut(share.held == 0 || wouldFitAlone);
+        return false;
+      }
+    }
+    share.add(waiter.length);
+    waiter.crowdedOut(false);
+    waiter.admitted.countDown();
+    return true;
   }
 
   /** One sink's share. */
   public final class Share {
     private final String tenant;
-    private final Semaphore tenantPermits;
-    private final Semaphore sinkPermits = new Semaphore(unitsOf(bytesPerSink()), true);
+    private final Pool tenantPool;
+    private long held;
 
-    private Share(String tenant, Semaphore tenantPermits) {
+    private Share(String tenant, Pool tenantPool) {
       this.tenant = tenant;
-      this.tenantPermits = tenantPermits;
+      this.tenantPool = tenantPool;
     }
 
     /** Waits for the memory and holds it while sending. A body over the share is sent alone. */
     public DeliveryOutcome holding(long length, Sending sending) throws InterruptedException {
-      int units = unitsOf(Math.min(length, bytesPerSink()));
-      int tenantUnits = severalTenants.getAsBoolean() ? units : 0;
-      return with(
-          sinkPermits,
-          units,
-          () -> with(tenantPermits, tenantUnits, () -> with(permits, units, sending)));
-    }
-
-    private static DeliveryOutcome with(Semaphore permits, int units, Sending sending)
-        throws InterruptedException {
-      permits.acquire(units);
+      var waiter = new Waiter(this, Math.clamp(length, 1, bytesPerSink()));
+      enqueue(waiter);
       try {
+        waiter.admitted.await();
         return sending.run();
       } finally {
-        permits.release(units);
+        release(waiter);
       }
+    }
+
+    private void add(long length) {
+      held += length;
+      tenantPool.used += length;
+      total.used += length;
     }
 
     /** Called once, when the sink closes. */
     public void leave() {
-      tenantShares.computeIfPresent(
-          tenant,
-          (_, share) ->
-              share.sinks() == 1 ? null : new TenantShare(share.permits(), share.sinks() - 1));
+      synchronized (BodyMemoryBudget.this) {
+        if (--tenantPool.sinks == 0) {
+          tenants.remove(tenant);
+        }
+      }
     }
   }
 }

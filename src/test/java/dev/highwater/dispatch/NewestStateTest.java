@@ -5,15 +5,15 @@ import static dev.highwater.dispatch.DispatchRig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.highwater.queue.ClockHistory;
-import dev.highwater.store.codec.TimeValue;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.queue.ClockHistory;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.RememberedVersion;
+import dev.highwater.store.codec.TimeValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -166,7 +166,10 @@ class NewestStateTest extends KeyedOrderFixture {
   /** Stores a hook of key a whose id is that many seconds after the rig's start. */
   private void sendDated(int second) {
     rig.acceptBody(
-        SHOP, VerificationStatus.VERIFIED, "{\"k\":\"a\",\"v\":1}", DispatchRig.WALL + 1_000L * second);
+        SHOP,
+        VerificationStatus.VERIFIED,
+        "{\"k\":\"a\",\"v\":1}",
+        DispatchRig.WALL + 1_000L * second);
   }
 
   /** Starts ten seconds on, so that hooks dated before then are stored late. */

@@ -53,7 +53,7 @@ final class SigningRig implements AutoCloseable {
     consumer.createContext("/", this::record);
     consumer.start();
     var http = new HttpSinkFactory(() -> Instant.ofEpochMilli(now), "test", EgressPolicy.ANY);
-    var inflating = new InflatingSinkFactory(http, new BodyMemoryBudget(1 << 20, () -> true));
+    var inflating = new InflatingSinkFactory(http, new BodyMemoryBudget(1 << 20));
     factory =
         new SinkInstanceFactory(
             DataSize.ofMegabytes(128),

@@ -60,8 +60,7 @@ class SinkExpressionsTest {
         };
     var wrapped =
         new ClaimCheckSinkFactory(
-            new InflatingSinkFactory(factory, new BodyMemoryBudget(1 << 20, () -> true)),
-            _ -> "claim-url");
+            new InflatingSinkFactory(factory, new BodyMemoryBudget(1 << 20)), _ -> "claim-url");
     return new SinkInstanceFactory(
             DataSize.ofMegabytes(128), List.of(wrapped), id -> envelopes.load(id))
         .prepare(

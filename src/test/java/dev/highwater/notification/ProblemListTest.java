@@ -161,6 +161,9 @@ class ProblemListTest {
         .extracting(Problem::kind, Problem::since, Problem::count)
         .containsExactly(tuple("behind", Instant.EPOCH, 7L));
 
+    sink.crowdedOutAttempts().incrementAndGet();
+    assertThat(after(SECOND, node).getFirst().cause()).contains("bodies of other sinks");
+
     sink.readFailure("checksum mismatch");
     assertThat(after(SECOND, node))
         .singleElement()

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class InflatingSinkFactoryTest {
 
   private final List<DeliveryAttempt> delivered = new CopyOnWriteArrayList<>();
   private final CountDownLatch hanging = new CountDownLatch(1);
-  private final BodyMemoryBudget budget = new BodyMemoryBudget(4 * MIB, () -> true);
+  private final BodyMemoryBudget budget = new BodyMemoryBudget(4 * MIB);
 
   /** Records attempts. A sink whose name starts with {@code hangs} then blocks. */
   private final class RecordingSinkFactory implements SinkFactory {
@@ -156,19 +157,46 @@ class InflatingSinkFactoryTest {
   }
 
   @Test
+  void manyStalledSinksLeaveMemoryForSmallerBodies() throws Exception {
+    Map<String, String> settings = Map.of("inflate-max", "1MB");
+    List<Thread> attempts = new ArrayList<>();
+    var crowdedOut = new AtomicInteger();
+    var counting = ScopedValue.where(BodyMemoryBudget.CROWDED_OUT, crowdedOut);
+    for (int i = 0; i < 24; i++) {
+      Sink hangs = sink("hangs" + i, settings);
+      DeliveryAttempt attempt = compressed(i, new byte[MIB / 2]);
+      attempts.add(Thread.startVirtualThread(() -> counting.run(() -> deliver(hangs, attempt))));
+    }
+    await().until(() -> delivered.size() == 7 && crowdedOut.get() == 17);
+    Sink healthy = sink("well", settings);
+
+    assertThat(
+            CompletableFuture.supplyAsync(
+                () -> deliver(healthy, compressed(99, new byte[MIB / 4]))))
+        .succeedsWithin(Duration.ofSeconds(20));
+
+    hanging.countDown();
+    for (Thread attempt : attempts) {
+      attempt.join();
+    }
+    assertThat(delivered).hasSize(25);
+    assertThat(crowdedOut).hasValue(0);
+  }
+
+  @Test
   void stalledTenantLeavesMemoryForOtherTenants() throws Exception {
     Map<String, String> settings = Map.of("inflate-max", "1MB");
+    Sink healthy = sink("other", "well", settings);
     List<Thread> attempts = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       Sink hangs = sink("hangs" + i, settings);
       DeliveryAttempt attempt = compressed(i, new byte[MIB]);
       attempts.add(Thread.startVirtualThread(() -> deliver(hangs, attempt)));
     }
-    await().until(() -> delivered.size() == 2);
-    Sink healthy = sink("other", "well", settings);
+    await().until(() -> delivered.size() == 1);
     assertThat(CompletableFuture.supplyAsync(() -> deliver(healthy, compressed(9, new byte[MIB]))))
         .succeedsWithin(Duration.ofSeconds(20));
-    assertThat(delivered).as("the others wait for the first two").hasSize(3);
+    assertThat(delivered).as("the others wait for the first").hasSize(2);
     hanging.countDown();
     for (Thread attempt : attempts) {
       attempt.join();

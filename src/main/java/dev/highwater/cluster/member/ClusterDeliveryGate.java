@@ -54,7 +54,11 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   private final AtomicBoolean timedOut = new AtomicBoolean();
 
   ClusterDeliveryGate(
-      DurableMarks marks, DeliveryTimes times, ClockCalibration clock, Duration takeoverAfter, Runnable opened) {
+      DurableMarks marks,
+      DeliveryTimes times,
+      ClockCalibration clock,
+      Duration takeoverAfter,
+      Runnable opened) {
     this.times = times;
     this.clock = clock;
     this.marks = marks;

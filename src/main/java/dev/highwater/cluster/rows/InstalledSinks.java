@@ -19,7 +19,9 @@ public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archiv
 
   public boolean isVersioned(String path) {
     return !path.equals(SinkPath.ARCHIVE)
-        && find(path).filter(sink -> sink.common().version() != null || sink.common().debounce() != null).isPresent();
+        && find(path)
+            .filter(sink -> sink.common().version() != null || sink.common().debounce() != null)
+            .isPresent();
   }
 
   public boolean hasArchive() {

@@ -44,7 +44,8 @@ public record Burst(
 
     /** Whether the other hook arrived after this one had, but before this one was stored. */
     boolean wasOvertakenBy(HookId other) {
-      return other.unixMillis() - id.unixMillis() >= MIN_GAP_MILLIS && other.unixMillis() <= lateUntil;
+      return other.unixMillis() - id.unixMillis() >= MIN_GAP_MILLIS
+          && other.unixMillis() <= lateUntil;
     }
 
     /** Whether a hook that was stored before that time can have overtaken this one. */

@@ -1,9 +1,9 @@
 package dev.highwater.dispatch.newest;
 
-import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.ordering.OrderBlockedDelivery;
 import dev.highwater.dispatch.ordering.OrderRowReader;
+import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
 import dev.highwater.dispatch.scheduling.DeliveryLane;
 import dev.highwater.dispatch.scheduling.DueDelivery;
 import dev.highwater.hook.Delivery;
@@ -65,12 +65,18 @@ final class BurstReader {
    * @param isRequested whether an operator has ended the burst
    */
   Burst close(
-      DueDelivery head, SinkInstance sink, OrderKey key, @Nullable StateVersion kind, long now, boolean isRequested)
+      DueDelivery head,
+      SinkInstance sink,
+      OrderKey key,
+      @Nullable StateVersion kind,
+      long now,
+      boolean isRequested)
       throws StoreException {
     // With a delay the last hooks belong to a later burst, and there may be any number of them.
     Direction from = sink.newest().delay() == 0 ? Direction.BACKWARD : Direction.FORWARD;
     long endedAt = isRequested ? now + sink.newest().delay() : now;
-    return read(head, key, kind, new Burst(sink, endedAt, isRequested, head.seq(), null, null, true), from);
+    return read(
+        head, key, kind, new Burst(sink, endedAt, isRequested, head.seq(), null, null, true), from);
   }
 
   /**
@@ -115,12 +121,17 @@ final class BurstReader {
       } else if (next != null) {
         best = newerOf(next, best);
       }
-      if (rule == null && from == Direction.BACKWARD && next != null && versionless != null && !versionless.mayBeOvertakenBefore(next.lateUntil())) {
+      if (rule == null
+          && from == Direction.BACKWARD
+          && next != null
+          && versionless != null
+          && !versionless.mayBeOvertakenBefore(next.lateUntil())) {
         hasUnread = false;
         break;
       }
     }
-    return new Burst(sink, burst.endedAt(), burst.isRequested(), lastSeq, best, versionless, hasUnread);
+    return new Burst(
+        sink, burst.endedAt(), burst.isRequested(), lastSeq, best, versionless, hasUnread);
   }
 
   /** Returns null if the hook's version is of another kind. */

@@ -1,10 +1,9 @@
 package dev.highwater.dispatch.newest;
 
-import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
-import java.math.BigDecimal;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.ordering.OrderRowReader;
 import dev.highwater.dispatch.ordering.OrderRule;
+import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
 import dev.highwater.dispatch.scheduling.DeliveryLane;
 import dev.highwater.dispatch.scheduling.DeliveryStateChange;
 import dev.highwater.dispatch.scheduling.DueDelivery;
@@ -21,6 +20,7 @@ import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
 import dev.highwater.store.codec.RememberedVersion;
+import java.math.BigDecimal;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,7 +87,10 @@ public final class NewestJudge {
     if (delivery.isReplay()) {
       return null;
     }
-    if (known != null && version != null && version.isOlderThan(known.version()) && maySkip(sink, hook)) {
+    if (known != null
+        && version != null
+        && version.isOlderThan(known.version())
+        && maySkip(sink, hook)) {
       return superseded(hook, DeliveryNote.Rule.VERSION, known.hook());
     }
     boolean isRequested = isRequested(delivery);
@@ -150,7 +153,8 @@ public final class NewestJudge {
     }
     long expiresAt = now + RememberedVersion.LIFETIME.toMillis();
     var next =
-        new RememberedVersion(sinkId, key, policy.ruleId(), version, hook.content().id(), expiresAt);
+        new RememberedVersion(
+            sinkId, key, policy.ruleId(), version, hook.content().id(), expiresAt);
     if (hook.content().verification() != VerificationStatus.FAILED && next.replaces(known, now)) {
       row.versionRaise(new VersionRaise(next, known));
     }

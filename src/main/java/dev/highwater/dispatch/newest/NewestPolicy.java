@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param ruleId identifies what the remembered versions mean. Without {@code version}, a debounced
  *     sink remembers times of arrival in their place
  */
-public record NewestPolicy(long delay, long quiet, long atMost, @Nullable VersionRule version, long ruleId) {
+public record NewestPolicy(
+    long delay, long quiet, long atMost, @Nullable VersionRule version, long ruleId) {
 
   public static final NewestPolicy NONE = new NewestPolicy(0, 0, 0, null, 0);
 

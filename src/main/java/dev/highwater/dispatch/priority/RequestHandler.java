@@ -1,6 +1,5 @@
 package dev.highwater.dispatch.priority;
 
-import dev.highwater.store.codec.OrderHeadValue;
 import dev.highwater.dispatch.DeliveryRequest;
 import dev.highwater.dispatch.DeliveryRequest.Result;
 import dev.highwater.dispatch.SinkInstance;
@@ -19,6 +18,7 @@ import dev.highwater.dispatch.scheduling.OutcomeWriter;
 import dev.highwater.hook.DeadLetterCause;
 import dev.highwater.hook.Delivery;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.OrderHeadValue;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

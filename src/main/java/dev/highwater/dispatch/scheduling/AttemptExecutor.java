@@ -5,6 +5,7 @@ import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.hook.AttemptDetail;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import java.time.InstantSource;
@@ -94,7 +95,9 @@ public final class AttemptExecutor {
 
   private static @Nullable DeliveryOutcome deliver(Completion completion, DeliveryAttempt attempt)
       throws InterruptedException {
-    return completion.sinkInstance.sink().deliver(attempt);
+    return ScopedValue.where(
+            BodyMemoryBudget.CROWDED_OUT, completion.row.lane().stats().crowdedOutAttempts())
+        .call(() -> completion.sinkInstance.sink().deliver(attempt));
   }
 
   private void observe(Completion completion, long nanos) {

@@ -41,6 +41,13 @@ final class AttemptMemoryBudget {
 
   /** Whether the lane's next row may start. If it needs the overflow, the lane joins the queue. */
   boolean admits(DeliveryLane lane) {
+    boolean admits = hasRoom(lane);
+    boolean holdsMemory = lane.usage().bytes() > 0 || (overflow != null && overflow.lane() == lane);
+    lane.stats().lacksMemory(!admits && !holdsMemory);
+    return admits;
+  }
+
+  private boolean hasRoom(DeliveryLane lane) {
     if (!needsOverflow(lane)) {
       return fits(lane, lane.firstReady().length());
     }

@@ -83,7 +83,8 @@ public final class VersionRows {
     if (own == null
         || (isComparable
             ? own.version().isOlderThan(other.version())
-                || (other.version().isAtLeast(own.version()) && own.hook().compareTo(other.hook()) < 0)
+                || (other.version().isAtLeast(own.version())
+                    && own.hook().compareTo(other.hook()) < 0)
             : own.expiresAt() < other.expiresAt())) {
       put(batch, other, own);
     }

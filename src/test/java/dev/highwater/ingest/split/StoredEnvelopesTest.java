@@ -117,7 +117,7 @@ class StoredEnvelopesTest {
         source,
         definition.filter(),
         TransformCompiler.compile(definition.common().transform(), Set.of()),
-        new BodyMemoryBudget(1 << 20, () -> true),
+        new BodyMemoryBudget(1 << 20),
         new StoredEnvelopes(hooks));
   }
 }
