@@ -27,4 +27,5 @@ USER 10001:10001
 VOLUME /var/lib/highwater
 EXPOSE 8080 8081
 # Below 2 GB or two CPUs the JVM would default to the serial collector. JDK_JAVA_OPTIONS can still name one.
-ENTRYPOINT ["java", "-XX:+AlwaysActAsServerClassMachine", "-XX:AOTCache=/opt/highwater/highwater.aot", "-Djava.library.path=/opt/highwater/native", "-jar", "/opt/highwater/highwater.jar"]
+# A JVM that cannot use the cache would say so on stdout, in front of a command's JSON.
+ENTRYPOINT ["java", "-XX:+AlwaysActAsServerClassMachine", "-XX:AOTCache=/opt/highwater/highwater.aot", "-Xlog:aot*=off,cds*=off", "-Djava.library.path=/opt/highwater/native", "-jar", "/opt/highwater/highwater.jar"]
