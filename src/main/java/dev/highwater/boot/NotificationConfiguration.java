@@ -5,6 +5,7 @@ import dev.highwater.config.reload.ReloadService;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkHoldScanner;
 import dev.highwater.hook.ClusterClock;
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.ingest.rejection.RejectionLog;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.notification.BackgroundTroubleDetector;
@@ -30,6 +31,7 @@ import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
 import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.admission.BacklogLimit;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.recovery.RecoveryService;
 import dev.highwater.replay.ReplayService;
@@ -42,6 +44,7 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.sink.http.HttpSinkFactory;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.certificate.KeySetFailures;
 import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
@@ -204,6 +207,8 @@ class NotificationConfiguration {
       RejectionRunDetector.RequestCounts requests,
       RejectionLog rejections,
       SourceCorrections corrections,
+      SourceDirectory sources,
+      BacklogLimit backlog,
       ObjectProvider<ReloadService> reloads,
       ObjectProvider<TroubleDetector> others,
       ObjectProvider<CheckOnlyModeMarker> checkOnly) {
@@ -219,7 +224,14 @@ class NotificationConfiguration {
               detectors.add(new DeadLetterExpiryDetector(undelivered::takeExpiries));
               detectors.add(
                   RejectionRunDetector.ofRejected(
-                      requests, rejections, corrections, notifications::rejectionSettings));
+                      requests,
+                      rejections,
+                      corrections,
+                      source ->
+                          sources.isBroken(source)
+                              ? IngestErrorCode.SOURCE_UNUSABLE
+                              : backlog.refusal(source),
+                      notifications::rejectionSettings));
               detectors.add(
                   RejectionRunDetector.ofFlagged(requests, notifications::rejectionSettings));
               problems.watch(detectors, cluster.find().map(ClusterStatus::node).orElse(null));

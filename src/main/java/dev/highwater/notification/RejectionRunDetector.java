@@ -6,10 +6,10 @@ import dev.highwater.ingest.rejection.RejectionLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * cause it. Remembers one count per source and reason.
  *
  * <p>The announcement ends with the quiet period. The problem leaves the list as soon as verified
- * hooks show that it is fixed, and returns after as many failures as it took the first time.
+ * hooks show that it is fixed, and returns after as many failures as it took the first time. The
+ * node's own state needs no request as proof: it keeps a run going for as long as it lasts.
  */
 public final class RejectionRunDetector implements TroubleDetector {
   /** Successes, probes by crawlers, and what is intended or has a notification of its own. */
@@ -56,6 +57,7 @@ public final class RejectionRunDetector implements TroubleDetector {
   private final Supplier<Map<SourceRef, Map<String, Long>>> counts;
   private final RequestCounts requests;
   private final BiPredicate<SourceRef, Moment> isCorrectedAfter;
+  private final OwnState state;
   private final Wording wording;
   private final Supplier<NotificationProperties.Rejections> settings;
   private final Map<SourceRef, Run> runs = new HashMap<>();
@@ -78,6 +80,13 @@ public final class RejectionRunDetector implements TroubleDetector {
     long failuresBeforeSuccess(SourceRef source);
   }
 
+  /** The node's state, as far as it refuses all hooks of a source. */
+  @FunctionalInterface
+  public interface OwnState {
+    /** What a hook would get now; null if nothing stands in its way. */
+    @Nullable IngestErrorCode refusal(SourceRef source);
+  }
+
   /** Takes the whole run, and the part to list or null. */
   private interface Wording {
     Trouble describe(SourceRef source, Run run, @Nullable Run listed);
@@ -89,6 +98,11 @@ public final class RejectionRunDetector implements TroubleDetector {
     long total;
     Moment last;
 
+    /** The reason for which the node's own state last refused hooks, and when. */
+    @Nullable String ownReason;
+
+    Moment ownReasonAt = Moment.MIN;
+
     Run(Moment first) {
       this.first = first;
       this.last = first;
@@ -97,20 +111,32 @@ public final class RejectionRunDetector implements TroubleDetector {
     void add(String reason, long count, Moment now) {
       byReason.merge(reason, count, Long::sum);
       total += count;
+      extend(reason, now);
+    }
+
+    void extend(String reason, Moment now) {
       last = now;
+      if (OWN_STATE.contains(reason)) {
+        ownReason = reason;
+        ownReasonAt = now;
+      }
+    }
+
+    void dropOwnState() {
+      ownReason = null;
+      byReason.keySet().removeAll(OWN_STATE);
+      total = byReason.values().stream().mapToLong(Long::longValue).sum();
     }
 
     boolean isProblem(int minCount) {
-      return total >= minCount || !Collections.disjoint(byReason.keySet(), OWN_STATE);
+      return total >= minCount || ownReason != null;
     }
 
     /** The commonest reason, except that stray requests must not hide the node's own state. */
     String mainReason() {
-      return Collections.max(
-              byReason.entrySet(),
-              Comparator.comparing((Map.Entry<String, Long> e) -> OWN_STATE.contains(e.getKey()))
-                  .thenComparing(Map.Entry::getValue))
-          .getKey();
+      return ownReason != null
+          ? ownReason
+          : Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
     String reasons() {
@@ -129,11 +155,13 @@ public final class RejectionRunDetector implements TroubleDetector {
       Supplier<Map<SourceRef, Map<String, Long>>> counts,
       RequestCounts requests,
       BiPredicate<SourceRef, Moment> isCorrectedAfter,
+      OwnState state,
       Supplier<NotificationProperties.Rejections> settings,
       Wording wording) {
     this.counts = counts;
     this.requests = requests;
     this.isCorrectedAfter = isCorrectedAfter;
+    this.state = state;
     this.settings = settings;
     this.wording = wording;
     this.seen = counts.get();
@@ -148,11 +176,13 @@ public final class RejectionRunDetector implements TroubleDetector {
       RequestCounts counts,
       RejectionLog log,
       SourceCorrections corrections,
+      OwnState state,
       Supplier<NotificationProperties.Rejections> settings) {
     return new RejectionRunDetector(
         () -> counts.bySourceAndOutcome(IGNORED),
         counts,
         corrections::isCorrectedAfter,
+        state,
         settings,
         (source, run, listed) -> {
           Diagnosis diagnosis =
@@ -183,6 +213,7 @@ public final class RejectionRunDetector implements TroubleDetector {
         counts,
         // A peer accepts flagged hooks too.
         (_, _) -> false,
+        _ -> null,
         settings,
         (source, run, listed) ->
             new Trouble(
@@ -201,6 +232,7 @@ public final class RejectionRunDetector implements TroubleDetector {
   @Override
   public List<Trouble> detect(Moment now) {
     NotificationProperties.Rejections limits = settings.get();
+    unfixed.entrySet().removeIf(run -> followOwnState(run.getKey(), run.getValue(), now));
     runs.values().removeIf(run -> !now.isBefore(run.last.plus(limits.quietPeriod())));
     unfixed.keySet().retainAll(runs.keySet());
     Map<SourceRef, Map<String, Long>> latest = counts.get();
@@ -222,8 +254,24 @@ public final class RejectionRunDetector implements TroubleDetector {
     return found;
   }
 
+  /** Returns whether nothing is left of the run. A backlog at its limit must not make it flap. */
+  private boolean followOwnState(SourceRef source, Run run, Moment now) {
+    if (run.ownReason == null) {
+      return false;
+    }
+    IngestErrorCode refusal = state.refusal(source);
+    if (refusal != null) {
+      run.extend(refusal.code(), now);
+      Objects.requireNonNull(runs.get(source)).extend(refusal.code(), now);
+    } else if (!now.isBefore(run.ownReasonAt.plus(SETTLING_PERIOD))) {
+      run.dropOwnState();
+    }
+    return run.total == 0;
+  }
+
   private boolean isFixed(SourceRef source, Run run, int minCount, Moment now) {
-    if (!run.isProblem(minCount)) {
+    boolean isRefusing = run.ownReason != null && !run.ownReasonAt.isBefore(now);
+    if (isRefusing || !run.isProblem(minCount)) {
       return false;
     }
     long failures = requests.failuresBeforeSuccess(source);

@@ -8,6 +8,7 @@ import dev.highwater.config.WatchedFiles;
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.dispatch.SinkStatsFixture;
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.Rejection;
 import dev.highwater.ingest.rejection.RejectionLog;
@@ -38,6 +39,7 @@ class ProblemListTest {
 
   private Instant now = Instant.EPOCH;
   private Duration step = Duration.ZERO;
+  private @Nullable IngestErrorCode refusal;
   private final Requests requests = new Requests();
   private final RejectionLog log = new RejectionLog(() -> now);
 
@@ -77,7 +79,11 @@ class ProblemListTest {
     return node(
         null,
         RejectionRunDetector.ofRejected(
-            requests, log, new SourceCorrections(() -> Moments.at(now)), () -> THREE));
+            requests,
+            log,
+            new SourceCorrections(() -> Moments.at(now)),
+            _ -> refusal,
+            () -> THREE));
   }
 
   private void reject(int times, int status, String code, String hint) {
@@ -130,6 +136,24 @@ class ProblemListTest {
     assertThat(after(SECOND, node))
         .extracting(Problem::cause)
         .containsExactly("The node cannot take it.");
+  }
+
+  @Test
+  void aRefusalByTheNodesStateLastsAsLongAsThatStateWithoutFurtherRequests() {
+    ProblemMonitor node = rejecting();
+    refusal = IngestErrorCode.BACKLOG_FULL;
+    reject(1, 503, "backlog_full", "The backlog is full.");
+    assertThat(after(SECOND, node)).hasSize(1);
+    assertThat(after(THREE.quietPeriod(), node)).extracting(Problem::count).containsExactly(1L);
+
+    refusal = IngestErrorCode.DEAD_LETTERS_FULL;
+    assertThat(after(THREE.quietPeriod(), node))
+        .extracting(Problem::cause)
+        .containsExactly(IngestErrorCode.DEAD_LETTERS_FULL.title());
+
+    refusal = null;
+    assertThat(after(SECOND, node)).as("it may hover at the limit").hasSize(1);
+    assertThat(after(RejectionRunDetector.SETTLING_PERIOD, node)).isEmpty();
   }
 
   @Test

@@ -262,6 +262,7 @@ class TroubleDetectionTest {
             new Counts(count, new AtomicLong()),
             new RejectionLog(() -> now.shown()),
             new SourceCorrections(() -> now),
+            _ -> null,
             () -> new NotificationProperties.Rejections(3, quiet));
     for (int i = 0; i < 3; i++) {
       count.addAndGet(2);
