@@ -26,6 +26,7 @@ import { operatorButton } from './sink-actions.js';
  * @property {number} outboxBatches
  * @property {number} unreplicatedHooks
  * @property {number} leases
+ * @property {string} [version]
  */
 
 /** @typedef {{ member: string, by: string, at: string }} Takeover */
@@ -81,6 +82,7 @@ const MEMBER_COLUMNS = [
   { label: 'To fsync', kind: 'num', cell: ({ unsyncedCommits }) => number(unsyncedCommits) },
   { label: 'To upload', kind: 'num', cell: (member) => number(member.outboxBatches + member.unreplicatedHooks) },
   { label: 'Leases', kind: 'num', cell: ({ leases }) => number(leases) },
+  { label: 'Version', cell: ({ version }) => version ?? '' },
   {
     label: 'Actions',
     kind: 'acts',

@@ -8,7 +8,16 @@ import tools.jackson.databind.JsonNode;
 /** Prints the cluster's part of {@code status}. */
 final class ClusterStatusPrinter {
   private static final List<String> COLUMNS =
-      List.of("MEMBER", "STATE", "SEEN", "WAITING", "DEAD", "TO FSYNC", "TO UPLOAD", "LEASES");
+      List.of(
+          "MEMBER",
+          "STATE",
+          "SEEN",
+          "WAITING",
+          "DEAD",
+          "TO FSYNC",
+          "TO UPLOAD",
+          "LEASES",
+          "VERSION");
 
   private final CommandOutput out;
   private final Instant now;
@@ -87,7 +96,8 @@ final class ClusterStatusPrinter {
         member.path("unsyncedCommits").asString(),
         Long.toString(
             member.path("outboxBatches").asLong() + member.path("unreplicatedHooks").asLong()),
-        member.path("leases").asString());
+        member.path("leases").asString(),
+        member.path("version").asString("-"));
   }
 
   private String ago(JsonNode time) {

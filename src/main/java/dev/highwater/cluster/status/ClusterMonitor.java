@@ -24,6 +24,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterMonitor implements ClusterInspector {
   /** Sink reports grow with the number of sinks, so they are exchanged less often with many. */
   private static final int SINKS_PER_SKIPPED_REFRESH = 2_000;
+
+  private static final String VERSION =
+      Objects.requireNonNullElse(
+          ClusterMonitor.class.getPackage().getImplementationVersion(), "dev");
 
   private final Database database;
   private final String node;
@@ -210,7 +215,8 @@ public final class ClusterMonitor implements ClusterInspector {
         backlog.outbox(),
         backlog.standby(),
         settings.report(),
-        skew.isEmpty() ? null : Math.round(skew.getAsLong() / 1000.0));
+        skew.isEmpty() ? null : Math.round(skew.getAsLong() / 1000.0),
+        VERSION);
   }
 
   private Snapshot readSnapshot(Transaction transaction, @Nullable Membership membership)

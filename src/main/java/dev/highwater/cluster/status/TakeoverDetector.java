@@ -74,7 +74,8 @@ final class TakeoverDetector implements TroubleDetector {
             .filter(member -> member.name().equals(takeover.member()))
             .map(member -> Duration.between(member.seenAt(), takeover.at()))
             .min(Comparator.naturalOrder());
-    boolean isBack = silence.filter(Duration::isNegative).isPresent();
+    // A forgotten member is not in the list, and nor is one that is back under another name.
+    Duration lasting = silence.filter(time -> !time.isNegative()).orElse(null);
     return new Trouble(
             TroubleKind.TAKEOVER,
             null,
@@ -84,14 +85,12 @@ final class TakeoverDetector implements TroubleDetector {
             "",
             takeover.member() + " " + takeover.at().toEpochMilli())
         .listed(
-            isBack
+            lasting == null
                 ? null
                 : Diagnosis.of(
                         "Member " + takeover.member() + " was taken over by " + takeover.by(),
-                        silence
-                            .map(time -> "It sent no heartbeat for " + time.toSeconds() + " s.")
-                            .orElse("Its heartbeats had stopped."),
-                        "Start the node again or replace it. Its peers continue its work.")
+                        "It sent no heartbeat for " + lasting.toSeconds() + " s.",
+                        "Its peers continue its work. Start the node again, or run forget-member if its disk is gone.")
                     .withSince(takeover.at())
                     .withNode(takeover.member())
                     .withLink(ClusterTroubleDetector.PAGE));

@@ -87,6 +87,7 @@ final class ClusterController {
    * @param unreplicatedHooks hooks that it has yet to upload
    * @param standbyCopies hooks that it keeps until another member has fsynced them
    * @param leases ordered sinks that it delivers to
+   * @param version its release; absent for a former member, and until it has reported
    */
   @OpenApiName("Cluster.Member")
   record MemberView(
@@ -102,7 +103,8 @@ final class ClusterController {
       long outboxBatches,
       long unreplicatedHooks,
       long standbyCopies,
-      long leases) {
+      long leases,
+      @Nullable String version) {
 
     static MemberView of(ClusterStatus.Member member, NodeReport local) {
       NodeReport report = member.self() ? local : member.report();
@@ -119,7 +121,8 @@ final class ClusterController {
           report.outbox(),
           report.unreplicated(),
           report.standby(),
-          member.leases());
+          member.leases(),
+          report.version().isEmpty() ? null : report.version());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.highwater.operator.peers;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param standby copies that it keeps until another member has fsynced them
  * @param settings null until it has reported
  * @param clockSkewSeconds how far its own clock is ahead of the database's; null if unknown
+ * @param version its release; empty until it has reported
  */
 public record NodeReport(
     boolean draining,
@@ -21,6 +23,15 @@ public record NodeReport(
     long outbox,
     long standby,
     PeerSettings.@Nullable Report settings,
-    @Nullable Long clockSkewSeconds) {
-  public static final NodeReport EMPTY = new NodeReport(false, false, 0, 0, 0, 0, 0, null, null);
+    @Nullable Long clockSkewSeconds,
+    String version) {
+  public static final NodeReport EMPTY =
+      new NodeReport(false, false, 0, 0, 0, 0, 0, null, null, "");
+
+  /** The only release that has clusters and reports no version. */
+  private static final String UNREPORTED_VERSION = "1.0.0";
+
+  public NodeReport {
+    version = Objects.requireNonNullElse(version, UNREPORTED_VERSION);
+  }
 }

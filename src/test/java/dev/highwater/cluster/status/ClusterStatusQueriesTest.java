@@ -48,7 +48,7 @@ class ClusterStatusQueriesTest {
 
   @Test
   void everyMemberStateIsToldApartAndLeavingIsNoTakeover() throws StoreException {
-    var reports = Map.of(3, new NodeReport(true, false, 0, 0, 0, 0, 0, null, null));
+    var reports = Map.of(3, new NodeReport(true, false, 0, 0, 0, 0, 0, null, null, "1.0.0"));
     List<ClusterStatus.Member> members =
         database.transaction(t -> ClusterStatusQueries.members(t, null, reports));
     List<ClusterStatus.Takeover> takeovers = database.transaction(ClusterStatusQueries::takeovers);
@@ -96,7 +96,7 @@ class ClusterStatusQueriesTest {
   void reportsArePublishedAgainAfterALossAndEndWithTheMembership() throws StoreException {
     var one = new MemberReportTable<>(database, "node", NodeReport.class);
     var two = new MemberReportTable<>(database, "node", NodeReport.class);
-    var busy = new NodeReport(false, false, 9, 0, 0, 0, 0, null, null);
+    var busy = new NodeReport(false, false, 9, 0, 0, 0, 0, null, null, "1.0.0");
     one.exchange(1, busy);
     rows.execute("TRUNCATE hw_report");
     one.exchange(1, busy);

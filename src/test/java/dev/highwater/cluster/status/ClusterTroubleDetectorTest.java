@@ -25,7 +25,7 @@ class ClusterTroubleDetectorTest {
   private final ClusterTroubleDetector detector = new ClusterTroubleDetector(this::status);
 
   private ClusterStatus status() {
-    var report = new NodeReport(false, false, 0, 0, 0, 0, 0, null, -600L);
+    var report = new NodeReport(false, false, 0, 0, 0, 0, 0, null, -600L, "1.0.0");
     var peer =
         new Member(UUID.randomUUID(), "b", false, MemberState.SILENT, Instant.EPOCH, 0, 0, report);
     return new ClusterStatus(

@@ -43,7 +43,7 @@ class InheritedProblemsTest {
     NodeReport report =
         stateOfB == TAKEN_OVER || stateOfB == LEFT
             ? NodeReport.EMPTY
-            : new NodeReport(false, false, 7, 0, 0, 0, 0, settings, null);
+            : new NodeReport(false, false, 7, 0, 0, 0, 0, settings, null, "1.0.0");
     var b = new Member(new UUID(0, 2), "b", false, stateOfB, Instant.EPOCH, 0, 0, report);
     var here = new ProblemReport(List.of(own), false);
     inherited.update(List.of(b), here, now.toNanos());

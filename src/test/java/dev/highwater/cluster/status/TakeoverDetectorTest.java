@@ -31,7 +31,7 @@ class TakeoverDetectorTest {
   }
 
   private static List<Member> drainingWith(long pending) {
-    var report = new NodeReport(true, false, pending, 0, 0, 0, 0, null, null);
+    var report = new NodeReport(true, false, pending, 0, 0, 0, 0, null, null, "1.0.0");
     return List.of(new Member(new UUID(0, 1), "a", false, MemberState.SILENT, NOW, 0, 0, report));
   }
 
@@ -57,6 +57,14 @@ class TakeoverDetectorTest {
         .singleElement()
         .extracting(Trouble::diagnosis)
         .isNull();
+  }
+
+  @Test
+  void aTakeoverIsNotListedOnceItsMemberIsForgotten() {
+    see(List.of());
+    see(a(MemberState.TAKEN_OVER, NOW.minusSeconds(31)), A_BY_B);
+
+    assertThat(see(List.of(), A_BY_B)).singleElement().extracting(Trouble::diagnosis).isNull();
   }
 
   @Test
