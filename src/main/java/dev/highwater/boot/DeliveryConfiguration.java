@@ -175,6 +175,11 @@ class DeliveryConfiguration {
   }
 
   @Bean
+  ServedClaimUrls servedClaimUrls(ClaimUrlFactory claims) {
+    return new ServedClaimUrls(claims::of);
+  }
+
+  @Bean
   Dispatcher dispatcher(
       DispatchProperties properties,
       Store store,
@@ -188,6 +193,7 @@ class DeliveryConfiguration {
       List<SinkFactory> factories,
       EgressPolicySelector egress,
       ClaimUrlFactory claims,
+      ServedClaimUrls claimUrls,
       ClusterClock clock,
       ObjectProvider<AttemptObserver> observer,
       ObjectProvider<OpenTelemetryIntakeTracer> traces,
@@ -208,7 +214,8 @@ class DeliveryConfiguration {
             .<SinkFactory>map(factory -> new InflatingSinkFactory(factory, inflated))
             .<SinkFactory>map(
                 factory ->
-                    new ClaimCheckSinkFactory(factory, claims.isConfigured() ? claims::of : null))
+                    new ClaimCheckSinkFactory(
+                        factory, claims.isConfigured() ? claimUrls::urlOf : null))
             .map(factory -> collected == null ? factory : collected.instrument(factory))
             .toList(),
         clock.source(),
