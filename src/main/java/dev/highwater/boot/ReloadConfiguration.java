@@ -25,7 +25,7 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(ReloadProperties.class)
 class ReloadConfiguration {
   static String nodeName(Environment environment) {
-    return ClusterProperties.labelOrHostName(environment.getProperty("highwater.cluster.node"));
+    return ClusterProperties.labelOrHostName(environment.getProperty(FixedNodeName.KEY));
   }
 
   @Bean
