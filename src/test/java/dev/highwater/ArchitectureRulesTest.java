@@ -489,6 +489,7 @@ class ArchitectureRulesTest {
     // Their threads do one piece of work for a caller, and end or go idle.
     String calls =
         "AttemptExecutor|ClusterReplayRunner|EventsController|FetchTask|RequestAwaitingCommit"
+            + "|ConnectionPool|Database|DatabaseStopDeadline"
             + "|EphemeralMemberLifecycle|IdleDetector|InterruptibleDnsResolver|LargeHookDownload|LargeHookTransfers"
             + "|MeterRegistrationExecutor|NotificationService|PullCommand|QuarantineIntakeService"
             + "|BacklogRecount|LocalReplayConfiguration|RetiredSinkCloser|SettingsExchange|StagedValue"

@@ -4,8 +4,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * The parts of a node, which start from the first to the last and stop in reverse. Spring's web
- * servers start between {@link #CLUSTER_TASKS} and {@link #CONNECTIONS}: the public port at 2048
- * below the last phase, and the operator port at 1536. Their graceful shutdown is at 1024.
+ * servers start between {@link #CLUSTER_TASKS} and {@link #DATABASE_DEADLINE}: the public port at
+ * 2048 below the last phase, and the operator port at 1536. Their graceful shutdown is at 1024.
  */
 public enum Phase {
   /** The writer and the syncer, which everything else needs. */
@@ -26,6 +26,9 @@ public enum Phase {
   CLUSTER_TASKS(2300),
   /** Creates the beans that intake does not need, between the public and the operator port. */
   DEFERRED_BEANS(1800),
+  /** Limits how long the rest of a stop waits for the database. */
+  DATABASE_DEADLINE(768),
+
   /** Drains the public port, so that Spring's graceful shutdown finds no connection. */
   CONNECTIONS(512),
   /** Stops first: fails readiness and ends the console's streams. */

@@ -237,6 +237,42 @@ class ReplacedInstancesTest {
         .containsExactly("null");
   }
 
+  @Test
+  @Order(9)
+  void aRandomNameIsTheSameEverywhereAlsoAfterAReload() {
+    a.set("highwater.cluster.node=run-${random.uuid}").start();
+    String name = a.api().get("/api/v1/node").json().path("member").asString();
+
+    assertThat(a.context().getEnvironment().resolvePlaceholders("hooks/${highwater.cluster.node}"))
+        .isEqualTo("hooks/" + name);
+    assertThat(a.api().post("/api/v1/reload", null).is(200).body())
+        .contains(name)
+        .doesNotContain("highwater.cluster.node");
+    await().until(() -> b.status().matches("(?s).*" + name + " +live [^\\n]* dev\\n.*"));
+  }
+
+  @Test
+  @Order(10)
+  void aStopDoesNotWaitForADatabaseThatHangs(CapturedOutput log) {
+    // Without these timeouts, only the stop itself can end a call.
+    String url = database.via(a.proxy()).url();
+    a.stop()
+        .set(
+            "highwater.cluster.url=" + url + (url.contains("?") ? "&" : "?") + "socketTimeout=0",
+            "highwater.cluster.handover-timeout=1s",
+            "highwater.intake.shutdown-timeout=1s")
+        .start();
+    try (var commit = a.proxy().holdCommit("hw_hook")) {
+      var hook = TwoNodeFixture.inBackground(() -> a.post("once", "{}").is(504));
+      commit.awaitTriggered();
+      a.proxy().blackhole();
+      var stopped = TwoNodeFixture.inBackground(a::stop);
+      await().until(stopped::isDone);
+      hook.join();
+    }
+    assertThat(log).contains("Stopping without the cluster's database");
+  }
+
   private void availableForADay() {
     // A report of the last event may still be under way.
     await()

@@ -105,7 +105,7 @@ final class ConnectionPool implements AutoCloseable {
     throw stopping();
   }
 
-  private static SQLException stopping() {
+  static SQLException stopping() {
     return new SQLException("the node is stopping", DatabaseException.CANNOT_CONNECT);
   }
 
@@ -114,9 +114,21 @@ final class ConnectionPool implements AutoCloseable {
     pool.softEvictConnections();
   }
 
+  /** Like {@link #close}, which would wait for a connection attempt that hangs. */
+  void closeInBackground() {
+    closed = true;
+    Thread.ofVirtual().name("highwater-database-close").start(this::shutDown);
+  }
+
   @Override
   public void close() {
-    closed = true;
+    if (!closed) {
+      closed = true;
+      shutDown();
+    }
+  }
+
+  private void shutDown() {
     try {
       pool.shutdown();
     } catch (InterruptedException e) {

@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
@@ -31,6 +33,11 @@ public final class Database implements AutoCloseable {
   private final ConnectionPool shared;
   private final ConnectionPool reserved;
   private final SessionSettings settings;
+
+  /** When each borrowed connection's transaction began; bounded by the pools. */
+  private final Map<Connection, Long> inUse = new ConcurrentHashMap<>();
+
+  private volatile boolean abandoned;
 
   /** The statements of one transaction. */
   @FunctionalInterface
@@ -86,7 +93,11 @@ public final class Database implements AutoCloseable {
       throw new DatabaseException(e, false);
     }
     var transaction = new Transaction(borrowed);
+    inUse.put(borrowed, System.nanoTime());
     try (Connection connection = borrowed) {
+      if (abandoned) {
+        throw ConnectionPool.stopping();
+      }
       settings.applyToTransaction(connection, transaction);
       T result = work.run(transaction);
       if (!transaction.isCommitSent()) {
@@ -104,7 +115,33 @@ public final class Database implements AutoCloseable {
         pool.evictAll();
       }
       throw failure;
+    } finally {
+      inUse.remove(borrowed);
     }
+  }
+
+  public boolean hasTransactionOlderThan(Duration age) {
+    long now = System.nanoTime();
+    return inUse.values().stream().anyMatch(began -> now - began > age.toNanos());
+  }
+
+  /** Fails all running and later transactions at once, as a lost connection would. */
+  public void abandon() {
+    abandoned = true;
+    shared.closeInBackground();
+    reserved.closeInBackground();
+    for (Connection connection : inUse.keySet()) {
+      try {
+        // Closing a TLS socket can block.
+        connection.abort(Thread::startVirtualThread);
+      } catch (SQLException _) {
+        // Its transaction has ended.
+      }
+    }
+  }
+
+  public boolean isAbandoned() {
+    return abandoned;
   }
 
   static void commit(Connection connection) throws SQLException {

@@ -71,7 +71,7 @@ final class EphemeralMemberLifecycle extends PhasedLifecycle {
   }
 
   private void handOver() {
-    while (!retired && !Thread.currentThread().isInterrupted()) {
+    while (!retired && !session.isAbandoned() && !Thread.currentThread().isInterrupted()) {
       try {
         Membership member = session.heartbeat();
         if (ownership.uploadRemaining() || quarantine.uploadRemaining(member)) {
@@ -83,7 +83,9 @@ final class EphemeralMemberLifecycle extends PhasedLifecycle {
           retired = departed.retire(member);
         }
       } catch (StoreException | RuntimeException e) {
-        obstacle = String.valueOf(e.getMessage());
+        if (!session.isAbandoned()) {
+          obstacle = String.valueOf(e.getMessage());
+        }
         LockSupport.parkNanos(RETRY_DELAY.toNanos());
       }
     }

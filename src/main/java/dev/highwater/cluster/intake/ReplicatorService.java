@@ -316,14 +316,14 @@ public final class ReplicatorService implements HookSubmitter {
   /** Returns whether the hook goes to the database now; otherwise it has been dealt with. */
   private boolean admit(
       RequestAwaitingCommit request, IntakeResult.@Nullable Refused localRefusal) {
-    boolean outage = session.lastFailure() != null;
+    boolean outage = session.lastFailure() != null || session.isAbandoned();
     boolean mustWait = outage || failures.isBackingOff();
     boolean givenUp = outage || request.failures() >= (failures.isFailing() ? 1 : MAX_FAILURES);
     if (localRefusal != null) {
       request.fail(localRefusal.code(), observer);
     } else if ((givenUp || mustWait) && storesLocallyOnOutage(request)) {
       request.storeLocally(writer);
-    } else if (givenUp && !request.mayBeCommitted()) {
+    } else if ((givenUp && !request.mayBeCommitted()) || session.isAbandoned()) {
       request.fail(IngestErrorCode.DATABASE_UNAVAILABLE, observer);
     } else if (request.isLate(System.nanoTime())) {
       request.fail(IngestErrorCode.OVERLOAD, observer);

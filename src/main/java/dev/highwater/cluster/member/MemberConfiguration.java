@@ -75,6 +75,15 @@ class MemberConfiguration {
   }
 
   @Bean
+  DatabaseStopDeadline databaseStopDeadline(
+      Database database,
+      MemberSession session,
+      ClusterDeliveryGate gate,
+      DepartureProperties departure) {
+    return new DatabaseStopDeadline(database, session, gate, departure);
+  }
+
+  @Bean
   IdleDetector idleDetector(
       MemberSession session, Database database, ClusterProperties properties) {
     return new IdleDetector(session, database, properties.statementTimeout());

@@ -142,6 +142,11 @@ public final class MemberSession {
     return failure;
   }
 
+  /** Whether the stopping node has given up on the database, so that no retry can succeed. */
+  public boolean isAbandoned() {
+    return database.isAbandoned();
+  }
+
   /** Why heartbeats or hooks keep failing although this node can join; null if they do not. */
   public @Nullable String refusal() {
     String hooks = hookFailures.reason();
