@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.hc.core5.http.Header;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,10 @@ final class PullCommand implements Callable<Integer> {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
   private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
+  /** Above this many characters of running bodies, no more are pulled. Each takes a few bytes. */
+  private static final long MAX_HELD_CHARS = Runtime.getRuntime().maxMemory() / 32;
+
+  private final AtomicLong heldChars = new AtomicLong();
   private final Clock clock;
   private final CountDownLatch stop = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -193,6 +198,9 @@ final class PullCommand implements Callable<Integer> {
       free.acquire();
       int room = 1;
       try {
+        while (heldChars.get() > MAX_HELD_CHARS && stop.getCount() > 0) {
+          pause();
+        }
         if (!awaitApplication(forwarder.application())) {
           return 0;
         }
@@ -205,6 +213,7 @@ final class PullCommand implements Callable<Integer> {
         isNodeUp = true;
         for (JsonNode item : items) {
           room--;
+          heldChars.addAndGet(charsOf(item));
           Thread.ofVirtual().name("highwater-forward").start(() -> forward(forwarder, item, free));
         }
       } catch (ApiClientException e) {
@@ -229,8 +238,13 @@ final class PullCommand implements Callable<Integer> {
         isApplicationUp = false;
       }
     } finally {
+      heldChars.addAndGet(-charsOf(item));
       free.release();
     }
+  }
+
+  private static long charsOf(JsonNode item) {
+    return item.path("body").asString().length();
   }
 
   /**
