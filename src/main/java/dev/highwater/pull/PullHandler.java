@@ -209,7 +209,7 @@ record PullHandler(
     while (true) {
       List<Lease> leases = waiter.await(address, deadline, caller);
       if (leases.isEmpty()) {
-        PullResponses.writeItems(response, List.of(), duration);
+        PullResponses.writeItems(response, List.of(), duration, () -> {});
         return Result.EMPTY;
       }
       if (send(leases, address, duration, request, response)) {
@@ -226,15 +226,17 @@ record PullHandler(
       HttpServletRequest request,
       HttpServletResponse response)
       throws IOException, PullRefusal, StoreException {
+    var timer = new LeaseTimer(board, address, leases, duration);
     try (var _ = ReadBudget.PROCESS.open(ReadBudget.CALLER_WAIT)) {
       // The sink may have been changed during the wait.
-      List<PullItem> items = loader.load(authorize(request, address), leases);
+      List<PullItem> items = loader.load(authorize(request, address), leases, timer);
       if (!items.isEmpty()) {
-        PullResponses.writeItems(response, items, duration);
+        PullResponses.writeItems(response, items, duration, timer::restartIfPaused);
       }
       return !items.isEmpty();
     } catch (PullResponses.SlowClientException | PullResponses.AbortedResponseException e) {
       // These leases expire and count, or the same hooks would block the same consumer for ever.
+      timer.restartIfPaused();
       throw e;
     } catch (IOException | PullRefusal | StoreException | RuntimeException e) {
       release(address, leases);

@@ -43,14 +43,26 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
       List<PullItem> items, Map<DeliveryOutcome, List<LeaseId>> ended, List<LeaseId> surplus) {}
 
   /** Call with a read account, which holds the items' memory until it is closed. */
-  List<PullItem> load(PullSinks.Installed sink, List<Lease> leases) throws StoreException {
-    Batch batch = ReadBudget.retrying(() -> render(sink, leases));
+  List<PullItem> load(PullSinks.Installed sink, List<Lease> leases, LeaseTimer timer)
+      throws StoreException {
+    timer.pauseIfLarge(leases.stream().mapToLong(Lease::bytes).sum());
+    Batch batch =
+        ReadBudget.retrying(
+            () -> {
+              try {
+                return render(sink, leases);
+              } catch (ReadBudgetExceededException e) {
+                timer.pause();
+                throw e;
+              }
+            });
     if (!batch.surplus().isEmpty()) {
       board.release(sink.address(), batch.surplus());
     }
     for (var ended : batch.ended().entrySet()) {
       board.end(sink.address(), ended.getValue(), ended.getKey());
     }
+    timer.pauseIfLarge(batch.items().stream().mapToLong(item -> item.message().bytes()).sum());
     return batch.items();
   }
 

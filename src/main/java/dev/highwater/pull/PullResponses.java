@@ -55,7 +55,11 @@ final class PullResponses {
     }
   }
 
-  static void writeItems(HttpServletResponse response, List<PullItem> items, Duration lease)
+  /**
+   * @param beforeEnd runs after the items, while the consumer still lacks the end of the JSON
+   */
+  static void writeItems(
+      HttpServletResponse response, List<PullItem> items, Duration lease, Runnable beforeEnd)
       throws IOException {
     write(
         response,
@@ -67,6 +71,7 @@ final class PullResponses {
           }
           var utf8 = new Utf8Check();
           items.forEach(item -> writeItem(json, item, utf8));
+          beforeEnd.run();
           json.writeEndArray();
           json.writeNumberProperty(
               "leaseSeconds", BigDecimal.valueOf(lease.toMillis(), 3).stripTrailingZeros());

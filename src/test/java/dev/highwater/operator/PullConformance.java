@@ -9,9 +9,12 @@ import dev.highwater.cluster.TestConsumer;
 import dev.highwater.dispatch.PullAddress;
 import dev.highwater.dispatch.PullSinks;
 import dev.highwater.dispatch.PullStats;
+import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.TestApiClient.ApiResponse;
+import dev.highwater.pull.LeaseBoard;
 import dev.highwater.pull.OfferSignals;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,6 +22,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -428,6 +432,30 @@ public abstract class PullConformance extends OperatorConformance {
 
     awaitState(a, large, "dead");
     assertThat(ids(lease(1, ""))).containsExactly(small);
+  }
+
+  @Test
+  protected void theLeaseOfALargeHookStartsWhenItHasBeenSent() throws Exception {
+    definePull("");
+    String large = send(0, "x".repeat(7 << 20));
+    LeaseBoard board = nodes.getFirst().beans().getBean(LeaseBoard.class);
+    Duration lease = Duration.ofMinutes(10);
+
+    try (var socket = new Socket()) {
+      socket.setReceiveBufferSize(4096);
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), publicUri("/").getPort()));
+      String request =
+          "POST %s HTTP/1.0\r\nAuthorization: Bearer %s\r\nContent-Length: 13\r\n\r\n{\"lease\":600}"
+              .formatted(path, TOKEN);
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      assertThat(socket.getInputStream().readNBytes(1_000)).asString(UTF_8).contains(large);
+      assertThat(board.timeLeft(address, HookId.parse(large)).orElseThrow()).isGreaterThan(lease);
+      socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+    }
+
+    assertThat(board.timeLeft(address, HookId.parse(large)).orElseThrow())
+        .isLessThanOrEqualTo(lease);
   }
 
   @Test

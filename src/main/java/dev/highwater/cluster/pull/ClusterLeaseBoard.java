@@ -43,6 +43,7 @@ final class ClusterLeaseBoard implements LeaseBoard {
   private static final int MAX_CONNECTIONS = 3;
 
   private static final long CONNECTION_WAIT_SECONDS = 5;
+  private static final long LARGE_BYTES = 1 << 20;
   private static final long MIN_POLL_MILLIS = 20;
   private static final long MAX_POLL_MILLIS = 250;
 
@@ -51,6 +52,10 @@ final class ClusterLeaseBoard implements LeaseBoard {
   private final HookTable hooks;
   private final Runnable onChange;
   private final Semaphore connections = new Semaphore(MAX_CONNECTIONS, true);
+
+  /** Large downloads leave one connection to acknowledgements and small hooks. */
+  private final Semaphore largeDownloads = new Semaphore(MAX_CONNECTIONS - 1, true);
+
   private final SecureRandom random = new SecureRandom();
 
   /**
@@ -113,11 +118,24 @@ final class ClusterLeaseBoard implements LeaseBoard {
 
   @Override
   public Map<HookId, Hook.Content> load(List<Lease> leases) throws StoreException {
+    long bytes = leases.stream().mapToLong(Lease::bytes).sum();
+    if (bytes <= LARGE_BYTES) {
+      return download(leases, bytes);
+    }
+    acquire(largeDownloads);
+    try {
+      return download(leases, bytes);
+    } finally {
+      largeDownloads.release();
+    }
+  }
+
+  private Map<HookId, Hook.Content> download(List<Lease> leases, long bytes) throws StoreException {
     HookId[] ids = leases.stream().map(lease -> lease.id().hookId()).toArray(HookId[]::new);
     var rows =
         transaction(
             tx -> {
-              tx.allowDownload(leases.stream().mapToLong(Lease::bytes).sum());
+              tx.allowDownload(bytes);
               return tx.query(
                   "SELECT id, content FROM hw_hook WHERE id = ANY (?)",
                   row -> Map.entry(Transaction.hookId(row, "id"), row.getBytes("content")),
@@ -223,18 +241,22 @@ final class ClusterLeaseBoard implements LeaseBoard {
 
   private <T> T transaction(Database.Work<T> work) throws StoreException {
     session.require();
+    acquire(connections);
     try {
-      if (!connections.tryAcquire(CONNECTION_WAIT_SECONDS, TimeUnit.SECONDS)) {
+      return database.transaction(work);
+    } finally {
+      connections.release();
+    }
+  }
+
+  private static void acquire(Semaphore permits) throws StoreUnavailableException {
+    try {
+      if (!permits.tryAcquire(CONNECTION_WAIT_SECONDS, TimeUnit.SECONDS)) {
         throw new StoreUnavailableException("the database is too slow for the pull consumers");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StoreUnavailableException("the request was interrupted");
-    }
-    try {
-      return database.transaction(work);
-    } finally {
-      connections.release();
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.config.FeatureLevel;
 import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.PullAddress;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
@@ -31,6 +32,9 @@ import dev.highwater.operator.ReplayConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
 import dev.highwater.operator.WaitingDeliveryConformance;
+import dev.highwater.pull.Lease;
+import dev.highwater.pull.LeaseBoard;
+import dev.highwater.pull.LeaseId;
 import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.deadletter.DeadLetterService;
@@ -41,11 +45,13 @@ import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -434,6 +440,32 @@ class ClusterRedeliveryTest extends OperatorConformance {
       assertThat(applied("/ack", lost, "")).isZero();
       assertThat(applied("/ack", lease(1, ""), "")).isOne();
       await().until(() -> rows("true") == 0);
+    }
+
+    @Test
+    void slowDownloadsOfLargeHooksLeaveAConnectionToAcknowledgements() throws Exception {
+      definePull("");
+      HookId id = HookId.parse(send(0, "1"));
+      LeaseBoard board = first().beans().getBean(LeaseBoard.class);
+      var large = new Lease(new LeaseId(id, 0), 0, 1, 0, null, 4 << 20);
+      String waiting =
+          "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()"
+              + " AND wait_event_type = 'Lock' AND query LIKE '%SELECT id, content FROM hw_hook%'";
+
+      try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+          var connection = cluster.database().connect();
+          var statement = connection.createStatement()) {
+        connection.setAutoCommit(false);
+        statement.execute("LOCK hw_hook");
+        for (int i = 0; i < 6; i++) {
+          var _ = threads.submit(() -> board.load(List.of(large)));
+        }
+        await().until(() -> cluster.database().number(waiting) >= 2);
+
+        var sink = new PullAddress(SourceRef.of(this.source), "out");
+        assertThat(board.extend(sink, List.of(large.id()), Duration.ZERO)).isEmpty();
+        assertThat(cluster.database().number(waiting)).isLessThan(3);
+      }
     }
 
     private long rows(String condition) {
