@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param database null for the one that is named after the user
  * @param tls null if the URL does not say
  * @param schema for a table whose name has none
+ * @param options for the server or its pooler, sent with the login
  */
 public record PostgresUrl(
     List<UrlHost> hosts,
@@ -32,6 +33,7 @@ public record PostgresUrl(
     @Nullable String password,
     @Nullable Tls tls,
     @Nullable String schema,
+    @Nullable String options,
     String applicationName) {
 
   private static final int DEFAULT_PORT = 5432;
@@ -41,6 +43,16 @@ public record PostgresUrl(
           "(?i)(jdbc:)?postgres(?:ql)?(?:\\+\\w+)?://(?:([^/?#]*)@)?([^/?#@]*)(?:/([^/?#@]*))?(?:\\?([^#]*))?");
   private static final Pattern SCHEME = Pattern.compile("(?i)(jdbc:)?postgres(ql)?(\\+\\w+)?://");
   private static final String ENCODE = "percent-encode / ? # & and % in a password";
+
+  /** From Supabase, Prisma, node-postgres, pgx, Rails, Doctrine and libpq. */
+  private static final Pattern FOR_OTHER_CLIENTS =
+      Pattern.compile(
+          "(?i)pgbouncer|supa|workaround|connection_limit|pool(_\\w+)?|socket_timeout"
+              + "|statement_cache_size|max_(idle_)?connection_lifetime|uselibpqcompat"
+              + "|prepared_statements|reconnect|serverversion|charset|(client_)?encoding"
+              + "|keepalives\\w*|tcp_user_timeout|fallback_application_name|sslcompression");
+
+  private static final String UNVERIFYING_FACTORY = "org.postgresql.ssl.NonValidatingFactory";
 
   /** How a connection is protected. */
   public enum Tls {
@@ -84,11 +96,17 @@ public record PostgresUrl(
         parameters.get("password"),
         tls(parameters),
         parameters.get("schema"),
+        parameters.get("options"),
         parameters.getOrDefault("application_name", "highwater"));
   }
 
   public static boolean hasItsScheme(String text) {
     return SCHEME.matcher(text.strip()).lookingAt();
+  }
+
+  /** Whether the parameter only tunes another client, so that a pasted URL works without it. */
+  public static boolean isForOtherClients(String parameter) {
+    return FOR_OTHER_CLIENTS.matcher(parameter).matches();
   }
 
   private static List<UrlHost> hosts(String list) {
@@ -123,22 +141,34 @@ public record PostgresUrl(
 
   /** Returns null for what platforms add to a URL and the sink does anyway. */
   private static @Nullable String nameOf(String name, String value) {
+    if (isForOtherClients(name)) {
+      return null;
+    }
     return switch (name) {
-      case "user", "password", "sslmode", "ssl" -> name;
+      case "user", "password", "sslmode", "ssl", "sslaccept", "options" -> name;
       case "schema", "currentschema" -> "schema";
       case "application_name", "applicationname" -> "application_name";
       case "channel_binding", "channelbinding" -> "channel_binding";
-      case "pgbouncer",
-          "supa",
-          "preparethreshold",
+      case "preparethreshold",
           "connect_timeout",
           "connecttimeout",
-          "connection_limit",
-          "pool_timeout",
-          "pool",
-          "sslnegotiation",
-          "uselibpqcompat" ->
+          "logintimeout",
+          "sockettimeout",
+          "tcpkeepalive",
+          "rewritebatchedinserts",
+          "stringtype",
+          "sslnegotiation" ->
           null;
+      case "gssencmode" -> {
+        require(!value.equalsIgnoreCase("require"), "url must not require Kerberos");
+        yield null;
+      }
+      case "sslfactory" -> {
+        require(
+            value.equals(UNVERIFYING_FACTORY),
+            "url must not have sslfactory, which loads a class; use sslmode and ssl-bundle");
+        yield name;
+      }
       case "target_session_attrs", "targetservertype" -> {
         require(
             value.matches("any|read-write|primary|master"),
@@ -153,7 +183,7 @@ public record PostgresUrl(
       }
       default ->
           throw new IllegalArgumentException(
-              "url has a parameter that is not allowed; keep only sslmode, user, password, schema"
+              "url has a parameter that is not allowed; keep only sslmode, user, password, options, schema"
                   + " and application_name");
     };
   }
@@ -167,16 +197,19 @@ public record PostgresUrl(
           case "allow", "prefer" -> Tls.IF_OFFERED;
           case "verify-ca" -> Tls.VERIFY_CA;
           case "require", "no-verify" -> Tls.UNVERIFIED;
-          case "verify-full", "true" -> Tls.VERIFY_FULL;
+          case "true" -> parameters.containsKey("sslfactory") ? Tls.UNVERIFIED : Tls.VERIFY_FULL;
+          case "verify-full" -> Tls.VERIFY_FULL;
           default ->
               throw new IllegalArgumentException(
                   "url has an unknown sslmode; use disable, prefer, require, verify-ca or"
                       + " verify-full");
         };
-    // Both ask for proof of the server's identity, which the certificate gives.
+    // All ask for proof of the server's identity, which the certificate gives.
     if ("require".equalsIgnoreCase(parameters.get("channel_binding"))
+        || "strict".equalsIgnoreCase(parameters.get("sslaccept"))
         || parameters.containsKey("sslrootcert")) {
-      require(tls != Tls.NONE, "url has channel_binding or sslrootcert but disables TLS");
+      require(
+          tls != Tls.NONE, "url has channel_binding, sslaccept or sslrootcert but disables TLS");
       return tls == Tls.VERIFY_CA ? tls : Tls.VERIFY_FULL;
     }
     return tls;

@@ -1,8 +1,11 @@
 package dev.highwater.sink;
 
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,11 +21,11 @@ import org.slf4j.LoggerFactory;
  * it. It is retired when it is idle or broken, when its last sink closes, or when a wait for it
  * times out; the next attempt then opens another.
  *
- * <p>Large messages can share a second connection, which opens and closes by the same rules.
+ * <p>Each {@link MessageClass} has such a connection, which opens and closes by the same rules.
  *
  * <p>A retired connection closes only after its last user releases it, so a short timeout in one
- * sink does not fail another's attempt. At most one connection exists per running attempt, plus two
- * per endpoint.
+ * sink does not fail another's attempt. At most one connection exists per running attempt, plus one
+ * per endpoint and class.
  *
  * <p>Thread-safe. Connecting and closing run on their own virtual threads. One more evicts idle
  * connections, and runs only while a connection exists.
@@ -32,9 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class SharedConnections<K, C> {
   private static final Logger log = LoggerFactory.getLogger(SharedConnections.class);
-
-  /** On a slow link a larger message takes seconds, in which those behind it could time out. */
-  public static final int MAX_SMALL_MESSAGE_BYTES = 256 << 10;
 
   private final String name;
   private final Duration idleTimeout;
@@ -51,7 +51,7 @@ public final class SharedConnections<K, C> {
   /** Guarded by the lock. */
   private boolean evictorRunning;
 
-  private record EndpointId<K>(K key, boolean isForLargeMessages) {}
+  private record EndpointId<K>(K key, MessageClass messages) {}
 
   /** Opens and closes connections of one kind. Called on virtual threads. */
   public interface Connector<K, C> {
@@ -84,31 +84,28 @@ public final class SharedConnections<K, C> {
   public Membership join(K key) {
     lock.lock();
     try {
-      return new Membership(join(key, false), join(key, true));
+      Map<MessageClass, Endpoint> joined = new EnumMap<>(MessageClass.class);
+      for (MessageClass messages : MessageClass.values()) {
+        Endpoint endpoint =
+            endpoints.computeIfAbsent(new EndpointId<>(key, messages), Endpoint::new);
+        endpoint.members++;
+        joined.put(messages, endpoint);
+      }
+      return new Membership(joined);
     } finally {
       lock.unlock();
     }
   }
 
-  /** The caller holds the lock. */
-  private Endpoint join(K key, boolean isForLargeMessages) {
-    Endpoint endpoint =
-        endpoints.computeIfAbsent(new EndpointId<>(key, isForLargeMessages), Endpoint::new);
-    endpoint.members++;
-    return endpoint;
-  }
-
   /** A sink's access to its endpoint. */
   public final class Membership implements AutoCloseable {
-    private final Endpoint small;
-    private final Endpoint large;
+    private final Map<MessageClass, Endpoint> joined;
 
     /** Guarded by the lock. */
     private boolean left;
 
-    private Membership(Endpoint small, Endpoint large) {
-      this.small = small;
-      this.large = large;
+    private Membership(Map<MessageClass, Endpoint> joined) {
+      this.joined = joined;
     }
 
     /**
@@ -120,13 +117,28 @@ public final class SharedConnections<K, C> {
      */
     public Loan borrow(Duration timeout)
         throws InterruptedException, TimeoutException, ExecutionException {
-      return borrow(0, timeout);
+      return borrow(MessageClass.SMALL, timeout);
     }
 
-    /** Like {@link #borrow(Duration)}, but a large message gets the second connection. */
-    public Loan borrow(long messageBytes, Duration timeout)
+    /**
+     * Like {@link #borrow(Duration)}, for the connection of that class. If it cannot be opened, one
+     * that is open serves instead, since the server may allow no more.
+     */
+    public Loan borrow(MessageClass messages, Duration timeout)
         throws InterruptedException, TimeoutException, ExecutionException {
-      Link link = take(messageBytes > MAX_SMALL_MESSAGE_BYTES ? large : small);
+      try {
+        return await(take(Objects.requireNonNull(joined.get(messages))), timeout);
+      } catch (ExecutionException e) {
+        Link other = e.getCause() instanceof Error ? null : takeAnyOpen();
+        if (other == null) {
+          throw e;
+        }
+        return await(other, timeout);
+      }
+    }
+
+    private Loan await(Link link, Duration timeout)
+        throws InterruptedException, TimeoutException, ExecutionException {
       boolean taken = false;
       try {
         C connection = link.future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -154,6 +166,23 @@ public final class SharedConnections<K, C> {
       }
     }
 
+    /** Spares the connection of small messages if it can. */
+    private @Nullable Link takeAnyOpen() {
+      lock.lock();
+      try {
+        for (Endpoint endpoint : List.copyOf(joined.values()).reversed()) {
+          Link link = endpoint.current;
+          if (link != null && link.future.isDone() && !link.isBroken()) {
+            link.users++;
+            return link;
+          }
+        }
+        return null;
+      } finally {
+        lock.unlock();
+      }
+    }
+
     /** Unregisters the sink; the last one retires the connections. Idempotent. */
     @Override
     public void close() {
@@ -161,8 +190,7 @@ public final class SharedConnections<K, C> {
       try {
         if (!left) {
           left = true;
-          small.leave();
-          large.leave();
+          joined.values().forEach(Endpoint::leave);
         }
       } finally {
         lock.unlock();

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The settings of a sink's transport that also bound its concurrency.
  *
- * @param timeout the longest attempt
+ * @param timeout the longest attempt, unless it is {@linkplain AttemptTimeout very large}
  * @param maxConnections how many attempts the transport can run at once
  */
 public record SinkAttemptBounds(Duration timeout, int maxConnections) {

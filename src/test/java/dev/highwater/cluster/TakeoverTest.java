@@ -14,6 +14,7 @@ import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.admission.DrainGate;
 import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.sink.BrokerProxy;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.Store;
 import dev.highwater.task.TaskFaults;
@@ -109,6 +110,29 @@ class TakeoverTest extends TwoNodeFixture {
     consumer.respondWith("shop", 204);
     consumer.awaitDelivery(retried);
     assertThat(consumer.attemptsOf(dead)).hasSize(1);
+  }
+
+  @Test
+  void aPeerAddsNoSecondRowForACommitThatTheOldOwnerNeverHeardOf() {
+    String first = a.send("inbox", "{}");
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", first);
+    inboxOfA.responseMode(BrokerProxy.ResponseMode.SWALLOW);
+    String committed = a.send("inbox", "{}");
+    awaitCount(2, "inbox");
+    String unsent = a.send("inbox", "{}");
+    disconnect(a);
+
+    revoke("a");
+
+    awaitCount(
+        2, "hw_delivery WHERE hook_id IN (?::uuid, ?::uuid) AND state = 3", committed, unsent);
+    // The old owner's attempts now go on, too.
+    inboxOfA.responseMode(BrokerProxy.ResponseMode.PASS);
+    inboxOfA.resetConnections();
+    reconnect(a);
+    await().until(() -> stats(a).pending() == 0);
+    assertThat(database.strings("SELECT hook_id FROM inbox"))
+        .containsExactlyInAnyOrder(first, committed, unsent);
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.sink.BrokerProxy;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
@@ -28,6 +29,9 @@ abstract class TwoNodeFixture {
   final TestNode b = cluster.b();
   final TestDatabase database = cluster.database();
   final TestConsumer consumer = cluster.consumer();
+
+  /** Between node a and the table of its postgres sink. */
+  final BrokerProxy inboxOfA = new BrokerProxy(database.address());
 
   @BeforeAll
   void startNodes() {
@@ -53,6 +57,18 @@ abstract class TwoNodeFixture {
               "highwater.sources.routed.sinks[1].filter[0].body=second",
               "highwater.sources.routed.sinks[1].filter[0].exists=true")
           .set(cluster.source("widened"))
+          .set(
+              "highwater.sources.inbox.type=none",
+              "highwater.sources.inbox.sinks[0].name=table",
+              "highwater.sources.inbox.sinks[0].type=postgres",
+              "highwater.sources.inbox.sinks[0].url="
+                  + (node == a
+                      ? "jdbc:postgresql://127.0.0.1:" + inboxOfA.port() + "/" + database.name()
+                      : database.url()),
+              "highwater.sources.inbox.sinks[0].username=" + TestPostgres.USER,
+              "highwater.sources.inbox.sinks[0].password=" + TestPostgres.PASSWORD,
+              "highwater.sources.inbox.sinks[0].table=inbox",
+              "highwater.sources.inbox.sinks[0].timeout=10m")
           .set(
               "highwater.sources.widened.sinks[1].name=extra",
               "highwater.sources.widened.sinks[1].type=http",
@@ -99,6 +115,7 @@ abstract class TwoNodeFixture {
 
   @AfterAll
   void stopNodes() {
+    inboxOfA.close();
     cluster.close();
   }
 

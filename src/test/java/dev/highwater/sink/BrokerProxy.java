@@ -39,6 +39,11 @@ public final class BrokerProxy implements AutoCloseable {
   /** Guarded by the lock. */
   private boolean reading = true;
 
+  /** Guarded by the lock. */
+  private long bytesPerConnection = Long.MAX_VALUE;
+
+  private final AtomicInteger stalled = new AtomicInteger();
+
   /** What happens to the broker's responses. */
   public enum ResponseMode {
     PASS,
@@ -93,9 +98,23 @@ public final class BrokerProxy implements AutoCloseable {
 
   /** Pauses or resumes reading from the sink. While paused, the buffers fill and writers block. */
   public void reading(boolean next) {
+    change(() -> reading = next);
+  }
+
+  /** Pauses each connection once its sink has sent that much, like a link that is very slow. */
+  public void stallAfter(long bytes) {
+    change(() -> bytesPerConnection = bytes);
+  }
+
+  /** How many connections are paused with bytes to forward. */
+  public int stalled() {
+    return stalled.get();
+  }
+
+  private void change(Runnable change) {
     lock.lock();
     try {
-      reading = next;
+      change.run();
       changed.signalAll();
     } finally {
       lock.unlock();
@@ -113,11 +132,13 @@ public final class BrokerProxy implements AutoCloseable {
     }
   }
 
-  private void awaitReading() throws IOException {
+  private void awaitReading(long bytes) throws IOException {
     lock.lock();
     try {
-      while (!reading && closed.getCount() > 0) {
+      while ((!reading || bytes > bytesPerConnection) && closed.getCount() > 0) {
+        stalled.incrementAndGet();
         changed.await();
+        stalled.decrementAndGet();
       }
     } catch (InterruptedException e) {
       throw new IOException(e);
@@ -218,8 +239,10 @@ public final class BrokerProxy implements AutoCloseable {
       byte[] buffer = new byte[64 * 1024];
       InputStream in = sink.getInputStream();
       OutputStream out = target.getOutputStream();
+      long total = 0;
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        awaitReading();
+        total += read;
+        awaitReading(total);
         if (responseMode == ResponseMode.HOLD_BOTH) {
           gap = true;
         } else {

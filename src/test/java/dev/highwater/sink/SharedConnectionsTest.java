@@ -204,21 +204,20 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void largeMessagesShareASecondConnectionThatFailsAlone() throws Exception {
-    int limit = SharedConnections.MAX_SMALL_MESSAGE_BYTES;
+  void largeMessagesShareAnotherConnectionThatFailsAlone() throws Exception {
     try (var one = shared.join("a");
         var another = shared.join("a");
-        var small = one.borrow(limit, LONG_TIMEOUT)) {
+        var small = one.borrow(MessageClass.SMALL, LONG_TIMEOUT)) {
       assertThat(connector.connects).hasValue(1);
-      try (var large = one.borrow(limit + 1, LONG_TIMEOUT);
-          var larger = another.borrow(limit + 2, LONG_TIMEOUT)) {
+      try (var large = one.borrow(MessageClass.LARGE, LONG_TIMEOUT);
+          var larger = another.borrow(MessageClass.LARGE, LONG_TIMEOUT)) {
         assertThat(large.connection())
             .isNotSameAs(small.connection())
             .isSameAs(larger.connection());
         large.discard();
       }
       assertThat(use(another)).isSameAs(small.connection());
-      one.borrow(limit + 1, LONG_TIMEOUT).close();
+      one.borrow(MessageClass.LARGE, LONG_TIMEOUT).close();
     }
     assertThat(connector.connections).hasSize(3);
     await().until(() -> connector.connections.stream().allMatch(c -> c.closes.get() == 1));

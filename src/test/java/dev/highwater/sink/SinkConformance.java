@@ -80,9 +80,9 @@ public abstract class SinkConformance {
 
     void behave(Behaviour behaviour);
 
-    /** Pauses or resumes reading on open connections. Returns false if unsupported. */
-    default boolean reading(boolean next) {
-      return false;
+    /** The proxy through which sinks connect; null if there is none. */
+    default @Nullable BrokerProxy proxy() {
+      return null;
     }
 
     /** Stops like a killed process, breaking open connections. */
@@ -302,9 +302,11 @@ public abstract class SinkConformance {
   @Test
   void blockedWritesEndWithinTimeout() throws Exception {
     assertThat(deliver(1)).isInstanceOf(DeliveryOutcome.Delivered.class);
-    if (!receiver.reading(false)) {
+    BrokerProxy proxy = receiver.proxy();
+    if (proxy == null) {
       return;
     }
+    proxy.reading(false);
     // More than all buffers between the two can hold.
     byte[] body = new byte[Math.min(4 * 1024 * 1024, receiver.largestBody())];
     try (Sink impatient = sink(SHORT_TIMEOUT)) {
@@ -320,8 +322,30 @@ public abstract class SinkConformance {
       }
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SHORT_TIMEOUT.plus(SLACK));
     }
-    receiver.reading(true);
+    proxy.reading(true);
     assertThat(deliver(42)).isInstanceOf(DeliveryOutcome.Delivered.class);
+  }
+
+  @Test
+  void aLargeHookOnASlowLinkHoldsUpNoSmallerOne() throws Exception {
+    BrokerProxy proxy = receiver.proxy();
+    if (proxy == null) {
+      return;
+    }
+    byte[] body = new byte[Math.min(8 * 1024 * 1024, receiver.largestBody())];
+    var large = new FutureTask<>(() -> sink.deliver(TestAttempts.of(1, body)));
+    proxy.stallAfter(body.length / 2);
+    try {
+      Thread.startVirtualThread(large);
+      await().until(() -> proxy.stalled() == 1);
+
+      assertThat(deliver(2)).isInstanceOf(DeliveryOutcome.Delivered.class);
+      assertThat(sink.deliver(TestAttempts.of(3, new byte[body.length / 16])))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
+    } finally {
+      proxy.stallAfter(Long.MAX_VALUE);
+    }
+    assertThat(large.get()).isInstanceOf(DeliveryOutcome.Delivered.class);
   }
 
   @Test

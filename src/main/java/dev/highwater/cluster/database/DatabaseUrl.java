@@ -2,6 +2,7 @@ package dev.highwater.cluster.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.sink.PostgresUrl;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ import org.postgresql.PGProperty;
 record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
   private static final Pattern URL =
       Pattern.compile(
-          "(?i)(?<jdbc>jdbc:)?postgres(?:ql)?://(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?"
+          "(?i)(?<jdbc>jdbc:)?postgres(?:ql)?(?:\\+\\w+)?://(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?"
               + "(?<hosts>[^/?@]*)(?:/(?<database>[^/?@]*)/?)?(?:\\?(?<query>.*))?");
   private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::(\\d{1,5}))?");
   private static final Map<String, String> LIBPQ_NAMES =
@@ -38,9 +39,7 @@ record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
           "schema", "currentSchema");
 
   /** Common in hosting providers' URIs, and decided here anyway. */
-  private static final Pattern IGNORED =
-      Pattern.compile(
-          "|target_session_attrs|targetServerType|pgbouncer|client_encoding|keepalives\\w*");
+  private static final Pattern IGNORED = Pattern.compile("|target_session_attrs|targetServerType");
 
   /**
    * Parses the value of {@code highwater.cluster.url}.
@@ -63,11 +62,11 @@ record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
     for (String pair : Objects.requireNonNullElse(url.group("query"), "").split("&", -1)) {
       String[] parts = pair.split("=", 2);
       String name = LIBPQ_NAMES.getOrDefault(parts[0], parts[0]);
-      if (IGNORED.matcher(name).matches()) {
+      if (IGNORED.matcher(name).matches() || PostgresUrl.isForOtherClients(name)) {
         continue;
       }
       // The driver would ignore a misspelt sslmode and connect without TLS.
-      if (PGProperty.forName(name) == null) {
+      if (PGProperty.forName(name) == null && !name.equals("sslaccept")) {
         boolean safeToQuote = parts.length == 2 && name.matches("[A-Za-z_-]{1,40}");
         throw invalid(
             "has a parameter that the PostgreSQL JDBC driver does not know"
@@ -75,6 +74,7 @@ record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
       }
       parameters.put(name, parts.length == 2 ? decode(parts[1], jdbc) : "");
     }
+    translateTlsOfOtherClients(parameters);
     if (parameters.remove("sslrootcert", "system")) {
       parameters.putIfAbsent("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
       parameters.putIfAbsent("sslmode", "verify-full");
@@ -93,6 +93,20 @@ record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
       throw invalid("must have sslmode disable, allow, prefer, require, verify-ca or verify-full");
     }
     return new DatabaseUrl(hosts, Map.copyOf(parameters));
+  }
+
+  private static void translateTlsOfOtherClients(Map<String, String> parameters) {
+    // asyncpg's name for sslmode. The driver would read it as false.
+    if (parameters.getOrDefault("ssl", "").matches("require|verify-ca|verify-full")) {
+      parameters.putIfAbsent("sslmode", Objects.requireNonNull(parameters.remove("ssl")));
+    }
+    // node-postgres
+    parameters.replace("sslmode", "no-verify", "require");
+    // Prisma
+    if ("strict".equalsIgnoreCase(parameters.remove("sslaccept"))) {
+      parameters.put("sslmode", "verify-full");
+      parameters.putIfAbsent("sslrootcert", "system");
+    }
   }
 
   private static String withPort(String address) {

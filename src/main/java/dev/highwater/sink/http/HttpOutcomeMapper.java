@@ -5,6 +5,7 @@ import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.http.auth.TokenUnavailableException;
 import dev.highwater.sink.http.transport.HttpFailureDescriber;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import org.apache.hc.core5.http.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,8 @@ final class HttpOutcomeMapper {
         : DeliveryOutcome.httpDetail(status, remark);
   }
 
-  DeliveryOutcome timedOut() {
-    return failed(ConnectionErrors.timedOut(settings.timeout()));
+  DeliveryOutcome timedOut(Duration timeout) {
+    return failed(ConnectionErrors.timedOut(timeout));
   }
 
   DeliveryOutcome timedOutWithoutToken() {

@@ -1,6 +1,7 @@
 package dev.highwater.sink.http;
 
 import dev.highwater.hook.CredentialMasker;
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
@@ -11,6 +12,7 @@ import dev.highwater.sink.http.transport.Deadline;
 import dev.highwater.sink.http.transport.HttpTransport;
 import dev.highwater.sink.http.transport.Response;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,9 @@ final class HttpSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    Deadline deadline = Deadline.after(settings.timeout());
+    byte[] body = HttpRequestBuilder.bodyOf(attempt);
+    Duration timeout = AttemptTimeout.forSize(settings.timeout(), body.length);
+    Deadline deadline = Deadline.after(timeout);
     AuthorizationHeaderSupplier.Credential credential;
     try {
       credential = authorization.credential(settings.timeout());
@@ -56,7 +60,6 @@ final class HttpSink implements Sink {
     } catch (TimeoutException e) {
       return outcomes.timedOutWithoutToken();
     }
-    byte[] body = HttpRequestBuilder.bodyOf(attempt);
     RequestSigner.Signed signed =
         signer.sign(attempt, writer.build(attempt, body, credential), body);
     Response response;
@@ -65,7 +68,7 @@ final class HttpSink implements Sink {
     } catch (IOException e) {
       return outcomes.of(e);
     } catch (TimeoutException e) {
-      return outcomes.timedOut();
+      return outcomes.timedOut(timeout);
     }
     credential.onResponse(response.status());
     return outcomeOf(attempt, response, () -> signer.hint(attempt, signed));

@@ -32,12 +32,10 @@ import org.jspecify.annotations.Nullable;
  * fix everything else. Details never quote the broker.
  */
 final class KafkaOutcomeMapper {
-  private final Duration timeout;
   private final boolean iamLogin;
 
-  KafkaOutcomeMapper(Duration timeout, boolean iamLogin) {
+  KafkaOutcomeMapper(boolean iamLogin) {
     this.iamLogin = iamLogin;
-    this.timeout = timeout;
   }
 
   DeliveryOutcome of(RecordMetadata written) {
@@ -47,7 +45,7 @@ final class KafkaOutcomeMapper {
             + (written.hasOffset() ? ", offset " + written.offset() : ""));
   }
 
-  DeliveryOutcome timedOut() {
+  DeliveryOutcome timedOut(Duration timeout) {
     return failed("timed out after " + timeout.toMillis() + "ms");
   }
 

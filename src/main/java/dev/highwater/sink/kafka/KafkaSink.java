@@ -2,11 +2,15 @@ package dev.highwater.sink.kafka;
 
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.ResponseLatch;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
@@ -29,36 +33,46 @@ final class KafkaSink implements Sink {
   private final Duration timeout;
   private final Duration prepareTimeout;
   private final KafkaRecordBuilder writer;
-  private final SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Membership producers;
+  private final Map<MessageClass, Route> routes = new EnumMap<>(MessageClass.class);
   private final KafkaOutcomeMapper outcomes;
-  private final ProducerBufferShare buffer;
 
   /** Written and read by the threads of all attempts. */
   private volatile @Nullable LoginFailure lastLoginFailure;
 
   private record LoginFailure(DeliveryOutcome outcome, long nanos) {}
 
+  /** The producer for one class of records, and this sink's share of its buffer. */
+  private record Route(
+      SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Membership producers,
+      ProducerBufferShare buffer,
+      Duration timeout) {}
+
   KafkaSink(
       KafkaSinkSettings settings,
       ProducerSpec producer,
       KafkaRecordBuilder writer,
-      SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Membership producers) {
+      SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>> producers) {
     this.topic = settings.topic();
     this.timeout = settings.timeout();
     this.prepareTimeout = producer.prepareTimeout();
     this.writer = writer;
-    this.producers = producers;
-    this.outcomes = new KafkaOutcomeMapper(timeout, settings.sasl() == SaslMechanism.AWS_MSK_IAM);
-    this.buffer = new ProducerBufferShare(producer.buffer().toBytes(), producer.batchBytes());
+    this.outcomes = new KafkaOutcomeMapper(settings.sasl() == SaslMechanism.AWS_MSK_IAM);
+    for (MessageClass records : MessageClass.values()) {
+      ProducerSpec spec = producer.forRecords(records);
+      var buffer = new ProducerBufferShare(spec.buffer().toBytes(), spec.batchBytes());
+      routes.put(records, new Route(producers.join(spec), buffer, spec.attemptTimeout()));
+    }
   }
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     ProducerRecord<byte[], byte[]> record = writer.build(attempt);
     long started = System.nanoTime();
-    try (var loan = producers.borrow(prepareTimeout)) {
+    Route route =
+        Objects.requireNonNull(routes.get(MessageClass.ofSize(KafkaRecordBuilder.size(record))));
+    try (var loan = route.producers.borrow(prepareTimeout)) {
       try {
-        return send(record, loan.connection(), started);
+        return send(record, route, loan.connection(), started);
       } catch (InterruptException e) {
         throw interrupted();
       } catch (ExecutionException e) {
@@ -80,11 +94,14 @@ final class KafkaSink implements Sink {
 
   @Override
   public void close() {
-    producers.close();
+    routes.values().forEach(route -> route.producers.close());
   }
 
   private DeliveryOutcome send(
-      ProducerRecord<byte[], byte[]> record, KafkaProducer<byte[], byte[]> producer, long started)
+      ProducerRecord<byte[], byte[]> record,
+      Route route,
+      KafkaProducer<byte[], byte[]> producer,
+      long started)
       throws InterruptedException, ExecutionException {
     long deadline = started + prepareTimeout.toNanos();
     // Fetch metadata first, so a missing topic uses no buffer and a slow lookup causes no late
@@ -96,7 +113,8 @@ final class KafkaSink implements Sink {
       return e.getCause() instanceof ApiException ? outcomes.of(e) : lookupTimedOut(started);
     }
     Runnable release =
-        buffer.reserve(KafkaRecordBuilder.size(record), partitions, deadline - System.nanoTime());
+        route.buffer.reserve(
+            KafkaRecordBuilder.size(record), partitions, deadline - System.nanoTime());
     if (release == null) {
       return outcomes.bufferFull();
     }
@@ -106,9 +124,9 @@ final class KafkaSink implements Sink {
     }
     var finished = new ResponseLatch();
     Future<RecordMetadata> sent = submit(record, producer, release, finished);
-    return finished.await(started + timeout.toNanos())
+    return finished.await(started + route.timeout.toNanos())
         ? outcomes.of(sent.get())
-        : outcomes.timedOut();
+        : outcomes.timedOut(route.timeout);
   }
 
   /** The client reports a failed login to one waiting thread; the others just time out. */

@@ -57,7 +57,6 @@ final class KafkaSinkFactory implements SinkFactory {
     }
     ProducerSpec cluster = settings.producerSpec(proxy);
     ProducerPropertyAllowList.check(cluster.properties());
-    return new KafkaSink(
-        settings, cluster, new KafkaRecordBuilder(spec, settings), producers.join(cluster));
+    return new KafkaSink(settings, cluster, new KafkaRecordBuilder(spec, settings), producers);
   }
 }

@@ -8,6 +8,7 @@ import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.config.SettingValueParser;
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedSetting;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -139,7 +140,8 @@ record KafkaSinkSettings(
         buffer,
         tls ? new KafkaTlsFiles(caFile, certificateFile, certificatePassword) : null,
         login(proxy),
-        clientProperties());
+        clientProperties(),
+        MessageClass.SMALL);
   }
 
   /** The client reads only plain numbers, but 1_000 is as good here as in any other setting. */

@@ -1,5 +1,7 @@
 package dev.highwater.sink.kafka;
 
+import dev.highwater.sink.AttemptTimeout;
+import dev.highwater.sink.MessageClass;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +20,13 @@ import org.springframework.util.unit.DataSize;
  * nothing. The client then expires the record after two fifths of the timeout. A timed-out attempt
  * thus leaves nothing buffered; only a record already on the wire may still arrive.
  *
+ * <p>Larger records get producers of their own. The client's timeouts are the same for all its
+ * records, so these allow for the largest one that they can be given.
+ *
  * @param timeout for one attempt
  * @param buffer memory for records in flight, and the maximum record size
  * @param properties additional client properties
+ * @param records which records it sends
  */
 record ProducerSpec(
     List<String> bootstrapServers,
@@ -29,7 +35,27 @@ record ProducerSpec(
     DataSize buffer,
     @Nullable KafkaTlsFiles tls,
     @Nullable KafkaLogin login,
-    Map<String, String> properties) {
+    Map<String, String> properties,
+    MessageClass records) {
+
+  ProducerSpec forRecords(MessageClass others) {
+    return new ProducerSpec(
+        bootstrapServers, timeout, compression, buffer, tls, login, properties, others);
+  }
+
+  /** The longest attempt. */
+  Duration attemptTimeout() {
+    return timeout.plusMillis(sendMillis() - twoFifths());
+  }
+
+  private int sendMillis() {
+    if (records == MessageClass.SMALL) {
+      return twoFifths();
+    }
+    long maxBytes =
+        records == MessageClass.MEDIUM ? MessageClass.MAX_MEDIUM_BYTES : buffer.toBytes();
+    return Math.toIntExact(AttemptTimeout.forSize(timeout, maxBytes).toMillis());
+  }
 
   /** The time an attempt has before it must pass its record to the producer. */
   Duration prepareTimeout() {
@@ -62,8 +88,12 @@ record ProducerSpec(
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
     config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
     config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, twoFifths());
-    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, twoFifths());
-    config.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, fractionOfTimeout(5, timeout));
+    config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, sendMillis());
+    // A request that times out starts again from its first byte, so only small ones get a second
+    // try.
+    config.put(
+        ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
+        records == MessageClass.SMALL ? fractionOfTimeout(5, timeout) : sendMillis());
     config.put(ProducerConfig.BUFFER_MEMORY_CONFIG, buffer.toBytes());
     config.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Math.toIntExact(buffer.toBytes()));
     config.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, compression.configValue());

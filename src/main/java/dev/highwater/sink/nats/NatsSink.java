@@ -1,10 +1,12 @@
 package dev.highwater.sink.nats;
 
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.BrokerDedupeId;
 import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
@@ -16,6 +18,7 @@ import io.nats.client.Message;
 import io.nats.client.api.PublishAck;
 import io.nats.client.impl.Headers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -47,10 +50,11 @@ final class NatsSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
     CloudEvent event = CloudEvent.of(spec, attempt);
+    Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
+    long deadline = System.nanoTime() + timeout.toNanos();
     try (SharedConnections<NatsConnectionKey, NatsConnection>.Loan loan =
-        endpoint.borrow(event.body().length, settings.timeout())) {
+        endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
       Headers headers =
           NatsHeaders.of(event, BrokerDedupeId.forNats(spec.name(), attempt), settings.stream());
       if ((long) headers.serializedLength() + event.body().length
@@ -59,7 +63,7 @@ final class NatsSink implements Sink {
       }
       return publish(loan, headers, event.body(), deadline);
     } catch (TimeoutException e) {
-      return failed(ConnectionErrors.timedOut(settings.timeout()));
+      return failed(ConnectionErrors.timedOut(timeout));
     } catch (ExecutionException e) {
       return failed(e.getCause());
     }

@@ -1,16 +1,19 @@
 package dev.highwater.sink.postgres;
 
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.DeliveryOutcome;
 import java.io.EOFException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Commits the rows that wait, one batch at a time. Rows gather while a commit is under way, so a
@@ -26,11 +29,14 @@ final class BatchWriter {
   /** A row that is larger goes alone. */
   static final long MAX_BYTES = 4 << 20;
 
-  /**
-   * The part of its timeout for which a batch waits for a lock. That leaves time to halve it down
-   * to the one row that is blocked.
-   */
-  private static final int LOCK_WAITS_PER_TIMEOUT = 12;
+  /** The result of a row that did not finish in its turn. Submit it again as a slow one. */
+  static final DeliveryOutcome TOO_SLOW = new DeliveryOutcome.Transient("the row is slow", null);
+
+  private static final int TURNS_PER_TIMEOUT = 60;
+  private static final Duration MIN_TURN = Duration.ofMillis(100);
+
+  /** Each step towards a slow row costs a turn. With this many parts there are at most three. */
+  private static final int PARTS_OF_A_SLOW_BATCH = 32;
 
   private static final DeliveryOutcome COMMITTED = new DeliveryOutcome.Delivered("row committed");
 
@@ -45,7 +51,11 @@ final class BatchWriter {
   private boolean isTableChecked;
 
   private record Pending(
-      InboxRow row, Duration timeout, long deadline, CompletableFuture<DeliveryOutcome> result) {}
+      InboxRow row,
+      Duration timeout,
+      long deadline,
+      boolean isSlow,
+      CompletableFuture<DeliveryOutcome> result) {}
 
   private BatchWriter(InboxTable table, GuardedSocket socket) {
     this.table = table;
@@ -62,10 +72,13 @@ final class BatchWriter {
    * Queues a row. The result fails if the connection has become useless, and the row may then have
    * been committed or not. Cancel it to withdraw the row.
    *
+   * @param timeout the sink's setting
    * @param deadline by {@link System#nanoTime}
+   * @param isSlow whether the row goes alone and may take all its time
    */
-  CompletableFuture<DeliveryOutcome> submit(InboxRow row, Duration timeout, long deadline) {
-    var pending = new Pending(row, timeout, deadline, new CompletableFuture<>());
+  CompletableFuture<DeliveryOutcome> submit(
+      InboxRow row, Duration timeout, long deadline, boolean isSlow) {
+    var pending = new Pending(row, timeout, deadline, isSlow, new CompletableFuture<>());
     queue.add(pending);
     if (!isOpen) {
       // The thread may have emptied the queue for the last time.
@@ -115,7 +128,7 @@ final class BatchWriter {
     long bytes = batch.getFirst().row.size();
     for (Pending next = queue.peek(); next != null; next = queue.peek()) {
       bytes += next.row.size();
-      if (batch.size() == MAX_ROWS || bytes > MAX_BYTES) {
+      if (batch.size() == MAX_ROWS || bytes > MAX_BYTES || next.isSlow || batch.getFirst().isSlow) {
         break;
       }
       batch.add(queue.remove());
@@ -139,14 +152,26 @@ final class BatchWriter {
     } catch (SQLException e) {
       if (PostgresErrors.needsNewConnection(e)) {
         throw e;
+      } else if (PostgresErrors.isTimeout(e) && !batch.getFirst().isSlow) {
+        if (batch.size() > 1) {
+          writeInParts(batch, PARTS_OF_A_SLOW_BATCH);
+        } else {
+          complete(batch, TOO_SLOW);
+        }
       } else if (!PostgresErrors.mayConcernOneRow(e)) {
         complete(batch, PostgresErrors.failure(e));
       } else if (batch.size() > 1) {
-        write(batch.subList(0, batch.size() / 2));
-        write(batch.subList(batch.size() / 2, batch.size()));
+        writeInParts(batch, 2);
       } else {
         refuseOrReduce(batch.getFirst(), e);
       }
+    }
+  }
+
+  private void writeInParts(List<Pending> batch, int parts) throws SQLException {
+    int rows = Math.ceilDiv(batch.size(), parts);
+    for (int start = 0; start < batch.size(); start += rows) {
+      write(batch.subList(start, Math.min(start + rows, batch.size())));
     }
   }
 
@@ -154,7 +179,7 @@ final class BatchWriter {
     List<InboxRow> rows = batch.stream().map(Pending::row).toList();
     if (isTableChecked) {
       try {
-        table.insert(rows, limitsOf(batch));
+        table.insert(rows, insertLimitsOf(batch));
         return;
       } catch (SQLException e) {
         if (!PostgresErrors.mayConcernTheSchema(e)) {
@@ -166,7 +191,7 @@ final class BatchWriter {
     }
     table.createOrCheck(limitsOf(batch));
     isTableChecked = true;
-    table.insert(rows, limitsOf(batch));
+    table.insert(rows, insertLimitsOf(batch));
   }
 
   private void refuseOrReduce(Pending pending, SQLException failure) throws SQLException {
@@ -177,21 +202,35 @@ final class BatchWriter {
     if (reduced == null) {
       pending.result.complete(PostgresErrors.refusal(failure));
     } else {
-      write(List.of(new Pending(reduced, pending.timeout, pending.deadline, pending.result)));
+      write(
+          List.of(
+              new Pending(
+                  reduced, pending.timeout, pending.deadline, pending.isSlow, pending.result)));
     }
   }
 
   /** The server gives up soon after the last attempt, so that abandoned sessions do not pile up. */
   private static InboxTable.Limits limitsOf(List<Pending> batch) {
     long now = System.nanoTime();
-    long left = 0;
-    long timeout = Long.MAX_VALUE;
-    for (Pending pending : batch) {
-      left = Math.max(left, pending.deadline - now);
-      timeout = Math.min(timeout, pending.timeout.toNanos());
-    }
+    long left = batch.stream().mapToLong(pending -> pending.deadline - now).max().orElseThrow();
+    // Half, so that the attempt is still there to report the lock. Zero would mean no limit.
+    long lockWait = Math.max(left / 2, TimeUnit.MILLISECONDS.toNanos(1));
     return new InboxTable.Limits(
-        Duration.ofNanos(left).plusSeconds(1), Duration.ofNanos(timeout / LOCK_WAITS_PER_TIMEOUT));
+        Duration.ofNanos(Math.max(left, 0)).plusSeconds(1), Duration.ofNanos(lockWait));
+  }
+
+  /** Rows that are not known to be slow get only a turn, since others wait behind them. */
+  private static InboxTable.Limits insertLimitsOf(List<Pending> batch) {
+    InboxTable.Limits whole = limitsOf(batch);
+    if (batch.getFirst().isSlow) {
+      return whole;
+    }
+    Duration timeout = Collections.min(batch.stream().map(Pending::timeout).toList());
+    Duration turn = Collections.max(List.of(MIN_TURN, timeout.dividedBy(TURNS_PER_TIMEOUT)));
+    // The server's timer also runs while the rows arrive.
+    long bytes = batch.stream().mapToLong(pending -> pending.row.size()).sum();
+    Duration statement = turn.plus(AttemptTimeout.transferTime(timeout, bytes));
+    return new InboxTable.Limits(Collections.min(List.of(statement, whole.statement())), turn);
   }
 
   private static void complete(List<Pending> batch, DeliveryOutcome outcome) {

@@ -80,7 +80,10 @@ final class InboxTable {
     this.connection = connection;
     this.name = name;
     // The text is the same for any number of rows. The bodies come as one value, because the driver
-    // would copy an array of them.
+    // would copy an array of them. ON CONFLICT alone would run a retry's triggers again, and wait
+    // for a worker that has updated its row. OFFSET prevents a join, which could scan the table or
+    // reorder the rows. Deferred triggers run before the commit, in which the
+    // statement timeout does not apply.
     this.insert =
         """
       INSERT INTO %s (%s, body, payload)
@@ -88,7 +91,9 @@ final class InboxTable {
         convert_from(substring(b.bodies FROM r.json_start FOR r.body_end - r.json_start), 'UTF8')::jsonb
       FROM (SELECT ?::bytea) b (bodies),
         unnest(?::int[], ?::int[], ?::int[], %s) r (body_start, json_start, body_end, %2$s)
+      WHERE NOT EXISTS (SELECT FROM %1$s t WHERE t.delivery_id = r.delivery_id OFFSET 0)
       ON CONFLICT (delivery_id) DO NOTHING;
+      SET CONSTRAINTS ALL IMMEDIATE;
       SELECT pg_notify(?, '');
       """
             .formatted(

@@ -112,6 +112,7 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
     PGProperty.USER.set(properties, endpoint.user());
     PGProperty.PASSWORD.set(properties, endpoint.password());
     PGProperty.APPLICATION_NAME.set(properties, endpoint.applicationName());
+    PGProperty.OPTIONS.set(properties, endpoint.options());
     PGProperty.SOCKET_FACTORY.set(properties, ConnectedSocketFactory.class.getName());
     properties.put(ConnectedSocketFactory.SOCKET, socket);
     PGProperty.SSL_MODE.set(properties, "disable");

@@ -16,6 +16,7 @@ record PostgresEndpoint(
     String user,
     String password,
     String applicationName,
+    @Nullable String options,
     PostgresUrl.Tls tls,
     TlsBundles.@Nullable Bundle bundle,
     EgressPolicy egress,

@@ -32,11 +32,17 @@ final class PostgresErrors {
   /** Whether the connection is gone, or leads to a server that has become a standby. */
   static boolean needsNewConnection(SQLException e) {
     ServerErrorMessage message = serverMessage(e);
-    return message == null || isIn(e, "08", "57P", READ_ONLY) || isFatal(message);
+    // The rest of class 08 comes from a trigger's own connection, as to a foreign table.
+    return message == null || isIn(e, "08P01", "57P", READ_ONLY) || isFatal(message);
   }
 
   private static boolean isFatal(ServerErrorMessage message) {
     return "FATAL".equals(message.getSeverity()) || "PANIC".equals(message.getSeverity());
+  }
+
+  /** Whether the statement ran, or waited for a lock, for longer than it was allowed to. */
+  static boolean isTimeout(SQLException e) {
+    return isIn(e, "57014", "55P03");
   }
 
   /** A trigger can raise any code, so only those that describe the server or table are exempt. */
@@ -66,6 +72,14 @@ final class PostgresErrors {
     return withMessage(new DeliveryOutcome.Transient(describe(e), null), e);
   }
 
+  /** The outcome of a row without a connection. */
+  static DeliveryOutcome connectionFailure(@Nullable Throwable cause) {
+    // Poolers and platforms use these codes for everything, from an unknown project to a quota.
+    return cause instanceof SQLException e && isIn(e, "08", "XX")
+        ? failure(e)
+        : new DeliveryOutcome.Transient(describe(cause), null);
+  }
+
   private static DeliveryOutcome withMessage(DeliveryOutcome outcome, SQLException e) {
     ServerErrorMessage server = serverMessage(e);
     String text = server == null ? null : server.getMessage();
@@ -80,7 +94,12 @@ final class PostgresErrors {
   static String describe(@Nullable Throwable failure) {
     if (failure instanceof SQLException e && !(e.getCause() instanceof IOException)) {
       String state = stateOf(e);
-      return meaningOf(state, serverMessage(e) != null) + " (SQLSTATE " + state + ")";
+      ServerErrorMessage server = serverMessage(e);
+      boolean isBadOption =
+          server != null && isFatal(server) && isIn(e, "22023", "42601", "42704", "55P02");
+      String meaning =
+          isBadOption ? "the server rejects the url's options" : meaningOf(state, server != null);
+      return meaning + " (SQLSTATE " + state + ")";
     }
     Throwable cause = failure instanceof SQLException e ? e.getCause() : failure;
     return switch (cause) {
@@ -97,7 +116,8 @@ final class PostgresErrors {
           isFromServer
               ? "the server rejects the connection"
               : "the server wants a password, or a way to log in that is not supported";
-      case "08P01" -> "the server or its pooler rejects the login or the request";
+      case "08P01" ->
+          "the server or its pooler rejects the login, the url's options or the request";
       case "23502" -> "a column may not be null";
       case "23503" -> "it violates a foreign key";
       case "23505" -> "it violates a unique constraint";

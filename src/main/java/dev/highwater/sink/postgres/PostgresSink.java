@@ -1,8 +1,10 @@
 package dev.highwater.sink.postgres;
 
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
@@ -18,6 +20,9 @@ import java.util.concurrent.TimeoutException;
  * <p>The attempt's thread builds the row and then only waits. A timeout retires the shared
  * connection, since a slow server looks the same as a dead one. The row may still be committed, and
  * its unique key then keeps the retry from adding another.
+ *
+ * <p>A row that a trigger or a lock holds up moves to the connection for slow rows, and has the
+ * rest of its time there.
  */
 final class PostgresSink implements Sink {
   private final SinkFactoryInput spec;
@@ -35,12 +40,30 @@ final class PostgresSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
     InboxRow row = InboxRow.of(spec, attempt);
+    Duration allowed = AttemptTimeout.forSize(timeout, row.size());
+    long deadline = System.nanoTime() + allowed.toNanos();
+    try {
+      DeliveryOutcome outcome = write(row, MessageClass.ofSize(row.size()), deadline);
+      return outcome.equals(BatchWriter.TOO_SLOW)
+          ? write(row, MessageClass.SLOW, deadline)
+          : outcome;
+    } catch (TimeoutException e) {
+      return new DeliveryOutcome.Transient(ConnectionErrors.timedOut(allowed), null);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      return PostgresErrors.connectionFailure(e.getCause());
+    }
+  }
+
+  private DeliveryOutcome write(InboxRow row, MessageClass rows, long deadline)
+      throws InterruptedException, TimeoutException, ExecutionException {
     // A connection often ends unnoticed while it is idle, which should not cost an attempt.
     for (boolean mayReconnect = true; ; mayReconnect = false) {
-      try (var loan = endpoint.borrow(row.size(), Duration.ofNanos(deadline - System.nanoTime()))) {
-        var result = loan.connection().submit(row, timeout, deadline);
+      try (var loan = endpoint.borrow(rows, Duration.ofNanos(deadline - System.nanoTime()))) {
+        var result = loan.connection().submit(row, timeout, deadline, rows == MessageClass.SLOW);
         try {
           return result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
@@ -55,13 +78,6 @@ final class PostgresSink implements Sink {
           // Withdraws the row if it has not been sent yet.
           result.cancel(false);
         }
-      } catch (TimeoutException e) {
-        return new DeliveryOutcome.Transient(ConnectionErrors.timedOut(timeout), null);
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof Error error) {
-          throw error;
-        }
-        return new DeliveryOutcome.Transient(PostgresErrors.describe(e.getCause()), null);
       }
     }
   }

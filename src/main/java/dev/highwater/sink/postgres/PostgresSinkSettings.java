@@ -63,6 +63,7 @@ record PostgresSinkSettings(
         user,
         either(password, parsed.password()),
         parsed.applicationName(),
+        parsed.options(),
         tls(parsed.tls(), bundle != null),
         bundle,
         egress,

@@ -4,15 +4,18 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.LongString;
 import com.rabbitmq.client.impl.LongStringHelper;
 import dev.highwater.hook.HeaderCharsetConverter;
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.HeaderEncoding;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.SinkFactoryInput;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,13 +57,14 @@ final class RabbitSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
     CloudEvent event = CloudEvent.of(spec, attempt);
+    Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
+    long deadline = System.nanoTime() + timeout.toNanos();
     try (SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan =
-        endpoint.borrow(event.body().length, settings.timeout())) {
-      return loan.connection().isBlocked() ? blocked() : publish(loan, event, deadline);
+        endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
+      return loan.connection().isBlocked() ? blocked() : publish(loan, event, timeout, deadline);
     } catch (TimeoutException e) {
-      return failed(ConnectionErrors.timedOut(settings.timeout()));
+      return failed(ConnectionErrors.timedOut(timeout));
     } catch (ExecutionException e) {
       throwIfError(e.getCause());
       return failed(RabbitErrorFormatter.describe(e.getCause()));
@@ -70,6 +74,7 @@ final class RabbitSink implements Sink {
   private DeliveryOutcome publish(
       SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan,
       CloudEvent event,
+      Duration timeout,
       long deadline)
       throws InterruptedException, TimeoutException, ExecutionException {
     RabbitConnection.PendingPublish publishing =
@@ -84,7 +89,7 @@ final class RabbitSink implements Sink {
       return loan.connection().isBlocked()
           ? blocked()
           : failed(
-              ConnectionErrors.timedOut(settings.timeout())
+              ConnectionErrors.timedOut(timeout)
                   + " waiting for a channel; the broker allows "
                   + loan.connection().maxChannels());
     }

@@ -3,10 +3,12 @@ package dev.highwater.sink.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.HeaderCharsetConverter;
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
@@ -58,9 +60,10 @@ final class RedisSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    long deadline = System.nanoTime() + settings.timeout().toNanos();
     CloudEvent event = CloudEvent.of(spec, attempt);
-    String detail = ConnectionErrors.timedOut(settings.timeout());
+    Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
+    long deadline = System.nanoTime() + timeout.toNanos();
+    String detail = ConnectionErrors.timedOut(timeout);
     for (long pause = 0; ; pause = FAILOVER_POLL.toNanos()) {
       try {
         return append(event, deadline);
@@ -81,7 +84,9 @@ final class RedisSink implements Sink {
   private DeliveryOutcome append(CloudEvent event, long deadline)
       throws IOException, InterruptedException, TimeoutException {
     try (var loan =
-        endpoint.borrow(event.body().length, Duration.ofNanos(deadline - System.nanoTime()))) {
+        endpoint.borrow(
+            MessageClass.ofSize(event.body().length),
+            Duration.ofNanos(deadline - System.nanoTime()))) {
       CommandArgs<byte[], byte[]> arguments = arguments(event);
       RedisReply alone =
           loan.connection().sizeLimit().appendIfUntried(arguments, event.body().length, deadline);

@@ -13,11 +13,9 @@ import software.amazon.awssdk.services.sqs.model.SqsException;
  * everything else. Details quote only the error code.
  */
 final class SqsOutcomeMapper {
-  private final Duration timeout;
   private final DataSize maxBytes;
 
-  SqsOutcomeMapper(Duration timeout, DataSize maxBytes) {
-    this.timeout = timeout;
+  SqsOutcomeMapper(DataSize maxBytes) {
     this.maxBytes = maxBytes;
   }
 
@@ -25,7 +23,7 @@ final class SqsOutcomeMapper {
     return new DeliveryOutcome.Delivered("accepted by SQS");
   }
 
-  DeliveryOutcome timedOut() {
+  DeliveryOutcome timedOut(Duration timeout) {
     return failed("timed out after " + timeout.toMillis() + "ms");
   }
 

@@ -1,5 +1,6 @@
 package dev.highwater.sink.sqs;
 
+import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.BrokerDedupeId;
 import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryAttempt;
@@ -8,6 +9,7 @@ import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.SinkFactoryInput;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -41,7 +43,7 @@ final class SqsSink implements Sink {
     this.settings = settings;
     this.writer = writer;
     this.clients = clients;
-    this.outcomes = new SqsOutcomeMapper(settings.timeout(), settings.maxBytes());
+    this.outcomes = new SqsOutcomeMapper(settings.maxBytes());
   }
 
   @Override
@@ -55,10 +57,11 @@ final class SqsSink implements Sink {
     if (message.bytes() > settings.maxBytes().toBytes()) {
       return outcomes.tooLarge(message.bytes());
     }
+    Duration timeout = AttemptTimeout.forSize(settings.timeout(), message.bytes());
     try {
-      return DeadlineRunner.run(threadName, () -> send(message, attempt), settings.timeout());
+      return DeadlineRunner.run(threadName, () -> send(message, attempt), timeout);
     } catch (TimeoutException e) {
-      return outcomes.timedOut();
+      return outcomes.timedOut(timeout);
     }
   }
 
@@ -81,7 +84,7 @@ final class SqsSink implements Sink {
     } catch (SdkException e) {
       return outcomes.of(e);
     } catch (TimeoutException e) {
-      return outcomes.timedOut();
+      return outcomes.timedOut(settings.timeout());
     } catch (ExecutionException e) {
       return outcomes.of(e.getCause() == null ? e : e.getCause());
     }

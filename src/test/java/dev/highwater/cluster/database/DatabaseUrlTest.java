@@ -20,6 +20,13 @@ class DatabaseUrlTest {
         "postgres://me%40org:a+b%2F:@#@db/ | db:5432 | {password=a+b/:@#, user=me@org}",
         "jdbc:postgresql://db/?user=me@org&password=a+b | db:5432 | {password=a b, user=me@org}",
         "postgres://db?sslmode=require&channel_binding=require | db:5432 | {channelBinding=require, sslmode=require}",
+        "postgres://db?options=endpoint%3Dep-a-1 | db:5432 | {options=endpoint=ep-a-1}",
+        "postgres://db?sslmode=require&supa=base-pooler.x | db:5432 | {sslmode=require}",
+        "postgres://db?pgbouncer=true&connection_limit=1&pool_timeout=0&sslmode=no-verify | db:5432 | {sslmode=require}",
+        "postgresql+asyncpg://db?ssl=require | db:5432 | {sslmode=require}",
+        "postgres://db?sslaccept=strict | db:5432 | {sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory, sslmode=verify-full}",
+        "postgres://db?sslaccept=strict&sslrootcert=ca | db:5432 | {sslmode=verify-full, sslrootcert=ca}",
+        "jdbc:postgresql://db?socketTimeout=9&ssl=true | db:5432 | {socketTimeout=9, ssl=true}",
         "postgres://db?sslmode=require&sslrootcert=ca | db:5432 | {sslmode=verify-ca, sslrootcert=ca}",
         "jdbc:postgresql://db?sslmode=require&sslrootcert=ca | db:5432 | {sslmode=require, sslrootcert=ca}",
         "postgres://db?sslrootcert=system | db:5432 | {sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory, sslmode=verify-full}"

@@ -1,8 +1,16 @@
 package dev.highwater.sink.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.BrokerProxy;
+import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkConformance;
 import dev.highwater.sink.SinkFactory;
+import dev.highwater.sink.SinkFactoryInput;
+import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.TestPort;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.source.certificate.TestPki;
@@ -11,6 +19,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -22,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
@@ -36,6 +46,7 @@ import org.apache.tomcat.util.modeler.Registry;
 import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SSLHostConfigCertificate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the conformance suite over HTTP/2 and TLS against Tomcat. */
@@ -70,6 +81,29 @@ class Http2ConformanceTest extends SinkConformance {
     TomcatURLStreamHandlerFactory.disable();
     Registry.disableRegistry();
     return new Http2Receiver(directory);
+  }
+
+  @Test
+  void aLargeHookOnASlowLinkHoldsUpNoOtherStream() throws Exception {
+    try (var receiver = (Http2Receiver) receiver();
+        var proxy =
+            new BrokerProxy(
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), receiver.port))) {
+      String url = "https://sink.test:" + proxy.port() + "/hooks";
+      var settings = Map.of("url", url, "http-version", "2");
+      var spec = new SinkFactoryInput(new SourceRef("acme", "stripe"), "none", "main", settings);
+      try (Sink sink = factory(Duration.ofMinutes(1)).create(spec)) {
+        proxy.stallAfter(100_000);
+        var large = new FutureTask<>(() -> sink.deliver(TestAttempts.of(1, new byte[1 << 20])));
+        Thread.startVirtualThread(large);
+        await().until(() -> proxy.stalled() == 1);
+
+        assertThat(sink.deliver(TestAttempts.of(2, new byte[1])).detail()).isEqualTo("HTTP 200");
+
+        proxy.stallAfter(Long.MAX_VALUE);
+        assertThat(large.get().detail()).isEqualTo("HTTP 200");
+      }
+    }
   }
 
   private static final class Http2Receiver implements Receiver {

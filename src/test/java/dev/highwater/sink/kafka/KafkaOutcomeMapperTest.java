@@ -3,7 +3,6 @@ package dev.highwater.sink.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.sink.DeliveryOutcome;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("fast")
 class KafkaOutcomeMapperTest {
-  private final KafkaOutcomeMapper outcomes = new KafkaOutcomeMapper(Duration.ofSeconds(1), false);
+  private final KafkaOutcomeMapper outcomes = new KafkaOutcomeMapper(false);
 
   @Test
   void oversizedRecordFailsPermanently() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.BrokerConformance;
+import dev.highwater.sink.BrokerProxy;
 import dev.highwater.sink.BrokerProxy.ResponseMode;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.egress.EgressPolicy;
@@ -135,9 +136,8 @@ class KafkaSinkConformanceTest extends BrokerConformance {
     }
 
     @Override
-    public boolean reading(boolean next) {
-      cluster.proxy().reading(next);
-      return true;
+    public BrokerProxy proxy() {
+      return cluster.proxy();
     }
 
     private void refuse() {
@@ -165,7 +165,7 @@ class KafkaSinkConformanceTest extends BrokerConformance {
     @Override
     public void close() {
       behave(Behaviour.CONFIRM);
-      reading(true);
+      proxy().reading(true);
       if (stopped) {
         start();
       }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.SinkSettingsBinder;
@@ -128,6 +129,19 @@ class KafkaSinkSettingsTest {
         .containsEntry("request.timeout.ms", 2000)
         .containsEntry("linger.ms", 0);
     assertThat(cluster.prepareTimeout()).isEqualTo(java.time.Duration.ofSeconds(5));
+  }
+
+  @Test
+  void largerRecordsHaveMoreTimeWhichStillEndsWithinTheirAttempt() {
+    ProducerSpec small = bind(with("timeout", "10s")).producerSpec(OutboundProxy.NONE);
+    ProducerSpec large = small.forRecords(MessageClass.LARGE);
+
+    assertThat(small.forRecords(MessageClass.MEDIUM).config())
+        .containsEntry("request.timeout.ms", 10_000);
+    assertThat(large.config())
+        .containsEntry("request.timeout.ms", 40_000)
+        .containsEntry("delivery.timeout.ms", 40_000);
+    assertThat(large.attemptTimeout()).isGreaterThan(large.prepareTimeout().plusSeconds(40));
   }
 
   @Test

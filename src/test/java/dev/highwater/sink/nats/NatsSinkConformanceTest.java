@@ -141,9 +141,8 @@ class NatsSinkConformanceTest extends BrokerConformance {
     }
 
     @Override
-    public boolean reading(boolean next) {
-      proxy.reading(next);
-      return true;
+    public BrokerProxy proxy() {
+      return proxy;
     }
 
     @Override

@@ -146,9 +146,8 @@ class PostgresSinkConformanceTest extends SinkConformance {
     }
 
     @Override
-    public boolean reading(boolean next) {
-      proxy.reading(next);
-      return true;
+    public BrokerProxy proxy() {
+      return proxy;
     }
 
     @Override

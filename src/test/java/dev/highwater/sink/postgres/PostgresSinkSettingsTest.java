@@ -23,6 +23,13 @@ class PostgresSinkSettingsTest {
           postgres://u:canary@h/d | h:5432 d u canary IF_OFFERED "t"
           postgresql://u.ref:a%2Fb+c@d:e@my_db:6543/d%20b?pgbouncer=true&schema=App | my_db:6543 d b u.ref a/b+c@d:e IF_OFFERED "App"."t"
           postgresql://u:p@h/d?sslmode=require&channel_binding=require | h:5432 d u p VERIFY_FULL "t"
+          postgresql://u:p@h/d?sslmode=require&options=endpoint%3Dep-a-1 | h:5432 d u p UNVERIFIED "t"
+          postgres://u:p@h/d?workaround=supabase-pooler.vercel&supa=base-pooler.x | h:5432 d u p IF_OFFERED "t"
+          postgres://u:p@h/d?socket_timeout=5&statement_cache_size=0&sslaccept=strict | h:5432 d u p VERIFY_FULL "t"
+          postgres://u:p@h/d?sslmode=require&sslaccept=accept_invalid_certs | h:5432 d u p UNVERIFIED "t"
+          postgres://u:p@h/d?serverVersion=16&charset=utf8&keepalives_idle=30&gssencmode=disable | h:5432 d u p IF_OFFERED "t"
+          jdbc:postgresql://h/d?user=u&password=p&ssl=true&sslfactory=org.postgresql.ssl.NonValidatingFactory | h:5432 d u p UNVERIFIED "t"
+          jdbc:postgresql://h/d?user=u&password=p&reWriteBatchedInserts=true&tcpKeepAlive=true | h:5432 d u p IF_OFFERED "t"
           postgres://u:p@h:5432 | h:5432 u u p IF_OFFERED "t"
           postgres://u:p@h:5432/?sslmode=require&pool=true | h:5432 u u p UNVERIFIED "t"
           postgres://u:p@h/d?pgbouncer=true&connection_limit=1&sslmode=no-verify | h:5432 d u p UNVERIFIED "t"
@@ -65,6 +72,8 @@ class PostgresSinkSettingsTest {
           postgres://u:canary@h:0/d | t | url must have a port
           postgres://u%00options%00canary@h/d | t | url must not contain a NUL
           postgres://u@h/d?socketFactory=canary | t | url has a parameter that is not allowed
+          postgres://u@h/d?sslfactory=canary | t | url must not have sslfactory
+          postgres://u@h/d?gssencmode=require | t | url must not require Kerberos
           postgres://u@h/d?host=canary | t | url has a parameter that is not allowed
           postgres://u@h/d?password=a&canary | t | url has a parameter that is not allowed
           postgres://u@h/d?sslkey=/canary | t | url must not have sslkey

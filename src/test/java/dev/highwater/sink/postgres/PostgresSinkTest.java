@@ -20,7 +20,6 @@ import dev.highwater.sink.DeliveryOutcome.Delivered;
 import dev.highwater.sink.DeliveryOutcome.Transient;
 import dev.highwater.sink.EventReader;
 import dev.highwater.sink.ProductionLogLevels;
-import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.SinkSettingsBinder;
@@ -200,6 +199,7 @@ class PostgresSinkTest {
           RAISE NOTICE '%', NEW; RAISE '%', repeat(NEW.payload::text, 99999) | P0001
           PERFORM NEW.payload::text::int                                     | 22P02
           RAISE insufficient_privilege USING MESSAGE = NEW.payload           | 42501
+          RAISE connection_failure USING MESSAGE = NEW.payload               | 08006
           RAISE check_violation USING MESSAGE = NEW.payload                  | 23514
           """)
   @ExtendWith(OutputCaptureExtension.class)
@@ -266,60 +266,93 @@ class PostgresSinkTest {
   }
 
   @Test
-  void aRowThatAWorkerHoldsDoesNotHoldUpOthers() throws Exception {
-    try (Sink sink = sink(settings(database, table, "timeout", "6s"));
+  void aRetryNeitherWaitsForTheWorkerOfItsRowNorRunsTriggers() throws Exception {
+    createTableWithTrigger("PERFORM nextval('%s_runs')".formatted(table));
+    database.execute("CREATE SEQUENCE " + table + "_runs");
+    try (Sink sink = sink(settings(database, table));
         Connection worker = database.connect();
         Statement statement = worker.createStatement()) {
       assertDelivered(sink.deliver(attempt(1, "{}")));
       worker.setAutoCommit(false);
       statement.execute("UPDATE " + table + " SET processed_at = now()");
 
-      var retry = start(sink, attempt(1, "{}"));
-      assertDelivered(sink.deliver(attempt(2, "{}")));
+      assertDelivered(sink.deliver(attempt(1, "{}")));
+    }
+    assertThat(database.number("SELECT last_value FROM " + table + "_runs")).isOne();
+  }
 
-      assertThat(retry.get().detail()).contains("holds a lock");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          TRIGGER t BEFORE INSERT ON @ | WHILE NOT pg_try_advisory_xact_lock_shared(1) LOOP PERFORM pg_sleep(0.01); END LOOP
+          CONSTRAINT TRIGGER t AFTER INSERT ON @ INITIALLY DEFERRED | PERFORM pg_advisory_xact_lock_shared(1)
+          """)
+  void rowsWhoseTriggerIsSlowHoldUpNoOthersAndGetTheirWholeTimeout(String trigger, String wait)
+      throws Exception {
+    createTableWithTrigger(
+        trigger.replace("@", table), "IF NEW.payload = 'true' THEN " + wait + "; END IF");
+    try (Sink sink = sink(settings(database, table));
+        Connection worker = database.connect();
+        Statement statement = worker.createStatement()) {
+      statement.execute("SELECT pg_advisory_lock(1)");
+
+      var running =
+          IntStream.range(0, 60)
+              .mapToObj(i -> start(sink, attempt(i, Boolean.toString(i % 30 == 0))))
+              .toList();
+
+      for (int i = 0; i < 60; i++) {
+        if (i % 30 != 0) {
+          assertDelivered(running.get(i).get());
+        }
+      }
+      statement.execute("SELECT pg_advisory_unlock(1)");
+      assertDelivered(running.get(0).get());
+      assertDelivered(running.get(30).get());
+    }
+    assertThat(column("id")).hasSize(60);
+  }
+
+  @Test
+  void saysThatTheTableIsLocked() throws Exception {
+    database.execute(InboxTable.DDL.formatted(table));
+    try (Sink sink = sink(settings(database, table, "timeout", "5s"));
+        Connection migration = database.connect();
+        Statement statement = migration.createStatement()) {
+      migration.setAutoCommit(false);
+      statement.execute("LOCK " + table);
+
+      var failure = (Transient) sink.deliver(attempt(1, "{}"));
+
+      assertThat(failure.detail()).contains("holds a lock");
+      assertThat(failure.looksLikeOutage()).isTrue();
     }
   }
 
   @Test
-  void aLockedRowCostsTheOthersOfItsBatchNoAttempt() throws Exception {
-    try (Sink sink = sink(settings(database, table, "timeout", "12s"));
-        Connection worker = database.connect();
-        Statement statement = worker.createStatement()) {
-      assertDelivered(sink.deliver(attempt(0, "{}")));
-      assertDelivered(sink.deliver(attempt(20, "{}")));
-      worker.setAutoCommit(false);
-      statement.execute("UPDATE " + table + " SET processed_at = now()");
-      // The batch gathers while this one waits.
-      var _ = start(sink, attempt(0, "{}"));
-      awaitSessionsWaitingForALock(1);
-
-      var running = IntStream.range(1, 40).mapToObj(i -> start(sink, attempt(i, "{}"))).toList();
-
-      for (int i = 1; i < 40; i++) {
-        assertThat(running.get(i - 1).get().detail())
-            .contains(i == 20 ? "holds a lock" : "row committed");
+  void aRoleWithOneConnectionDeliversRowsOfEverySize() throws Exception {
+    String role = database.name() + "_limited";
+    database.execute("CREATE ROLE " + role + " LOGIN PASSWORD 'p' CONNECTION LIMIT 1");
+    database.execute(InboxTable.DDL.formatted(table) + "GRANT ALL ON " + table + " TO " + role);
+    try (Sink sink = sink(settings(database, table, "username", role, "password", "p"))) {
+      for (int size : new int[] {1 << 20, 1, 5 << 20}) {
+        assertDelivered(sink.deliver(TestAttempts.of(size, new byte[size])));
       }
     }
   }
 
   @Test
-  void aLargeRowThatTakesLongHoldsUpNoSmallOne() throws Exception {
-    String large = '"' + "x".repeat(SharedConnections.MAX_SMALL_MESSAGE_BYTES) + '"';
-    try (Sink sink = sink(settings(database, table, "timeout", "10m"));
-        Connection worker = database.connect();
-        Statement statement = worker.createStatement()) {
-      assertDelivered(sink.deliver(attempt(0, large)));
-      worker.setAutoCommit(false);
-      statement.execute("UPDATE " + table + " SET processed_at = now()");
-      var slow = start(sink, attempt(0, large));
-      awaitSessionsWaitingForALock(1);
-
+  void theUrlsOptionsGoToTheServer() throws Exception {
+    database.execute("CREATE SCHEMA " + table);
+    String url = database.url() + "?options=-c%20";
+    try (Sink sink = sink(settings(database, table, "url", url + "search_path%3D" + table));
+        Sink misspelt = sink(settings(database, table, "url", url + "searchpath=" + table))) {
       assertDelivered(sink.deliver(attempt(1, "{}")));
-
-      worker.rollback();
-      assertDelivered(slow.get());
+      assertThat(misspelt.deliver(attempt(1, "{}")).detail()).contains("the url's options");
     }
+    assertThat(database.number("SELECT count(*) FROM " + table + "." + table)).isOne();
   }
 
   @Test
@@ -439,7 +472,11 @@ class PostgresSinkTest {
       assertThat(pooled.strings("SHOW synchronous_commit")).containsExactly(configured);
       assertThat(pooled.strings("SHOW statement_timeout")).containsExactly("0");
       assertThat(pooled.number("SELECT count(*) FROM pg_prepared_statements")).isZero();
-      assertThat(stranger.deliver(attempt(1, "{}")).detail()).contains("rejects the login");
+      DeliveryOutcome refused = stranger.deliver(attempt(1, "{}"));
+      assertThat(refused.detail()).contains("rejects the login");
+      assertThat(Objects.requireNonNull(refused.response()).body())
+          .asString()
+          .contains("authentication failed");
     } finally {
       pooler.destroyForcibly().waitFor();
       database.execute(alter + " RESET ALL");
@@ -447,13 +484,17 @@ class PostgresSinkTest {
   }
 
   private void createTableWithTrigger(String statements) {
+    createTableWithTrigger("TRIGGER t BEFORE INSERT ON " + table, statements);
+  }
+
+  private void createTableWithTrigger(String trigger, String statements) {
     database.execute(
         InboxTable.DDL.formatted(table)
             + """
             CREATE FUNCTION %1$s() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN %2$s; RETURN NEW; END $$;
-            CREATE TRIGGER t BEFORE INSERT ON %1$s FOR EACH ROW EXECUTE FUNCTION %1$s()\
+            CREATE %3$s FOR EACH ROW EXECUTE FUNCTION %1$s()\
             """
-                .formatted(table, statements));
+                .formatted(table, statements, trigger));
   }
 
   /** Queues the rows while a lock holds up one more, whose body is a single byte. */
@@ -481,7 +522,10 @@ class PostgresSinkTest {
       BatchWriter writer, DeliveryAttempt attempt) {
     var spec = new SinkFactoryInput(attempt.hook().content().source(), "none", "main", Map.of());
     return writer.submit(
-        InboxRow.of(spec, attempt), MINUTE.multipliedBy(10), System.nanoTime() + MINUTE.toNanos());
+        InboxRow.of(spec, attempt),
+        MINUTE.multipliedBy(10),
+        System.nanoTime() + MINUTE.toNanos(),
+        false);
   }
 
   private static void awaitSessionsWaitingForALock(int count) {

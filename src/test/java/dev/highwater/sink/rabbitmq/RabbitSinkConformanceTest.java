@@ -147,9 +147,8 @@ class RabbitSinkConformanceTest extends BrokerConformance {
     }
 
     @Override
-    public boolean reading(boolean next) {
-      proxy.reading(next);
-      return true;
+    public BrokerProxy proxy() {
+      return proxy;
     }
 
     @Override

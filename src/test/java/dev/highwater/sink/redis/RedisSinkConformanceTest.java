@@ -131,9 +131,8 @@ class RedisSinkConformanceTest extends BrokerConformance {
     }
 
     @Override
-    public boolean reading(boolean next) {
-      proxy.reading(next);
-      return true;
+    public BrokerProxy proxy() {
+      return proxy;
     }
 
     @Override

@@ -181,9 +181,8 @@ class SqsSinkConformanceTest extends BrokerConformance {
     }
 
     @Override
-    public boolean reading(boolean next) {
-      proxy.reading(next);
-      return true;
+    public BrokerProxy proxy() {
+      return proxy;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.highwater.sink.http.transport;
 
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,7 +12,8 @@ import org.apache.hc.core5.http.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Multiplexes requests over one HTTP/2 connection. Falls back to HTTP/1.1 for a while if the server
+ * Multiplexes requests over one HTTP/2 connection for each {@link MessageClass}, because streams
+ * share a flow-control window and a send buffer. Falls back to HTTP/1.1 for a while if the server
  * chooses it. A request that the server has not processed, as after a routine GOAWAY, moves to the
  * next connection.
  *
@@ -84,7 +86,7 @@ final class Http2Transport implements HttpTransport {
       int fruitless = 0;
       int declined = 0;
       while (System.nanoTime() - http1Until >= 0) {
-        try (var loan = borrow(deadline)) {
+        try (var loan = borrow(MessageClass.ofSize(body == null ? 0 : body.length), deadline)) {
           if (!(loan.connection() instanceof Http2Connection connection)) {
             http1Until = System.nanoTime() + FALLBACK_DURATION.toNanos();
             loan.discard();
@@ -122,10 +124,11 @@ final class Http2Transport implements HttpTransport {
     }
   }
 
-  private SharedConnections<Dialer, Connection>.Loan borrow(Deadline deadline)
+  private SharedConnections<Dialer, Connection>.Loan borrow(
+      MessageClass messages, Deadline deadline)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      return shared.borrow(deadline.remaining());
+      return shared.borrow(messages, deadline.remaining());
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException known) {
         throw known;
