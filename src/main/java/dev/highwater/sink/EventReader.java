@@ -1,9 +1,12 @@
 package dev.highwater.sink;
 
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.expression.ExpressionScope;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a hook's event id and type by its source's rules, for sinks that pass them on. */
@@ -13,18 +16,38 @@ public interface EventReader {
   EventReader NONE = _ -> new Event(null, null);
 
   /** Each is null if the hook has none. */
-  record Event(@Nullable String id, @Nullable String type) {}
+  record Event(@Nullable String id, @Nullable String type) {
+    private Event sharedWith(Event other) {
+      return new Event(
+          Objects.equals(id, other.id) ? id : null, Objects.equals(type, other.type) ? type : null);
+    }
+  }
 
   /** Takes {@link DeliveryAttempt#received}, since a transform may drop what the rules read. */
   Event read(Hook.Content received);
 
-  /** Gives what expressions see as {@code event.id} and {@code event.type}. */
+  /**
+   * Gives what expressions see as {@code event.id} and {@code event.type}. Of a batch it gives only
+   * what all events share, since a consumer that went by the first would miss the others.
+   */
   static EventReader of(ExpressionScope source) {
     return received -> {
       var input = new ExpressionInput(source, received);
       var headers = input.headersWithoutSecrets();
-      LazyDecodedBody body = input.body();
-      return new Event(source.eventId(headers, body), source.eventType(headers, body));
+      Function<BodyValues, Event> read =
+          values -> new Event(source.eventId(headers, values), source.eventType(headers, values));
+      var shared = new AtomicReference<@Nullable Event>();
+      var _ =
+          source
+              .batchOf(headers, input.body())
+              .find(
+                  values -> {
+                    Event next = read.apply(values);
+                    Event before = shared.get();
+                    shared.set(before == null ? next : before.sharedWith(next));
+                    return false;
+                  });
+      return Objects.requireNonNullElseGet(shared.get(), () -> read.apply(input.body()));
     };
   }
 }

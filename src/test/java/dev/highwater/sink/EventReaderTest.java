@@ -1,0 +1,34 @@
+package dev.highwater.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.Headers;
+import dev.highwater.source.config.YamlSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("fast")
+class EventReaderTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [{"id":"a","type":"open"}]                            | a | open
+          [{"id":"a","type":"open"},{"id":"b","type":"open"}]   |   | open
+          [{"id":"a","type":"open"},{"id":"b","type":"bounce"}] |   |
+          []                                                    |   |
+          not json                                              |   |
+          """)
+  void aBatchHasOnlyWhatAllItsEventsShare(String body, @Nullable String id, @Nullable String type) {
+    var source = YamlSource.of("type: none, event-id: {body: 0.id}, event-type: {body: 0.type}");
+    var attempt =
+        TestAttempts.of(1, body.getBytes(UTF_8), Headers.of("content-type", "application/json"));
+
+    assertThat(EventReader.of(source).read(attempt.received()))
+        .isEqualTo(new EventReader.Event(id, type));
+  }
+}
