@@ -130,10 +130,11 @@ final class ReplayCommand implements Callable<Integer> {
     if (skipped > 0) {
       out.println(skipped + " skipped: still failing verification, or not in a state to replay.");
     }
-    if (!replay.path("note").asString("").isEmpty()) {
-      out.println("The replay is " + state(replay) + ": " + replay.path("note").asString());
+    String note = replay.path("note").asString("");
+    if (!note.isEmpty()) {
+      out.println("The replay is " + state(replay) + ": " + note);
     }
-    return state(replay).equals("done") && replay.path("dead").asLong() == 0 ? 0 : 1;
+    return state(replay).equals("done") && replay.path("dead").asLong() == 0 && note.isEmpty() ? 0 : 1;
   }
 
   /** Shows the range as the node read it, since a wrong time zone or clock is the usual cause. */

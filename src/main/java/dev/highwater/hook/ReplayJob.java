@@ -17,7 +17,7 @@ import java.util.Set;
  * @param total dead letters, quarantine entries or seqs to scan; seqs may belong to other sources
  * @param perSecond maximum deliveries per second
  * @param createdAt wall-clock time in Unix milliseconds
- * @param note why the job stopped, or empty
+ * @param note why the job stopped, what a finished job could not replay, or empty
  */
 public record ReplayJob(
     HookId id,
@@ -219,6 +219,11 @@ public record ReplayJob(
   /** Returns a copy in another state. */
   public ReplayJob withState(State next, String reason) {
     return with(perSecond, cursor, next, reason);
+  }
+
+  /** Returns a copy with another note. */
+  public ReplayJob withNote(String next) {
+    return with(perSecond, cursor, state, next);
   }
 
   /** Returns a copy with another rate limit. */

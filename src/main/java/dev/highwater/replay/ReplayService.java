@@ -261,6 +261,9 @@ public abstract class ReplayService {
           job.id(),
           job.source(),
           job.cursor().moved());
+      if (!job.note().isEmpty()) {
+        log.warn("Replay {} of {} is incomplete: {}", job.id(), job.source(), job.note());
+      }
     }
   }
 

@@ -296,6 +296,55 @@ class ArchiveReplaysTest {
     assertThat(rig.path.bodies()).containsExactly("a");
   }
 
+  @Test
+  void aJobSaysWhichSeqsOfItsPeriodAreMissing() throws Exception {
+    List<Path> segments = archiveSeparately("a", "b", "c", "d");
+    long afterGap = rig.path.hooks().getLast().content().arrivedAt();
+    Files.delete(segments.get(1));
+    removeAll();
+
+    ReplayJob job = replayedSince(0);
+
+    assertThat(job.state()).isEqualTo(State.DONE);
+    assertThat(job.note()).contains("seqs 2-3", "missing from " + directory.resolve("archive"));
+    assertThat(rig.path.bodies()).containsExactly("a", "c", "d");
+    assertThat(replayedSince(afterGap).note()).isEmpty();
+  }
+
+  @Test
+  void aJobSaysThatTheStartOfItsPeriodHasExpired() throws Exception {
+    List<Path> segments = archiveSeparately("a", "b");
+    long first = rig.path.hooks().getFirst().content().arrivedAt();
+    long second = rig.path.hooks().getLast().content().arrivedAt();
+    assertThat(replayedSince(first - 1).note()).as("nothing came earlier").isEmpty();
+
+    Files.delete(segments.getFirst());
+
+    assertThat(replayedSince(first).note()).contains("the archive has no segment before");
+    assertThat(replayedSince(second).note()).isEmpty();
+    assertThat(replayedSince(0).note()).as("asked for whatever there is").isEmpty();
+  }
+
+  private List<Path> archiveSeparately(String... bodies) throws Exception {
+    for (String body : bodies) {
+      rig.accept(body);
+      rig.settle();
+      ArchiveRig.archive(rig.path);
+    }
+    try (var files = Files.walk(directory.resolve("archive/segments"))) {
+      return files.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  private ReplayJob replayedSince(long from) throws StoreException {
+    var request =
+        new ReplayRequest(
+            "", ReplayJob.Kind.ARCHIVED, SOURCE, List.of(), HookSelection.DEFAULT, from, Long.MAX_VALUE, 10);
+    HookId job = ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
+    rig.runToTheEnd();
+    return view(job).job();
+  }
+
   /** Otherwise a full disk would cause ten segment fetches a second. */
   @Test
   void fetchesNothingWhileTheQueueRejectsCommands() throws StoreException {

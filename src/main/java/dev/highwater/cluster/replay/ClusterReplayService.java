@@ -190,6 +190,12 @@ final class ClusterReplayService extends ReplayService {
    */
   boolean commitStep(ReplayJob job, boolean last, Database.Work<ReplayJob.Cursor> step)
       throws StoreException {
+    return commitStep(job, last, job.note(), step);
+  }
+
+  /** The same for a step that sets the job's note. */
+  boolean commitStep(ReplayJob job, boolean last, String note, Database.Work<ReplayJob.Cursor> step)
+      throws StoreException {
     Optional<ReplayJob> advanced =
         transaction(
             tx -> {
@@ -197,7 +203,7 @@ final class ClusterReplayService extends ReplayService {
               if (current == null || !current.job().equals(job)) {
                 return Optional.empty();
               }
-              ReplayJob next = job.after(step.run(tx), last);
+              ReplayJob next = job.withNote(note).after(step.run(tx), last);
               ReplayJobTable.update(tx, next);
               return Optional.of(next);
             });

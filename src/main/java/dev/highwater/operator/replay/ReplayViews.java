@@ -46,7 +46,7 @@ final class ReplayViews {
    *     pen-unverified}
    * @param sinks the target sinks; empty for a quarantine replay, which goes to all matching sinks
    * @param rate the maximum deliveries per second
-   * @param note why the replay is not progressing
+   * @param note why the replay is not progressing or, once it is done, what the archive lacked
    * @param share the fraction processed, from 0 to 1
    * @param left items remaining; an upper bound for stored hooks
    * @param due deliveries queued by this replay

@@ -63,8 +63,9 @@ public final class ArchiveReplayScanner {
    * The result of a scan.
    *
    * @param last whether the range is exhausted
+   * @param note in the last result, what the archive lacks of the range; otherwise empty
    */
-  public record Result(List<Item> items, Progress reached, boolean last) {}
+  public record Result(List<Item> items, Progress reached, boolean last, String note) {}
 
   /** Starts at the job's cursor. */
   ArchiveReplayScanner(ArchiveReader archive, ReplayStorage storage, ReplayJob job)
@@ -100,7 +101,7 @@ public final class ArchiveReplayScanner {
     while (deliveries < limit && bytes < MAX_BYTES && System.nanoTime() - end < 0) {
       switch (hooks.next()) {
         case ArchiveCursor.End exhausted -> {
-          return new Result(items, reached(before), true);
+          return new Result(items, reached(before), true, hooks.missing());
         }
         case ArchiveCursor.Skipped others -> {}
         case ArchiveCursor.Found(Hook hook) -> {
@@ -129,7 +130,7 @@ public final class ArchiveReplayScanner {
         }
       }
     }
-    return new Result(items, reached(before), false);
+    return new Result(items, reached(before), false, "");
   }
 
   /** Reads an envelope again. It was stored just before the parts of its request. */

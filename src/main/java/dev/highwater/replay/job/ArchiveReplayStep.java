@@ -23,6 +23,7 @@ final class ArchiveReplayStep extends ChainedReplayStep {
   private final ArchiveReplayScanner.@Nullable Item item;
   private final ArchiveReplayScanner.Progress reached;
   private final long passedBefore;
+  private final String note;
   private final RedeliveryRetentionGuard obligations;
 
   /**
@@ -30,6 +31,7 @@ final class ArchiveReplayStep extends ChainedReplayStep {
    *
    * @param item the hook to deliver, or null
    * @param reached the job's position after this step
+   * @param note the job's note after this step
    */
   ArchiveReplayStep(
       ReplayJob job,
@@ -37,8 +39,10 @@ final class ArchiveReplayStep extends ChainedReplayStep {
       ArchiveReplayScanner.@Nullable Item item,
       ArchiveReplayScanner.Progress reached,
       boolean last,
+      String note,
       RedeliveryRetentionGuard obligations) {
     super(job, before, last);
+    this.note = note;
     this.item = item;
     this.reached = reached;
     this.passedBefore = before == null ? 0 : before.reached.passed();
@@ -76,7 +80,7 @@ final class ArchiveReplayStep extends ChainedReplayStep {
     long wanted = item == null ? 0 : item.sinkIds().length;
     var own =
         new ArchiveReplayScanner.Progress(reached.position(), reached.passed() - passedBefore);
-    ReplayJob advanced = advance(previous, own.step(wanted, moved));
+    ReplayJob advanced = advance(previous.withNote(note), own.step(wanted, moved));
     changes.add(ReplayStep.storing(advanced));
     var progress = new Progress(advanced, batch.removedDeadLetters());
     return batch.decision(changes, Optional.of(progress), obligations).withHooks(restored);

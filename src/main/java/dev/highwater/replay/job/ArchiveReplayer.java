@@ -3,7 +3,7 @@ package dev.highwater.replay.job;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.retention.archive.ArchiveReader;
-import dev.highwater.retention.archive.CorruptSegmentException;
+import dev.highwater.retention.archive.UnreadableSegmentException;
 import dev.highwater.source.Source;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
@@ -77,7 +77,7 @@ public final class ArchiveReplayer {
    * @param limit maximum deliveries to make due
    * @param now monotonic nanoseconds
    * @return the number of deliveries processed
-   * @throws IOException if a segment is corrupt or the archive stays unreachable
+   * @throws IOException if a segment is corrupt or in cold storage, or the archive stays unreachable
    */
   int advance(
       ReplayJob job,
@@ -156,8 +156,8 @@ public final class ArchiveReplayer {
   private void failed(ReplayJob job, Throwable failure, long now) throws IOException {
     Retry previous = retries.get(job.id());
     long since = previous == null ? now : previous.since();
-    if (failure instanceof CorruptSegmentException damaged) {
-      throw damaged;
+    if (failure instanceof UnreadableSegmentException unreadable) {
+      throw unreadable;
     }
     if (now - since >= RETRY_TIMEOUT.toNanos()) {
       throw new IOException("the archive cannot be read: " + failure.getMessage(), failure);

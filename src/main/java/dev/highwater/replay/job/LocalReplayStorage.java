@@ -150,7 +150,7 @@ public record LocalReplayStorage(
     List<ArchiveReplayStep> steps = new ArrayList<>();
     ArchiveReplayStep before = null;
     for (ArchiveReplayScanner.Item item : found.items()) {
-      before = new ArchiveReplayStep(job, before, item, item.cursor(), false, obligations);
+      before = new ArchiveReplayStep(job, before, item, item.cursor(), false, "", obligations);
       steps.add(before);
     }
     boolean isFurther =
@@ -159,7 +159,7 @@ public record LocalReplayStorage(
             || !found.items().getLast().cursor().equals(found.reached());
     if (isFurther) {
       steps.add(
-          new ArchiveReplayStep(job, before, null, found.reached(), found.last(), obligations));
+          new ArchiveReplayStep(job, before, null, found.reached(), found.last(), found.note(), obligations));
     }
     return steps;
   }

@@ -2,6 +2,7 @@ package dev.highwater.retention.archive;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.retention.objectstore.ColdObjectException;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the archived hooks of one source and time range in arrival order, skipping
- * duplicates. Holds one segment in memory and downloads only those that can match. Not thread-safe.
+ * duplicates. Holds one segment in memory and reads only the header of those that cannot match. Not thread-safe.
  *
  * <p>In a cluster it reads one location after another, and can return an id more than once.
  */
@@ -22,17 +23,20 @@ public final class ArchiveCursor {
   private final long from;
   private final long to;
   private final Deque<LocatedSegment> segments;
+  private final String missing;
   private SegmentReader.@Nullable HookIterator hooks;
   private ArchivePosition position;
   private long scanned;
 
   ArchiveCursor(
       List<LocatedSegment> segments,
+      String missing,
       Keyring keyring,
       SourceRef source,
       long from,
       long to,
       ArchivePosition position) {
+    this.missing = missing;
     this.keyring = keyring;
     this.source = source;
     this.from = from;
@@ -56,7 +60,7 @@ public final class ArchiveCursor {
   /**
    * Advances by one hook, or past a segment without matches.
    *
-   * @throws CorruptSegmentException if a segment is corrupt
+   * @throws UnreadableSegmentException if a segment is corrupt or in cold storage
    * @throws IOException on a transient failure; calling again resumes
    */
   public Step next() throws IOException {
@@ -78,6 +82,12 @@ public final class ArchiveCursor {
         }
         open = stored.hooks(keyring);
         hooks = open;
+      } catch (ColdObjectException e) {
+        throw new UnreadableSegmentException(
+            e.getMessage()
+                + ". A replay opens every segment of its period, whatever its sources: restore"
+                + " them all, or replay a later period",
+            e);
       }
     }
     Hook hook = open.next();
@@ -99,6 +109,11 @@ public final class ArchiveCursor {
     position = new ArchivePosition(segment.generation(), segment.name().last() + 1);
     hooks = null;
     segments.remove();
+  }
+
+  /** Says which parts of the time range the archive lacks; empty if none. */
+  public String missing() {
+    return missing;
   }
 
   /** The position after the last hook scanned. */

@@ -7,6 +7,7 @@ import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * lazily, so reading and archiving do not block each other.
  */
 public final class ArchiveReader implements AutoCloseable {
+  /** Bounds the description, which a replay stores as its note. */
+  private static final int MAX_NAMED_GAPS = 3;
+
   private final @Nullable StorageLocation location;
   private final S3Properties s3;
   private final OutboundProxy proxy;
@@ -56,7 +60,7 @@ public final class ArchiveReader implements AutoCloseable {
    * @throws IOException if the archive is unreadable or disabled
    */
   public long count(long from, long to) throws IOException {
-    return segments(from, to).stream().mapToLong(segment -> segment.name().hooks()).sum();
+    return list(from, to).segments().stream().mapToLong(segment -> segment.name().hooks()).sum();
   }
 
   /**
@@ -66,24 +70,53 @@ public final class ArchiveReader implements AutoCloseable {
    */
   public ArchiveCursor hooks(SourceRef source, long from, long to, ArchivePosition position)
       throws IOException {
-    return new ArchiveCursor(segments(from, to), keyring, source, from, to, position);
+    Listing listing = list(from, to);
+    return new ArchiveCursor(listing.segments(), listing.describeMissing(), keyring, source, from, to, position);
   }
 
-  private List<LocatedSegment> segments(long from, long to) throws IOException {
+  /** The segments of a time range, and a description of each part that the archive lacks. */
+  private record Listing(List<LocatedSegment> segments, List<String> missing) {
+    String describeMissing() {
+      if (missing.isEmpty()) {
+        return "";
+      }
+      int named = Math.min(missing.size(), MAX_NAMED_GAPS);
+      return "hooks of this period may be lacking: "
+          + String.join("; ", missing.subList(0, named))
+          + (named < missing.size() ? "; --verify-archive lists further gaps" : "");
+    }
+  }
+
+  private Listing list(long from, long to) throws IOException {
     Map<Integer, StorageLocation> locations = new TreeMap<>(known.list());
     if (location == null && locations.isEmpty()) {
       throw new IOException("there is no archive: highwater.archive.to is empty");
     }
     List<LocatedSegment> segments = new ArrayList<>();
+    List<String> missing = new ArrayList<>();
+    SegmentName oldest = null;
     for (var numbered : locations.entrySet()) {
       ObjectStore objects = open(numbered.getValue());
-      for (SegmentName name : SegmentName.list(objects)) {
+      List<SegmentName> names = SegmentName.list(objects);
+      for (SegmentName name : names) {
         if (name.overlaps(from, to)) {
           segments.add(new LocatedSegment(numbered.getKey(), objects, name));
         }
       }
+      for (SegmentGap gap : SegmentGap.among(names)) {
+        if (gap.overlaps(from, to)) {
+          missing.add(gap + " are missing from " + objects);
+        }
+      }
+      if (!names.isEmpty() && (oldest == null || names.getFirst().from() < oldest.from())) {
+        oldest = names.getFirst();
+      }
     }
-    return segments;
+    // A range without a start asks only for what has not expired.
+    if (oldest != null && oldest.first() > 1 && from > 0 && from < oldest.from()) {
+      missing.addFirst("the archive has no segment before " + Instant.ofEpochMilli(oldest.from()));
+    }
+    return new Listing(segments, missing);
   }
 
   private synchronized ObjectStore open(StorageLocation target) {

@@ -2,18 +2,25 @@ package dev.highwater.retention.archive;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.retention.objectstore.BackupOrArchiveVerifier;
+import dev.highwater.retention.objectstore.ColdObjectException;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.encryption.Keyring;
+import dev.highwater.store.encryption.MissingKeyException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 
-/** Reads every archive segment and reports corrupt ones and gaps. The node may be running. */
+/** Reads every archive segment and reports unreadable ones and gaps. The node may be running. */
 @EnableConfigurationProperties(ArchiveProperties.class)
 public final class ArchiveVerifier implements BackupOrArchiveVerifier {
+  /** During an outage, every remaining segment would wait for its timeouts. */
+  private static final int MAX_FAILURES_IN_A_ROW = 10;
+
   private final ArchiveProperties settings;
   private final Keyring keyring;
   private final OutboundProxy proxy;
@@ -31,45 +38,58 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
       throw new IOException("highwater.archive.to is not set, so there is no archive");
     }
     try (ObjectStore objects = location.open(settings.s3(), proxy)) {
-      List<SegmentName> names = SegmentName.list(objects);
-      long faults = 0;
-      long hooks = 0;
-      long bytes = 0;
-      SegmentName furthest = null;
-      for (SegmentName name : names) {
-        if (furthest != null && isGap(furthest, name)) {
-          output.accept("- missing segment between seq " + furthest.last() + " and " + name);
-          faults++;
-        }
-        furthest = furthest == null || endsBefore(furthest, name) ? name : furthest;
-        try {
-          bytes += read(objects, name);
-          hooks += name.hooks();
-        } catch (CorruptSegmentException e) {
-          output.accept("- " + e.getMessage());
-          faults++;
-        }
-        progress.accept(bytes);
-      }
-      output.accept(
-          "%,d files in %s, %,d hooks, %,d bytes: %s"
-              .formatted(
-                  names.size(),
-                  objects,
-                  hooks,
-                  bytes,
-                  faults == 0 ? "intact" : faults + " faults"));
-      return faults == 0 && !names.isEmpty();
+      return verify(objects, output, progress);
     }
   }
 
-  /** Segments of a generation are contiguous, though the oldest may have been deleted. */
-  private static boolean isGap(SegmentName before, SegmentName next) {
-    return before.generation() == next.generation() && next.first() > before.last() + 1;
-  }
-
-  private static boolean endsBefore(SegmentName before, SegmentName next) {
-    return next.generation() > before.generation() || next.last() > before.last();
+  private boolean verify(ObjectStore objects, Consumer<String> output, LongConsumer progress)
+      throws IOException {
+    List<SegmentName> names = SegmentName.list(objects);
+    long faults = 0;
+    for (SegmentGap gap : SegmentGap.among(names)) {
+      output.accept("- missing segment between seq " + gap.before().last() + " and " + gap.after());
+      faults++;
+    }
+    long hooks = 0;
+    long bytes = 0;
+    int failuresInARow = 0;
+    List<SegmentName> cold = new ArrayList<>();
+    for (SegmentName name : names) {
+      try {
+        bytes += read(objects, name);
+        hooks += name.hooks();
+        failuresInARow = 0;
+      } catch (ColdObjectException _) {
+        cold.add(name);
+      } catch (UnreadableSegmentException e) {
+        output.accept("- " + e.getMessage());
+        faults++;
+      } catch (IOException e) {
+        if (e.getCause() instanceof MissingKeyException) {
+          throw e;
+        }
+        String message = String.valueOf(e.getMessage());
+        output.accept("- " + (message.contains(name.toString()) ? "" : name + ": ") + message);
+        faults++;
+        // A lifecycle rule may expire many segments after the listing.
+        if (!(e instanceof FileNotFoundException) && ++failuresInARow == MAX_FAILURES_IN_A_ROW) {
+          throw new IOException(failuresInARow + " segments in a row failed: " + message, e);
+        }
+      }
+      progress.accept(bytes);
+    }
+    String verdict = faults + " faults";
+    if (!cold.isEmpty()) {
+      output.accept(
+          "- %,d segments are in cold storage and must be restored in S3 to be read, from %s to %s"
+              .formatted(cold.size(), cold.getFirst(), cold.getLast()));
+      verdict += ", " + cold.size() + " not checked";
+    }
+    boolean intact = faults == 0 && cold.isEmpty();
+    output.accept(
+        "%,d files in %s, %,d hooks, %,d bytes: %s"
+            .formatted(names.size(), objects, hooks, bytes, intact ? "intact" : verdict));
+    return intact && !names.isEmpty();
   }
 
   /** Returns the segment's size in bytes. */

@@ -45,7 +45,7 @@ final class SegmentReader implements AutoCloseable {
   /**
    * Opens a segment and reads its index.
    *
-   * @throws CorruptSegmentException if the index is corrupt or has another format
+   * @throws UnreadableSegmentException if the index is corrupt or has another format
    * @throws IOException on a transient failure
    */
   static SegmentReader open(ObjectStore objects, SegmentName name) throws IOException {
@@ -68,9 +68,9 @@ final class SegmentReader implements AutoCloseable {
     }
   }
 
-  private static CorruptSegmentException damaged(
+  private static UnreadableSegmentException damaged(
       ObjectStore objects, SegmentName name, Exception e) {
-    return new CorruptSegmentException(name + " in " + objects + " " + e.getMessage(), e);
+    return new UnreadableSegmentException(name + " in " + objects + " " + e.getMessage(), e);
   }
 
   private static byte[] line(InputStream in, int maxBytes) throws IOException {
@@ -91,7 +91,7 @@ final class SegmentReader implements AutoCloseable {
   /**
    * Reads and verifies the data.
    *
-   * @throws CorruptSegmentException if it is corrupt
+   * @throws UnreadableSegmentException if it is corrupt
    * @throws IOException on a transient failure, or if its key is missing
    */
   HookIterator hooks(Keyring keyring) throws IOException {
@@ -131,7 +131,7 @@ final class SegmentReader implements AutoCloseable {
               && keyring.tryOpenHistory(history)) {
             return;
           }
-        } catch (CorruptSegmentException _) {
+        } catch (UnreadableSegmentException _) {
           // The segment before it has a history too.
         }
       }
@@ -155,7 +155,7 @@ final class SegmentReader implements AutoCloseable {
     }
 
     /** The next one; null at the end. */
-    @Nullable Hook next() throws CorruptSegmentException {
+    @Nullable Hook next() throws UnreadableSegmentException {
       if (left == 0) {
         return null;
       }
@@ -168,7 +168,7 @@ final class SegmentReader implements AutoCloseable {
         return HookCodec.decode(seq, RowCipher.decrypt(keyring, HookKeyCodec.hook(seq), row));
       } catch (IOException | IllegalArgumentException | UnreadableValueException e) {
         // The checksum matched, so an incompatible version wrote it.
-        throw new CorruptSegmentException(
+        throw new UnreadableSegmentException(
             name + " in " + objects + " cannot be read: " + e.getMessage(), e);
       }
     }

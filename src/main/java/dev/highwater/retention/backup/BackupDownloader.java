@@ -74,6 +74,9 @@ final class BackupDownloader {
       sha256 = Sha256.copy(in, out);
     } catch (FileNotFoundException e) {
       throw new IOException(damage(part, "is missing"), e);
+    } catch (IOException e) {
+      // "No space left on device" does not say which disk is full.
+      throw new IOException("cannot download to " + file + ": " + e.getMessage(), e);
     }
     if (!sha256.equals(part.sha256())) {
       throw new IOException(damage(part, "is damaged: SHA-256 mismatch"));

@@ -164,6 +164,22 @@ final class StartupRestore implements BeforeStoreOpenTask {
     }
   }
 
+  /** Without the claim, a second restore of the same backup would reuse this one's seqs. */
+  private void claimForRestore(StoreGeneration generation) throws StoreException {
+    try {
+      claim(generation);
+    } catch (IOException e) {
+      throw new StoreException(
+          "cannot restore the backup, because the node must first write its claim to "
+              + objects
+              + ": "
+              + e.getMessage()
+              + "; if the location is full or read-only, free some space or allow writing, or copy"
+              + " all of it to a writable place and set highwater.backup.to to the copy",
+          e);
+    }
+  }
+
   /** There is no local store, but the location has had an owner. */
   private void restore(
       RestoreTarget directory, @Nullable StoreGeneration mine, OwnerGeneration last)
@@ -199,7 +215,7 @@ final class StartupRestore implements BeforeStoreOpenTask {
       next =
           new StoreGeneration(
               UUID.randomUUID(), last.generation() + 1, highestKnown + SEQ_GAP, true);
-      claim(next);
+      claimForRestore(next);
     }
     if (backup == null) {
       FileSystemUtils.deleteRecursively(directory.stagingDirectory());

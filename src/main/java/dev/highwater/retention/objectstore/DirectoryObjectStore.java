@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
@@ -228,6 +229,10 @@ final class DirectoryObjectStore implements ObjectStore {
       return operation.run();
     } catch (IOException e) {
       checkRootExists();
+      // Its message is only the path.
+      if (e instanceof AccessDeniedException denied && denied.getReason() == null) {
+        throw new IOException(e.getMessage() + ": Permission denied", e);
+      }
       throw e;
     }
   }

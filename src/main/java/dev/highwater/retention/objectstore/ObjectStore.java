@@ -40,6 +40,7 @@ public interface ObjectStore extends AutoCloseable {
    * Opens an object. The caller must verify the content, as a connection can end early.
    *
    * @throws FileNotFoundException if it does not exist
+   * @throws ColdObjectException if it is in cold storage
    */
   InputStream get(String name) throws IOException;
 

@@ -33,6 +33,7 @@ import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
@@ -209,6 +210,11 @@ final class S3ObjectStore implements ObjectStore {
       var missing = new FileNotFoundException(name + " is not in " + this);
       missing.initCause(e);
       throw missing;
+    } catch (InvalidObjectStateException e) {
+      throw new ColdObjectException(name, this, e);
+    } catch (S3Exception e) {
+      // A policy or a KMS key can deny single objects.
+      throw new IOException("cannot read " + name + ": " + failure(e).getMessage(), e);
     } catch (SdkException | UncheckedIOException e) {
       throw failure(e);
     }

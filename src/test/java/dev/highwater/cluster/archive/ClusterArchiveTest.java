@@ -15,6 +15,7 @@ import dev.highwater.retention.archive.ArchivePosition;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.retention.backup.BackupScheduler;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
@@ -102,6 +103,27 @@ class ClusterArchiveTest {
       assertThat(state(cluster, afterBackup)).isEqualTo(SqlConstants.PENDING);
       cluster.database().execute("UPDATE hw_member SET seen_at = 0 WHERE id = ?", before);
       await().until(() -> state(cluster, afterBackup) == SqlConstants.DISCARDED);
+    }
+  }
+
+  @Test
+  void aReplaySaysThatASegmentIsMissing() throws Exception {
+    try (var cluster = new TestCluster("highwater.archive.segment-age=1s")) {
+      TestNode node = cluster.a().set("highwater.archive.to=" + first).start();
+      for (int i = 0; i < 3; i++) {
+        String id = node.send("shop", "{\"n\":" + i + "}");
+        await().until(() -> state(cluster, id) == SqlConstants.DELIVERED);
+      }
+      try (var files = Files.walk(first.resolve("segments"))) {
+        Files.delete(files.filter(Files::isRegularFile).sorted().toList().get(1));
+      }
+
+      var created = node.api().post("/api/v1/replays", "{\"source\":\"shop\",\"kind\":\"archived\"}");
+      String job = "/api/v1/replays/" + created.json().path("id").asString();
+      await().until(() -> node.api().get(job).json().path("state").asString().equals("done"));
+
+      assertThat(node.api().get(job).json().path("note").asString())
+          .contains("are missing from " + first);
     }
   }
 

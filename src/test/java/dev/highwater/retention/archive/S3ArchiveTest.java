@@ -3,6 +3,7 @@ package dev.highwater.retention.archive;
 import static dev.highwater.queue.WritePathRig.SOURCE;
 import static dev.highwater.queue.WritePathRig.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.queue.WritePathRig;
@@ -54,6 +55,46 @@ class S3ArchiveTest {
                   .run(output::add, bytes -> {}))
           .isTrue();
       assertThat(output).singleElement().asString().contains("2 files", "2 hooks", "intact");
+    }
+  }
+
+  @Test
+  void anUnreadableSegmentIsNamedAndVerificationGoesOn() throws Exception {
+    try (var s3 = new S3Proxy();
+        var path = WritePathRig.fresh(directory);
+        ObjectStore objects = s3.freshStore();
+        var archive =
+            new ArchiveReader(StorageLocation.of(objects.toString()), s3.access(), Keyring.NONE)) {
+      SegmentWriter writer =
+          ArchiveRig.segmentWriter(path, objects, ArchiveRig.settings(directory));
+      for (int i = 0; i < 14; i++) {
+        get(path.submit("a"));
+        path.advance(Duration.ofSeconds(2));
+        writer.uploadIfDue(() -> {});
+      }
+      List<String> names = objects.list(SegmentName.FOLDER);
+      s3.respond("GET .*/node/segments/.*", 13, 403, S3Proxy.error("InvalidObjectState"));
+      s3.respond("GET .*/node/segments/.*", 1, 403, S3Proxy.error("AccessDenied"));
+
+      assertThatThrownBy(() -> ArchiveRig.bodies(archive, SOURCE, 0, Long.MAX_VALUE))
+          .isInstanceOf(UnreadableSegmentException.class)
+          .hasMessageContainingAll(names.getFirst(), "is in cold storage");
+
+      List<String> output = new ArrayList<>();
+      var settings =
+          new ArchiveProperties(
+              objects.toString(), DataSize.ofMegabytes(8), Duration.ofMinutes(15), true, s3.access());
+      var verifier = new ArchiveVerifier(settings, Keyring.NONE, OutboundProxy.NONE);
+      assertThat(verifier.run(output::add, _ -> {})).isFalse();
+      assertThat(output)
+          .satisfiesExactly(
+              line -> assertThat(line).contains(names.get(12), "AccessDenied"),
+              line -> assertThat(line).contains("12 segments", "cold storage", names.get(11)),
+              line -> assertThat(line).contains("14 files", " 1 hooks", "1 faults, 12 not checked"));
+
+      s3.respond("GET .*/node/segments/.*", 99, 403, S3Proxy.error("AccessDenied"));
+      assertThatThrownBy(() -> verifier.run(_ -> {}, _ -> {}))
+          .hasMessageContaining("10 segments in a row");
     }
   }
 

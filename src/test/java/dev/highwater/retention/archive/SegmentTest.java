@@ -158,7 +158,7 @@ class SegmentTest {
   private static void assertRejected(SegmentBuilder.Segment segment, byte[] bytes) {
     SegmentName name = segment.index().name();
     assertThatThrownBy(() -> read(name, bytes))
-        .isInstanceOf(CorruptSegmentException.class)
+        .isInstanceOf(UnreadableSegmentException.class)
         .hasMessageContaining(name.toString());
   }
 

@@ -232,7 +232,7 @@ class SegmentWriterTest {
     Files.write(segment, new byte[9]);
 
     assertThatThrownBy(() -> segmentWriter().uploadIfDue(() -> {}))
-        .isInstanceOf(CorruptSegmentException.class)
+        .isInstanceOf(UnreadableSegmentException.class)
         .hasMessageContaining(segment.getFileName().toString());
     assertThat(segmentWriter().position().upTo()).isZero();
   }
@@ -257,7 +257,7 @@ class SegmentWriterTest {
     assertThat(ArchiveRig.bodies(archive, other, between, Long.MAX_VALUE)).containsExactly("b");
     assertThat(archive.count(between, Long.MAX_VALUE)).isEqualTo(2);
     assertThatThrownBy(() -> ArchiveRig.bodies(archive, other, 0, Long.MAX_VALUE))
-        .isInstanceOf(CorruptSegmentException.class);
+        .isInstanceOf(UnreadableSegmentException.class);
   }
 
   @Test
@@ -292,6 +292,21 @@ class SegmentWriterTest {
         .singleElement()
         .asString()
         .contains("intact");
+  }
+
+  @Test
+  void verificationFindsAGapBeforeARestore() throws Exception {
+    for (String body : List.of("a", "b", "c")) {
+      segmentWriter.setGeneration(body.equals("c") ? 2 : 1);
+      submit(body);
+      path.advance(OLD);
+      upload();
+    }
+    assertThat(verified()).singleElement().asString().contains("intact");
+
+    Files.delete(directory.resolve("archive").resolve(objects.put.get(1)));
+
+    assertThat(verified()).first().asString().startsWith("- missing segment between seq 1 ");
   }
 
   private List<String> verified() throws IOException {

@@ -3,6 +3,7 @@ package dev.highwater.retention.backup;
 import static dev.highwater.retention.objectstore.S3Proxy.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.S3Proxy;
@@ -56,6 +57,28 @@ class S3BackupTest {
       assertThatIOException().isThrownBy(node::backUp);
     }
     assertThat(store.list("manifests/")).isEmpty();
+  }
+
+  @Test
+  void aRestoreFromAReadOnlyLocationSaysWhatToDoAndCanBeRepeated() throws Exception {
+    assertBackupRestores();
+    S3.respond("PUT .*", 1, 403, error("AccessDenied"));
+
+    assertThatThrownBy(() -> BackupTestNode.prepare(home.resolve("third"), store))
+        .hasMessageContainingAll("AccessDenied", "copy all of it to a writable place");
+
+    try (BackupTestNode node = BackupTestNode.start(home.resolve("third"), store)) {
+      assertThat(node.hooks()).containsExactly(1L, 2L, 3L);
+    }
+  }
+
+  @Test
+  void aRestoreNamesAFileInColdStorage() throws Exception {
+    assertBackupRestores();
+    S3.respond("GET .*/node/files/.*", 1, 403, error("InvalidObjectState"));
+
+    assertThatThrownBy(() -> BackupTestNode.prepare(home.resolve("third"), store))
+        .hasMessageContainingAll("files/", "is in cold storage");
   }
 
   private void assertBackupRestores() throws Exception {

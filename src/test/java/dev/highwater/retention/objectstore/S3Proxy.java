@@ -62,9 +62,17 @@ public final class S3Proxy implements AutoCloseable {
   }
 
   ObjectStore open(String origin) {
-    String endpoint = origin + ":" + server.getAddress().getPort();
     return StorageLocation.of("s3://bucket-" + buckets + "/node")
-        .open(new S3Properties(endpoint, "", true, "id", "secret", "", ""), OutboundProxy.NONE);
+        .open(access(origin), OutboundProxy.NONE);
+  }
+
+  public S3Properties access() {
+    return access("http://127.0.0.1");
+  }
+
+  private S3Properties access(String origin) {
+    String endpoint = origin + ":" + server.getAddress().getPort();
+    return new S3Properties(endpoint, "", true, "id", "secret", "", "");
   }
 
   /** Answers matching requests without forwarding them. */

@@ -1,0 +1,58 @@
+package dev.highwater.retention.archive;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Seqs that were archived between two segments of a location, but that no segment covers now. */
+record SegmentGap(SegmentName before, SegmentName after) {
+  /**
+   * Finds the gaps among segments in {@link SegmentName#ORDER}. A segment starts right after the
+   * end of an earlier one, or at 1. That holds across generations too, because a restored store
+   * continues from its backup's position. The oldest segments may have expired, which is no gap.
+   */
+  static List<SegmentGap> among(List<SegmentName> names) {
+    List<SegmentGap> gaps = new ArrayList<>();
+    SegmentName furthest = null;
+    SegmentName before = null;
+    for (SegmentName name : names) {
+      if (before != null && before.generation() != name.generation()) {
+        before = furthest;
+      }
+      if (before != null && name.first() > before.last() + 1) {
+        gaps.add(new SegmentGap(before, name));
+      }
+      if (before == null || before.generation() != name.generation() || name.last() > before.last()) {
+        before = name;
+      }
+      if (furthest == null || name.last() > furthest.last()) {
+        furthest = name;
+      }
+    }
+    return gaps;
+  }
+
+  /** Whether a missing hook may have arrived in that period, judging by the two neighbours. */
+  boolean overlaps(long since, long until) {
+    return from() <= until && to() > since;
+  }
+
+  // The neighbours' times are reversed if the clock was set back between them.
+  private long from() {
+    return Math.min(before.to(), after.from());
+  }
+
+  private long to() {
+    return Math.max(before.to(), after.from());
+  }
+
+  @Override
+  public String toString() {
+    return "seqs %d-%d (between %s and %s)"
+        .formatted(
+            before.last() + 1,
+            after.first() - 1,
+            Instant.ofEpochMilli(from()),
+            Instant.ofEpochMilli(to()));
+  }
+}
