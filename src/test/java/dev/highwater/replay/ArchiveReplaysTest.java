@@ -339,7 +339,14 @@ class ArchiveReplaysTest {
   private ReplayJob replayedSince(long from) throws StoreException {
     var request =
         new ReplayRequest(
-            "", ReplayJob.Kind.ARCHIVED, SOURCE, List.of(), HookSelection.DEFAULT, from, Long.MAX_VALUE, 10);
+            "",
+            ReplayJob.Kind.ARCHIVED,
+            SOURCE,
+            List.of(),
+            HookSelection.DEFAULT,
+            from,
+            Long.MAX_VALUE,
+            10);
     HookId job = ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
     rig.runToTheEnd();
     return view(job).job();

@@ -180,7 +180,9 @@ final class ClusterReplayStorage implements ReplayStorage {
           int moved = items.isEmpty() ? 0 : restore(tx, job, withEnvelopes(items));
           return found.reached().step(deliveriesOf(items), moved);
         };
-    return replays.commitStep(job, found.last(), found.note(), step) ? deliveriesOf(found.items()) : 0;
+    return replays.commitStep(job, found.last(), found.note(), step)
+        ? deliveriesOf(found.items())
+        : 0;
   }
 
   /** Delivery rows cannot tell: retention may purge them before the job meets the second copy. */

@@ -77,7 +77,8 @@ public final class ArchiveReplayer {
    * @param limit maximum deliveries to make due
    * @param now monotonic nanoseconds
    * @return the number of deliveries processed
-   * @throws IOException if a segment is corrupt or in cold storage, or the archive stays unreachable
+   * @throws IOException if a segment is corrupt or in cold storage, or the archive stays
+   *     unreachable
    */
   int advance(
       ReplayJob job,

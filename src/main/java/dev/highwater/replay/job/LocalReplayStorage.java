@@ -159,7 +159,8 @@ public record LocalReplayStorage(
             || !found.items().getLast().cursor().equals(found.reached());
     if (isFurther) {
       steps.add(
-          new ArchiveReplayStep(job, before, null, found.reached(), found.last(), found.note(), obligations));
+          new ArchiveReplayStep(
+              job, before, null, found.reached(), found.last(), found.note(), obligations));
     }
     return steps;
   }

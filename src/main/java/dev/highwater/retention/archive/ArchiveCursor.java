@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the archived hooks of one source and time range in arrival order, skipping
- * duplicates. Holds one segment in memory and reads only the header of those that cannot match. Not thread-safe.
+ * duplicates. Holds one segment in memory and reads only the header of those that cannot match. Not
+ * thread-safe.
  *
  * <p>In a cluster it reads one location after another, and can return an id more than once.
  */

@@ -44,7 +44,7 @@ public record ArchiveProperties(
         segmentAge.compareTo(Duration.ofSeconds(1)) >= 0
             && segmentAge.compareTo(Duration.ofDays(1)) <= 0,
         "segment-age must be 1s to 1d, not " + segmentAge);
-    s3.validate("highwater.archive.s3");
+    s3 = s3.resolve("highwater.archive.s3");
   }
 
   /** The location, or null if archiving is disabled. */

@@ -71,7 +71,8 @@ public final class ArchiveReader implements AutoCloseable {
   public ArchiveCursor hooks(SourceRef source, long from, long to, ArchivePosition position)
       throws IOException {
     Listing listing = list(from, to);
-    return new ArchiveCursor(listing.segments(), listing.describeMissing(), keyring, source, from, to, position);
+    return new ArchiveCursor(
+        listing.segments(), listing.describeMissing(), keyring, source, from, to, position);
   }
 
   /** The segments of a time range, and a description of each part that the archive lacks. */

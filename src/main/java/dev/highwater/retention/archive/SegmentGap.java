@@ -22,7 +22,9 @@ record SegmentGap(SegmentName before, SegmentName after) {
       if (before != null && name.first() > before.last() + 1) {
         gaps.add(new SegmentGap(before, name));
       }
-      if (before == null || before.generation() != name.generation() || name.last() > before.last()) {
+      if (before == null
+          || before.generation() != name.generation()
+          || name.last() > before.last()) {
         before = name;
       }
       if (furthest == null || name.last() > furthest.last()) {

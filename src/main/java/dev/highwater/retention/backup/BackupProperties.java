@@ -48,7 +48,7 @@ public record BackupProperties(
         "max-rate must be 64KB to 10GB, not " + maxRate);
     within(
         "take-over-after", takeOverAfter, Duration.ofSeconds(5), Duration.ofHours(1), "5s to 1h");
-    s3.validate("highwater.backup.s3");
+    s3 = s3.resolve("highwater.backup.s3");
   }
 
   /** The location, or null if backups are disabled. */

@@ -1,6 +1,7 @@
 package dev.highwater.retention.objectstore;
 
 import dev.highwater.aws.AwsIdentity;
+import dev.highwater.config.SecretResolver;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -28,11 +29,12 @@ public record S3Properties(
   public static final S3Properties DEFAULTS = new S3Properties("", "", false, "", "", "", "");
 
   /**
-   * Checks the settings. The enclosing properties call this, because only they know the prefix.
+   * Checks the settings and returns them with the keys that {@code file:} refers to. The enclosing
+   * properties call this, because only they know the prefix.
    *
    * @throws IllegalArgumentException if a setting is invalid or two do not go together
    */
-  public void validate(String prefix) {
+  public S3Properties resolve(String prefix) {
     String invalidEndpoint = prefix + ".endpoint must be like https://minio:9000";
     if (!endpoint.isEmpty() && !endpoint.matches("https?://[^/?#@\\s]+/?")) {
       throw new IllegalArgumentException(invalidEndpoint);
@@ -47,6 +49,23 @@ public record S3Properties(
           prefix + ".access-key-id and " + prefix + ".secret-access-key must be set together");
     }
     AwsIdentity.Role.parse(prefix + ".", roleArn, externalId);
+    return new S3Properties(
+        endpoint,
+        region,
+        pathStyle,
+        key(prefix + ".access-key-id", accessKeyId),
+        key(prefix + ".secret-access-key", secretAccessKey),
+        roleArn,
+        externalId);
+  }
+
+  private static String key(String setting, String configured) {
+    String key = SecretResolver.resolve(setting, configured);
+    // An empty key would select the machine's credentials.
+    if (key.isBlank() && SecretResolver.namesFile(configured)) {
+      throw new IllegalArgumentException(setting + ": the file it names is empty");
+    }
+    return key;
   }
 
   AwsIdentity identity() {

@@ -118,7 +118,8 @@ class ClusterArchiveTest {
         Files.delete(files.filter(Files::isRegularFile).sorted().toList().get(1));
       }
 
-      var created = node.api().post("/api/v1/replays", "{\"source\":\"shop\",\"kind\":\"archived\"}");
+      var created =
+          node.api().post("/api/v1/replays", "{\"source\":\"shop\",\"kind\":\"archived\"}");
       String job = "/api/v1/replays/" + created.json().path("id").asString();
       await().until(() -> node.api().get(job).json().path("state").asString().equals("done"));
 

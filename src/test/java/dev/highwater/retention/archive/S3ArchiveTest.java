@@ -83,14 +83,19 @@ class S3ArchiveTest {
       List<String> output = new ArrayList<>();
       var settings =
           new ArchiveProperties(
-              objects.toString(), DataSize.ofMegabytes(8), Duration.ofMinutes(15), true, s3.access());
+              objects.toString(),
+              DataSize.ofMegabytes(8),
+              Duration.ofMinutes(15),
+              true,
+              s3.access());
       var verifier = new ArchiveVerifier(settings, Keyring.NONE, OutboundProxy.NONE);
       assertThat(verifier.run(output::add, _ -> {})).isFalse();
       assertThat(output)
           .satisfiesExactly(
               line -> assertThat(line).contains(names.get(12), "AccessDenied"),
               line -> assertThat(line).contains("12 segments", "cold storage", names.get(11)),
-              line -> assertThat(line).contains("14 files", " 1 hooks", "1 faults, 12 not checked"));
+              line ->
+                  assertThat(line).contains("14 files", " 1 hooks", "1 faults, 12 not checked"));
 
       s3.respond("GET .*/node/segments/.*", 99, 403, S3Proxy.error("AccessDenied"));
       assertThatThrownBy(() -> verifier.run(_ -> {}, _ -> {}))

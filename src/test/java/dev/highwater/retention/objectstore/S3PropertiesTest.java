@@ -3,10 +3,15 @@ package dev.highwater.retention.objectstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.aws.AwsIdentity;
 import dev.highwater.retention.archive.ArchiveProperties;
 import dev.highwater.retention.backup.BackupProperties;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -48,6 +53,29 @@ class S3PropertiesTest {
         .cause()
         .hasMessageContaining(key)
         .hasMessageNotContaining("canary");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"backup", "archive"})
+  void keysAreReadFromFiles(String feature, @TempDir Path secrets) throws IOException {
+    String prefix = "highwater." + feature + ".s3.";
+    Path id = Files.writeString(secrets.resolve("id"), "id\n");
+    Path secret = Files.writeString(secrets.resolve("secret"), "canary\n");
+    var settings =
+        Map.of(
+            prefix + "access-key-id", "file:" + id, prefix + "secret-access-key", "file:" + secret);
+
+    assertThat(bind(feature, settings).identity().key())
+        .isEqualTo(new AwsIdentity.AccessKey("id", "canary"));
+
+    Files.writeString(id, "\n");
+    assertThatThrownBy(() -> bind(feature, settings))
+        .rootCause()
+        .hasMessage(prefix + "access-key-id: the file it names is empty");
+    Files.delete(id);
+    assertThatThrownBy(() -> bind(feature, settings))
+        .rootCause()
+        .hasMessageContainingAll(prefix + "access-key-id", "does not exist");
   }
 
   private static S3Properties bind(String feature, Map<String, String> settings) {
