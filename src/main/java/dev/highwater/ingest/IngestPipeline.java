@@ -73,8 +73,10 @@ final class IngestPipeline {
 
   private final IngestObserver observer;
   private final IntakeTracer tracer;
-  private final LargeBodyTurns largeBodies =
-      new LargeBodyTurns(Runtime.getRuntime().availableProcessors());
+  private final LargeBodyTurns largeBodies = newTurns();
+
+  /** Separate, because verification may wait for a key, and anyone can ask for it. */
+  private final LargeBodyTurns verifications = newTurns();
 
   IngestPipeline(
       IntakeLimiter intakeLimiter,
@@ -94,6 +96,11 @@ final class IngestPipeline {
     this.flaggedLimiter = limiter.independentCopy();
     this.observer = observer;
     this.tracer = tracer;
+  }
+
+  private static LargeBodyTurns newTurns() {
+    Runtime runtime = Runtime.getRuntime();
+    return new LargeBodyTurns(runtime.availableProcessors(), runtime.maxMemory());
   }
 
   /**
@@ -337,16 +344,41 @@ final class IngestPipeline {
   private Progress verify(IncomingRequest incoming, byte[] body, Reservation reservation) {
     Source source = incoming.source();
     UnverifiedRequest received = incoming.with(body);
+    // The network paces other bodies, but compressed ones arrive far faster than they are read.
+    Checked checked =
+        incoming.headers().first("content-encoding") == null
+            ? check(source, received)
+            : verifications.run(source.ref(), received.view(), () -> check(source, received));
+    return switch (checked) {
+      case Checked.Handshake(var response) -> new Result(response, body.length);
+      case Checked.Event(var verdict) -> actOn(verdict, incoming, received, reservation);
+    };
+  }
+
+  private sealed interface Checked {
+    record Handshake(IngestResponse response) implements Checked {}
+
+    record Event(RequestVerifier.Verdict verdict) implements Checked {}
+  }
+
+  private static Checked check(Source source, UnverifiedRequest received) {
     IngestResponse unsigned =
         HandshakeResponse.to(source.handshake().respondToUnverified(received));
     if (unsigned != null) {
-      return new Result(unsigned, body.length);
+      return new Checked.Handshake(unsigned);
     }
     RequestVerifier.Verdict verdict = source.verifier().verify(received);
     IngestResponse handshake = handshakeOf(verdict, source);
-    if (handshake != null) {
-      return new Result(handshake, body.length);
-    }
+    return handshake == null ? new Checked.Event(verdict) : new Checked.Handshake(handshake);
+  }
+
+  private Progress actOn(
+      RequestVerifier.Verdict verdict,
+      IncomingRequest incoming,
+      UnverifiedRequest received,
+      Reservation reservation) {
+    Source source = incoming.source();
+    byte[] body = received.body();
     if (incoming.mayBeHandshake() && !reservation.permit.grow(body.length)) {
       return new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD), body.length);
     }

@@ -17,6 +17,9 @@ final class LargeBodyTurns {
   /** A shorter pause can end before the carrier has looked for other work. */
   private static final long PAUSE_NANOS = 1_000_000;
 
+  /** Splitting 25 MB takes 50 MB that no budget covers, so turns use a quarter of the heap. */
+  private static final long HEAP_PER_TURN = 200_000_000;
+
   private final int maxRunning;
   private final Semaphore turns;
 
@@ -26,12 +29,12 @@ final class LargeBodyTurns {
   private record SourceQueue(Semaphore turns, int bodies) {}
 
   /** Leaves one of several CPUs to the other requests. */
-  LargeBodyTurns(int cpus) {
-    this.maxRunning = Math.max(1, cpus - 1);
+  LargeBodyTurns(int cpus, long heapBytes) {
+    this.maxRunning = (int) Math.max(1, Math.min(cpus - 1, heapBytes / HEAP_PER_TURN));
     this.turns = new Semaphore(maxRunning, true);
   }
 
-  /** Runs work that reads the body and never blocks. A large body first waits for its turn. */
+  /** Runs work that reads the body. A large body first waits for its turn. */
   <T> T run(SourceRef source, LazyDecodedBody body, Supplier<T> work) {
     if (!body.isLarge()) {
       return work.get();

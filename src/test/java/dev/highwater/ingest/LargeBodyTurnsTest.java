@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class LargeBodyTurnsTest {
   private static final SourceRef SHOP = SourceRef.of("shop");
 
-  private final LargeBodyTurns turns = new LargeBodyTurns(2);
+  private final LargeBodyTurns turns = new LargeBodyTurns(16, 256 << 20);
 
   @Test
   void aSecondLargeBodyWaitsWithoutItsCopiesAndASmallOnePasses() throws Exception {

@@ -263,16 +263,20 @@ public final class LazyDecodedBody implements BodyValues {
    * Multipart is refused, because its preamble can hold a second document.
    */
   public @Nullable String jsonText() {
-    return switch (decoded()) {
-      case Json(var document) -> document.text().decodeStrictly();
-      case Form(var fields, _) ->
-          FormParser.isUrlEncoded(contentType())
-                  && fields.size() == 1
-                  && fields.getFirst().isNamed(PAYLOAD)
-              ? fields.getFirst().document().text().decodeStrictly()
-              : null;
-      case Opaque() -> null;
-    };
+    if (decoded() instanceof Json(var document)) {
+      return document.text().decodeStrictly();
+    }
+    FormField only = onlyField();
+    return only != null && only.isNamed(PAYLOAD) ? only.document().text().decodeStrictly() : null;
+  }
+
+  /** Null unless the body is a URL-encoded form of one field. */
+  @Nullable FormField onlyField() {
+    return decoded() instanceof Form(var fields, _)
+            && FormParser.isUrlEncoded(contentType())
+            && fields.size() == 1
+        ? fields.getFirst()
+        : null;
   }
 
   /** The decompressed body if it starts like a JSON object or array, and otherwise null. */

@@ -18,7 +18,8 @@ import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Cuts the elements of a JSON list out of a body, byte for byte, in one pass. The lines of NDJSON
- * are a list at the root.
+ * are a list at the root. A form with JSON in its only field, as from Mandrill, is read as an
+ * object with that member.
  */
 public final class ListSplitter {
   static final JsonFactory JSON =
@@ -27,6 +28,11 @@ public final class ListSplitter {
   /** In these, a byte that looks like JSON's punctuation is never part of another character. */
   private static final Pattern ASCII_SAFE =
       Pattern.compile("UTF-8|US-ASCII|ISO-8859-.*|windows-125.");
+
+  /** Decoding, masking and trimming make several copies of it, which no budget covers. */
+  private static final int MAX_ENVELOPE_LENGTH = 4 << 20;
+
+  private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
 
   /** The outcome of a split. */
   public sealed interface Result {}
@@ -64,7 +70,8 @@ public final class ListSplitter {
 
   /** Splits at the first of the paths that leads to a list. Never throws. */
   public static Result split(LazyDecodedBody body, List<List<String>> paths) {
-    BytesWithCharset json = body.jsonBytes();
+    FormField field = body.onlyField();
+    BytesWithCharset json = field == null ? body.jsonBytes() : jsonIn(field);
     if (json == null) {
       return new Whole(UnsplitReason.UNREADABLE);
     }
@@ -76,6 +83,9 @@ public final class ListSplitter {
             : json.decodeStrictly();
     if (text == null) {
       return new Whole(UnsplitReason.UNREADABLE);
+    }
+    if (field != null) {
+      text = "{\"" + field.name() + "\":" + text + "}";
     }
     for (List<String> path : paths) {
       Result result =
@@ -89,6 +99,15 @@ public final class ListSplitter {
       }
     }
     return new Whole(UnsplitReason.NO_LIST);
+  }
+
+  /** Paths may leave out the name {@code payload}, which they could not in an envelope. */
+  private static @Nullable BytesWithCharset jsonIn(FormField field) {
+    return PLAIN_NAME.matcher(field.name()).matches()
+            && !field.isNamed(LazyDecodedBody.PAYLOAD)
+            && field.document().text().looksLikeJson()
+        ? field.document().text()
+        : null;
   }
 
   /**
@@ -139,7 +158,9 @@ public final class ListSplitter {
     if (depth == path.size() && json.isExpectedStartArrayToken()) {
       int open = startOf(json);
       readElements(json, JsonToken.END_ARRAY);
-      if (failure == null) {
+      if (failure == null && open + text.length() - startOf(json) > MAX_ENVELOPE_LENGTH) {
+        failure = UnsplitReason.ENVELOPE_TOO_LARGE;
+      } else if (failure == null) {
         String rest = text.substring(0, open + 1) + text.substring(startOf(json));
         envelope = decoded(rest).strip().replaceAll("[\\x00-\\x1F]", " ");
       }

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>A paused walk keeps its decoded copies, which no budget covers. So only {@link #MAX_PAUSED}
  * walks pause at a time, and any other goes on until it can pause or has ended.
  */
-final class ParsingTimeSlice {
+public final class ParsingTimeSlice {
   private static final long SLICE_NANOS = 5_000_000;
 
   /** A shorter pause can end before the carrier has looked for other work. */
@@ -25,7 +25,7 @@ final class ParsingTimeSlice {
   private long startNanos;
 
   /** Call between steps. The first call starts the slice. */
-  void pauseIfUsedUp() {
+  public void pauseIfUsedUp() {
     if (!started) {
       started = true;
       startNanos = System.nanoTime();

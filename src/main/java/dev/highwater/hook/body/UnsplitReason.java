@@ -13,6 +13,8 @@ public enum UnsplitReason {
   TOO_MANY_PARTS,
   /** The parts together would have too many deliveries for one write. */
   TOO_MANY_DELIVERIES,
+  /** Too much of the body is outside the list. */
+  ENVELOPE_TOO_LARGE,
   /** The parts would repeat too many bytes of headers. */
   HEADERS_TOO_LARGE;
 

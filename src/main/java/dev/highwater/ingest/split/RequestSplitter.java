@@ -14,6 +14,7 @@ import dev.highwater.hook.body.EnvelopeTrimmer;
 import dev.highwater.hook.body.ListSplitter;
 import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.body.MaskedEnvelope;
+import dev.highwater.hook.body.ParsingTimeSlice;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.hook.expression.Envelope;
 import dev.highwater.hook.expression.EnvelopeSource;
@@ -130,7 +131,9 @@ public final class RequestSplitter {
     String carried = EnvelopeTrimmer.trim(envelope.text());
     IncomingHook stored = carried.equals(envelope.text()) ? null : storeApart(envelope.text());
     HookId storedId = stored == null ? null : stored.content().id();
+    var timeSlice = new ParsingTimeSlice();
     for (byte[] element : list.elements()) {
+      timeSlice.pauseIfUsedUp();
       var part = new HookPart(hooks.size() + 1, count, list.list(), carried, storedId);
       List<String> repeated =
           Stream.concat(inHead.stream(), envelope.secretsIn(element, list.charset()).stream())

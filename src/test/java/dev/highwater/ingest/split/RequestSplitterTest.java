@@ -28,6 +28,7 @@ import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -299,6 +300,38 @@ class RequestSplitterTest {
   private static String listFor(String to, int elements) {
     String element = "{'to':'" + to + "'}";
     return "[" + (element + ",").repeat(elements - 1) + element + "]";
+  }
+
+  @Test
+  void aRequestWithOver4MibOutsideItsListStaysWhole() {
+    String large = "'" + "x".repeat(4 << 20) + "'";
+
+    assertThat(parts(source("a"), json("{'a':[1," + large + "]}"))).hasSize(2);
+    assertThat(split(source("a"), json("{'a':[1,2],'b':" + large + "}")))
+        .isInstanceOfSatisfying(
+            RequestSplitter.Whole.class,
+            whole -> assertThat(whole.reason().code()).isEqualTo("envelope_too_large"));
+  }
+
+  @Test
+  void aListInTheOnlyFieldOfAFormIsSplit() {
+    Source mandrill = source("mandrill_events", "event-type.body", "mandrill_events.0.event");
+    String[] type = {"content-type", "application/x-www-form-urlencoded"};
+    String form =
+        "mandrill_events="
+            + URLEncoder.encode("[{\"event\":\"é &\"}, {\"event\":\"open\"}]", UTF_8);
+
+    List<Hook.Content> parts = parts(mandrill, form.getBytes(UTF_8), type);
+
+    assertThat(parts.getFirst().body()).isEqualTo(json("{'event':'é &'}"));
+    assertThat(parts.getFirst().headers().all("content-type")).containsExactly("application/json");
+    assertThat(parts)
+        .map(part -> mandrill.events().typeOf(part.headers(), LazyDecodedBody.of(part)))
+        .containsExactly("é &", "open");
+    assertThat(List.of(form + "&other=1", form + "&" + form, "mandrill_events=%5B%5D", "a=%5B1%5D"))
+        .map(body -> (RequestSplitter.Whole) split(mandrill, body.getBytes(UTF_8), type))
+        .map(whole -> whole.reason().code())
+        .containsExactly("unreadable", "unreadable", "empty_list", "no_list");
   }
 
   @Test
