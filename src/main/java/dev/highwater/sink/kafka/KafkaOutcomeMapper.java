@@ -84,6 +84,8 @@ final class KafkaOutcomeMapper {
       case ConfigException config
           when String.valueOf(config.getMessage()).contains("No resolvable bootstrap") ->
           failed("unknown host in bootstrap-servers");
+      case BootstrapProbe.UnusableServersException servers ->
+          failed(String.valueOf(servers.getMessage()));
       case InvalidRecordException invalid ->
           DeliveryOutcome.Transient.refusal(
               "the topic refuses the record; a compacted topic needs a key");

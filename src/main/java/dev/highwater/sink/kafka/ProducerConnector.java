@@ -17,6 +17,7 @@ final class ProducerConnector
    */
   @Override
   public KafkaProducer<byte[], byte[]> connect(ProducerSpec cluster) throws Exception {
+    BootstrapProbe.check(cluster);
     var opening = new OpenTask(cluster);
     Thread.ofPlatform().daemon().name("highwater-kafka-open").start(opening);
     try {

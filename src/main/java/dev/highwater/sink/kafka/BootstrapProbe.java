@@ -1,0 +1,119 @@
+package dev.highwater.sink.kafka;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.config.ConfigDef;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import javax.net.SocketFactory;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Checks that the bootstrap servers speak Kafka's protocol before a producer connects. The client
+ * allocates as much as the first four bytes of a response say, without a limit. That is 352 MB for
+ * a TLS alert and 1.2 GB for "HTTP", so a wrong port or a forgotten {@code tls} would exhaust the
+ * heap.
+ */
+final class BootstrapProbe {
+  /** ApiVersions, version 0, which a broker answers before any login. */
+  private static final byte[] REQUEST = HexFormat.of().parseHex("0000000a0012000000000001ffff");
+
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
+  private static final int TLS_ALERT = 0x1503;
+
+  private enum Finding {
+    UNREACHABLE,
+    /** Also a failed TLS handshake or a slow server, which the client describes better. */
+    MAY_BE_KAFKA,
+    TLS,
+    OTHER_PROTOCOL
+  }
+
+  /** Its message is the attempt's outcome. */
+  static final class UnusableServersException extends Exception {
+    UnusableServersException(String message) {
+      super(message);
+    }
+  }
+
+  private BootstrapProbe() {}
+
+  /** Takes at most a fifth of the time that an attempt has to prepare. */
+  static void check(ProducerSpec cluster) throws UnusableServersException, InterruptedException {
+    int millis = Math.clamp(cluster.prepareTimeout().toMillis() / 5, 1, 3000);
+    SocketFactory sockets = socketsFor(cluster);
+    List<FutureTask<Finding>> probes = new ArrayList<>();
+    for (String server : cluster.bootstrapServers()) {
+      var probe = new FutureTask<>(() -> probe(server, sockets, millis));
+      // A DNS lookup would pin a virtual thread's carrier.
+      Thread.ofPlatform().daemon().name("highwater-kafka-probe").start(probe);
+      probes.add(probe);
+    }
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    Set<Finding> findings = EnumSet.noneOf(Finding.class);
+    for (FutureTask<Finding> probe : probes) {
+      try {
+        findings.add(probe.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+      } catch (ExecutionException | TimeoutException e) {
+        findings.add(Finding.MAY_BE_KAFKA);
+      }
+    }
+    if (findings.contains(Finding.TLS)) {
+      throw new UnusableServersException("a bootstrap server expects TLS; set tls: true");
+    }
+    if (findings.contains(Finding.OTHER_PROTOCOL)) {
+      throw new UnusableServersException(
+          "a bootstrap server is not a Kafka broker; check the ports in bootstrap-servers");
+    }
+    // A producer would keep reconnecting, and so reach a server that was never checked.
+    if (!findings.contains(Finding.MAY_BE_KAFKA)) {
+      throw new UnusableServersException("no broker accepts connections; check bootstrap-servers");
+    }
+  }
+
+  private static SocketFactory socketsFor(ProducerSpec cluster) {
+    if (cluster.tls() == null) {
+      return SocketFactory.getDefault();
+    }
+    try (var tls = new DefaultSslEngineFactory()) {
+      tls.configure(new ConfigDef().withClientSslSupport().parse(cluster.config()));
+      return tls.sslContext().getSocketFactory();
+    }
+  }
+
+  private static Finding probe(String server, SocketFactory sockets, int millis) {
+    var address =
+        new InetSocketAddress(Utils.getHost(server), Objects.requireNonNull(Utils.getPort(server)));
+    try (Socket socket = sockets.createSocket()) {
+      socket.connect(address, millis);
+      socket.setSoTimeout(millis);
+      socket.getOutputStream().write(REQUEST);
+      int size = new DataInputStream(socket.getInputStream()).readInt();
+      if (size >= 0 && size <= MAX_RESPONSE_BYTES) {
+        return Finding.MAY_BE_KAFKA;
+      }
+      return size >>> 16 == TLS_ALERT ? Finding.TLS : Finding.OTHER_PROTOCOL;
+    } catch (ConnectException e) {
+      return Finding.UNREACHABLE;
+    } catch (IOException e) {
+      return Finding.MAY_BE_KAFKA;
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.highwater.sink.kafka;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.SourceRef;
+import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.Sink;
+import dev.highwater.sink.SinkFactoryInput;
+import dev.highwater.sink.TestAttempts;
+import dev.highwater.sink.TestTls;
+import dev.highwater.sink.egress.EgressPolicy;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BootstrapProbeTest {
+  @Test
+  void asksForTlsWhereTheServerExpectsIt() throws Exception {
+    try (FakeServer server = TestTls.handshakingServer()) {
+      assertThat(deliver(server))
+          .isEqualTo(
+              new DeliveryOutcome.Transient("a bootstrap server expects TLS; set tls: true", null));
+    }
+  }
+
+  @Test
+  void keepsTheClientAwayFromAServerOfAnotherProtocol() throws Exception {
+    try (var server =
+        new FakeServer(
+            socket -> {
+              socket.getOutputStream().write("HTTP/1.1 400 \r\n\r\n".getBytes(US_ASCII));
+              socket.getInputStream().readAllBytes();
+            })) {
+      assertThat(deliver(server).detail()).contains("is not a Kafka broker");
+      assertThat(server.accepted()).isEqualTo(1);
+    }
+  }
+
+  private static DeliveryOutcome deliver(FakeServer server) throws InterruptedException {
+    Map<String, String> settings =
+        Map.of("bootstrap-servers", "127.0.0.1:" + server.port(), "topic", "hooks");
+    try (Sink sink =
+        new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE)
+            .create(new SinkFactoryInput(SourceRef.of("s"), "none", "main", settings))) {
+      return sink.deliver(TestAttempts.of(1, new byte[] {1}));
+    }
+  }
+}
