@@ -3,6 +3,7 @@ package dev.highwater.boot;
 import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.config.SourceProperties;
 import dev.highwater.source.config.SourcesProperties;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.springframework.core.env.Environment;
 /** Reads the TLS settings of the public and operator ports. */
 final class PortTlsSettings {
   private static final String PUBLIC = "server.ssl";
+  private static final String OPERATOR = "management.server.ssl";
 
   private PortTlsSettings() {}
 
@@ -23,8 +25,22 @@ final class PortTlsSettings {
 
   /** Without TLS settings of its own, the operator port inherits the public port's. */
   static boolean isOperatorPortTls(Environment environment) {
-    Ssl own = sslAt("management.server.ssl", environment);
+    Ssl own = sslAt(OPERATOR, environment);
     return own == null ? isPublicPortTls(environment) : Ssl.isEnabled(own);
+  }
+
+  /** The settings of each port that has TLS of its own, by the port's name. */
+  static Map<String, Ssl> byPort(Environment environment) {
+    Map<String, Ssl> ports = new HashMap<>();
+    Map.of("public port", PUBLIC, "operator port", OPERATOR)
+        .forEach(
+            (port, prefix) -> {
+              Ssl ssl = sslAt(prefix, environment);
+              if (ssl != null && ssl.isEnabled()) {
+                ports.put(port, ssl);
+              }
+            });
+    return ports;
   }
 
   /**

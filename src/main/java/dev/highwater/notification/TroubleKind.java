@@ -24,6 +24,9 @@ public enum TroubleKind {
   ARCHIVE("archive", WARNING, "archive.failed", "archive.recovered"),
   ERASURE("erasure", WARNING, "erasure.overdue", "erasure.finished"),
   MAINTENANCE("task", WARNING, "maintenance.failed", "maintenance.recovered"),
+  EXPIRING_CERTIFICATE(
+      "certificate_expiring", WARNING, "certificate.expiring", "certificate.renewed"),
+  EXPIRED_CERTIFICATE("certificate_expired", CRITICAL, "certificate.expired", null),
   RECOVERY("recovery", WARNING, "recovery.failed", "recovery.resumed"),
   ABANDONED_HOOKS("recovery_abandoned", WARNING, "recovery.abandoned", null),
   RELOAD("reload", WARNING, "reload.failed", "reload.recovered"),
@@ -102,6 +105,7 @@ public enum TroubleKind {
     return switch (this) {
       case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS -> true;
       case BACKUP, ARCHIVE, ERASURE, MAINTENANCE -> true;
+      case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE -> true;
       default -> false;
     };
   }

@@ -2,6 +2,7 @@ package dev.highwater.boot.check;
 
 import dev.highwater.boot.BindingConfiguration;
 import dev.highwater.boot.HighwaterProperties;
+import dev.highwater.boot.PortCertificateDetector;
 import dev.highwater.boot.ShutdownProperties;
 import dev.highwater.cluster.status.MissingMemberDetector;
 import dev.highwater.dispatch.Dispatcher;
@@ -82,6 +83,9 @@ public final class CheckSettingsCommand {
       if (sources == 0) {
         System.err.println(
             "No source is configured. A settings file lists them under highwater.sources.");
+      }
+      for (String warning : context.getBean(PortCertificateDetector.class).warnings()) {
+        System.err.println("Warning: " + warning);
       }
       if (missingMembers.isEmpty()) {
         return new CheckResult(true, Map.of("sources", sources, "sinks", sinks));
