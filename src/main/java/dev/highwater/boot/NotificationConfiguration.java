@@ -138,6 +138,12 @@ class NotificationConfiguration {
   }
 
   @Bean
+  PortCertificateDetector portCertificateDetector(
+      Environment environment, SslBundles bundles, InstantSource wallClock) {
+    return new PortCertificateDetector(environment, bundles, wallClock);
+  }
+
+  @Bean
   TroubleDetector pausedReplayDetector(ReplayService replays) {
     return new PausedReplayDetector(replays::selfPaused);
   }

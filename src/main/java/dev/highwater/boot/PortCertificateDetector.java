@@ -24,7 +24,6 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerSslBundle;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
-import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
 /**
@@ -32,7 +31,6 @@ import org.springframework.util.StringUtils;
  * handshake, which no count of requests shows. Spring's file watcher replaces the certificates of
  * reloaded bundles, and the notification thread reads them.
  */
-@Component
 public final class PortCertificateDetector implements TroubleDetector {
   private static final Logger log = LoggerFactory.getLogger(PortCertificateDetector.class);
   private static final Duration MAX_NOTICE = Duration.ofDays(14);
