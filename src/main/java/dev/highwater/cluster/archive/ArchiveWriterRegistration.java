@@ -28,9 +28,7 @@ final class ArchiveWriterRegistration implements ReplicatedState {
   public void catchUp(Membership member) throws StoreException {
     database.transaction(
         transaction -> {
-          if (location != null && !registered) {
-            checkUnused(transaction);
-          }
+          checkUnused(transaction);
           return transaction.update(
               "INSERT INTO hw_archive_writer VALUES (?, ?) ON CONFLICT (member) DO UPDATE SET location = excluded.location",
               member.number(),
@@ -40,7 +38,10 @@ final class ArchiveWriterRegistration implements ReplicatedState {
   }
 
   /** A member with this node's label is this node, or its predecessor before a lost disk. */
-  private void checkUnused(Transaction transaction) throws SQLException, StoreException {
+  void checkUnused(Transaction transaction) throws SQLException, StoreException {
+    if (location == null || registered) {
+      return;
+    }
     transaction.update("SELECT pg_advisory_xact_lock(hashtextextended('hw_archive_writer', 0))");
     Optional<String> other =
         transaction.first(

@@ -3,12 +3,14 @@ package dev.highwater.cluster.archive;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.IdleDetector;
+import dev.highwater.cluster.member.JoinCheck;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.queue.WriterService;
 import dev.highwater.retention.archive.Archiver;
 import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
 import java.time.Duration;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -25,6 +27,18 @@ class ClusterArchiveConfiguration {
   ArchiveWriterRegistration archiveWriterRegistration(
       Database database, ClusterProperties cluster, Archiver archiver) {
     return new ArchiveWriterRegistration(database, cluster.nodeName(), archiver.stats().location());
+  }
+
+  /** Refuses a new node before it has a member's row, which its peers would have to take over. */
+  @Bean
+  JoinCheck archiveLocationJoinCheck(
+      ObjectProvider<ArchiveWriterRegistration> registration,
+      ObjectProvider<MemberSession> session) {
+    return transaction -> {
+      if (!session.getObject().wasMember()) {
+        registration.getObject().checkUnused(transaction);
+      }
+    };
   }
 
   @Bean

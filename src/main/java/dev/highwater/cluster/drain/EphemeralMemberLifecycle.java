@@ -53,8 +53,9 @@ final class EphemeralMemberLifecycle extends PhasedLifecycle {
   }
 
   @Override
-  protected void onStop() throws InterruptedException {
-    if (!properties.ephemeral()) {
+  protected void onStop() throws StoreException, InterruptedException {
+    // A node whose first join was refused has no member to retire.
+    if (!properties.ephemeral() || (session.position() == 0 && !session.wasMember())) {
       return;
     }
     Thread worker = Thread.ofVirtual().name("highwater-handover").start(this::handOver);

@@ -38,6 +38,7 @@ class ClusterArchiveTest {
       TestNode b =
           cluster.b().set("highwater.archive.to=" + first, "highwater.archive.segment-age=1s");
       assertThatThrownBy(b::start).hasStackTraceContaining("node a archives to " + first);
+      assertThat(cluster.database().strings("SELECT name FROM hw_member")).containsExactly("a");
       b.set("highwater.archive.to=" + second).start();
       byte[] wholeSegment = new byte[200_000];
       new Random(1).nextBytes(wholeSegment);
