@@ -3,7 +3,6 @@ package dev.highwater.hook;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URLEncoder;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -62,7 +61,8 @@ public final class CredentialMasker {
       byte[] bytes = credential.getBytes(UTF_8);
       spellings.add(credential);
       spellings.add(new String(bytes, ISO_8859_1));
-      spellings.add(URLEncoder.encode(credential, UTF_8));
+      // As in a form; its percent signs are an escape layer.
+      spellings.add(new String(bytes, ISO_8859_1).replace(' ', '+'));
     }
     for (String spelling : spellings) {
       for (int at = 0; at + FRAGMENT <= spelling.length(); at++) {
