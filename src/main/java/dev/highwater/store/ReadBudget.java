@@ -77,6 +77,11 @@ public final class ReadBudget {
     return ReadAccount.current() == null ? inBackground(step) : step.run();
   }
 
+  /** What large readers can hold together. */
+  public long capacity() {
+    return large.capacity();
+  }
+
   public long usedBytes() {
     return small.used() + large.used();
   }
@@ -133,7 +138,11 @@ public final class ReadBudget {
 
   /** Reserves what loading bodies and storing them elsewhere takes. */
   public static void requireToWrite(long bodyBytes) {
-    require(COPIES_TO_WRITE * bodyBytes);
+    require(bytesToWrite(bodyBytes));
+  }
+
+  public static long bytesToWrite(long bodyBytes) {
+    return COPIES_TO_WRITE * bodyBytes;
   }
 
   /** Reserves what searching or filtering a loaded hook takes. */

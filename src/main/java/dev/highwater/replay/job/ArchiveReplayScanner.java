@@ -65,7 +65,11 @@ public final class ArchiveReplayScanner {
    * @param last whether the range is exhausted
    * @param note in the last result, what the archive lacks of the range; otherwise empty
    */
-  public record Result(List<Item> items, Progress reached, boolean last, String note) {}
+  public record Result(List<Item> items, Progress reached, boolean last, String note) {
+    long bytes() {
+      return items.stream().mapToLong(item -> item.hook().content().body().length).sum();
+    }
+  }
 
   /** Starts at the job's cursor. */
   ArchiveReplayScanner(ArchiveReader archive, ReplayStorage storage, ReplayJob job)
@@ -79,6 +83,10 @@ public final class ArchiveReplayScanner {
 
   static ArchivePosition positionOf(ReplayJob job) {
     return new ArchivePosition(job.cursor().sink(), job.cursor().seq());
+  }
+
+  long largestSegment() {
+    return hooks.largestSegment();
   }
 
   /** Whether this scanner is positioned at the job's cursor. */
@@ -98,7 +106,11 @@ public final class ArchiveReplayScanner {
     List<Item> items = new ArrayList<>();
     int deliveries = 0;
     long bytes = 0;
-    while (deliveries < limit && bytes < MAX_BYTES && System.nanoTime() - end < 0) {
+    ArchivePosition start = hooks.position();
+    // A slow download must still end in progress, as the job may lose its segment afterwards.
+    while (deliveries < limit
+        && bytes < MAX_BYTES
+        && (System.nanoTime() - end < 0 || hooks.position().equals(start))) {
       switch (hooks.next()) {
         case ArchiveCursor.End exhausted -> {
           return new Result(items, reached(before), true, hooks.missing());

@@ -12,7 +12,6 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Advances archive replays. Fetching a segment can take seconds, so it runs in {@link
- * ReplayScanExecutor}. Each active job holds a segment in memory, so jobs take turns on a few
- * slots. Owned by the replay thread.
+ * ReplayScanExecutor}. Each active job holds a segment in memory, so jobs take turns on {@link
+ * ArchiveReplaySlots}. Owned by the replay thread.
  */
 public final class ArchiveReplayer {
   private static final Logger log = LoggerFactory.getLogger(ArchiveReplayer.class);
@@ -37,8 +36,6 @@ public final class ArchiveReplayer {
   /** Maximum jobs with a segment in memory. */
   public static final int MAX_CONCURRENT = ReplayScanExecutor.MAX_CONCURRENT;
 
-  static final Duration TIME_SLICE = Duration.ofSeconds(10);
-
   private final ReplayStorage storage;
   private final ArchiveReader archive;
   private final ReplayScanExecutor<ScanResult> scans;
@@ -46,8 +43,7 @@ public final class ArchiveReplayer {
   /** Between scans a segment is outside the budget, so the collector may take it. */
   private final Map<HookId, SoftReference<ArchiveReplayScanner>> searches = new HashMap<>();
 
-  /** Monotonic time at which each active job got its slot, oldest first. */
-  private final Map<HookId, Long> slots = new LinkedHashMap<>();
+  private final ArchiveReplaySlots slots;
 
   private final Map<HookId, Retry> retries = new HashMap<>();
 
@@ -61,13 +57,14 @@ public final class ArchiveReplayer {
     this.storage = storage;
     this.archive = archive;
     this.scans = new ReplayScanExecutor<>(threads, wake);
+    this.slots = new ArchiveReplaySlots(ReadBudget.PROCESS.capacity(), scans, searches::remove);
   }
 
   /** Drops the state of all other jobs. */
   void retainJobs(Collection<HookId> running) {
     scans.retainJobs(running);
     searches.keySet().retainAll(running);
-    slots.keySet().retainAll(running);
+    slots.retainJobs(running);
     retries.keySet().retainAll(running);
   }
 
@@ -87,7 +84,7 @@ public final class ArchiveReplayer {
       int limit,
       long now)
       throws IOException, StoreException {
-    if (!acquireSlot(job.id(), now)) {
+    if (!slots.acquire(job.id(), now)) {
       return 0;
     }
     Retry retry = retries.get(job.id());
@@ -111,28 +108,9 @@ public final class ArchiveReplayer {
     // If the job changed meanwhile, the result is discarded and the scan repeated.
     return ReadBudget.PROCESS.inBackground(
         () -> {
-          ReadBudget.requireToWrite(
-              result.found().items().stream()
-                  .mapToLong(item -> item.hook().content().body().length)
-                  .sum());
+          ReadBudget.requireToWrite(result.found().bytes());
           return storage.requeueArchived(scan.job(), result.found());
         });
-  }
-
-  private boolean acquireSlot(HookId job, long now) {
-    if (slots.containsKey(job)) {
-      return true;
-    }
-    if (slots.size() == MAX_CONCURRENT) {
-      Map.Entry<HookId, Long> first = slots.entrySet().iterator().next();
-      if (now - first.getValue() < TIME_SLICE.toNanos() || scans.isRunning(first.getKey())) {
-        return false;
-      }
-      searches.remove(first.getKey());
-      slots.remove(first.getKey());
-    }
-    slots.put(job, now);
-    return true;
   }
 
   private ScanResult scan(
@@ -151,7 +129,9 @@ public final class ArchiveReplayer {
         search != null && search.isAt(job)
             ? search
             : new ArchiveReplayScanner(archive, storage, job);
-    return new ScanResult(scanner, scanner.next(source, targets, limit));
+    ArchiveReplayScanner.Result found = scanner.next(source, targets, limit);
+    slots.recordNeed(job.id(), scanner.largestSegment() + ReadBudget.bytesToWrite(found.bytes()));
+    return new ScanResult(scanner, found);
   }
 
   private void failed(ReplayJob job, Throwable failure, long now) throws IOException {

@@ -57,6 +57,16 @@ final class ReplayScanExecutor<T> {
     return scans.containsKey(job);
   }
 
+  /** Whether the job has a finished scan that it has not polled. */
+  boolean isDone(HookId job) {
+    Running<T> scan = scans.get(job);
+    return scan != null && scan.result().isDone();
+  }
+
+  void discard(HookId job) {
+    scans.remove(job);
+  }
+
   /** Starts a scan, which is run again if it lacks memory for a body. */
   void begin(ReplayJob job, Callable<T> search) {
     var scan =

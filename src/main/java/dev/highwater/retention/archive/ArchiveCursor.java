@@ -28,6 +28,7 @@ public final class ArchiveCursor {
   private SegmentReader.@Nullable HookIterator hooks;
   private ArchivePosition position;
   private long scanned;
+  private long largestSegment;
 
   ArchiveCursor(
       List<LocatedSegment> segments,
@@ -83,6 +84,7 @@ public final class ArchiveCursor {
         }
         open = stored.hooks(keyring);
         hooks = open;
+        largestSegment = Math.max(largestSegment, stored.index().length());
       } catch (ColdObjectException e) {
         throw new UnreadableSegmentException(
             e.getMessage()
@@ -115,6 +117,11 @@ public final class ArchiveCursor {
   /** Says which parts of the time range the archive lacks; empty if none. */
   public String missing() {
     return missing;
+  }
+
+  /** The bytes of the largest segment that it has held. */
+  public long largestSegment() {
+    return largestSegment;
   }
 
   /** The position after the last hook scanned. */

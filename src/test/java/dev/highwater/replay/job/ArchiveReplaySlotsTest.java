@@ -1,0 +1,68 @@
+package dev.highwater.replay.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("fast")
+class ArchiveReplaySlotsTest {
+  private static final long SLICE = ArchiveReplaySlots.TIME_SLICE.toNanos();
+  private static final HookId A = new HookId(0, 1);
+  private static final HookId B = new HookId(0, 2);
+
+  private final List<HookId> released = new ArrayList<>();
+  private final ReplayScanExecutor<String> scans =
+      new ReplayScanExecutor<>(Runnable::run, () -> {});
+  private final ArchiveReplaySlots slots = new ArchiveReplaySlots(100, scans, released::add);
+
+  @Test
+  void jobsTakeTurnsOnceTheirSegmentsNoLongerFitTogether() {
+    slots.recordNeed(A, 50);
+    slots.recordNeed(B, 50);
+    assertThat(slots.acquire(A, 0)).isTrue();
+    assertThat(slots.acquire(B, 0)).isTrue();
+
+    slots.recordNeed(A, 200);
+    assertThat(slots.acquire(A, 1)).isTrue();
+    assertThat(slots.acquire(B, 1)).isFalse();
+    assertThat(slots.acquire(B, SLICE - 1)).isFalse();
+
+    assertThat(slots.acquire(B, SLICE)).isTrue();
+    assertThat(slots.acquire(A, SLICE)).isFalse();
+    assertThat(released).containsExactly(B, A);
+  }
+
+  @Test
+  void aFinishedScanKeepsItsSlotOnlyWhileItsJobGetsTurns() {
+    slots.recordNeed(A, 200);
+    slots.acquire(A, 0);
+    scans.begin(
+        new ReplayJob(
+            A,
+            "",
+            ReplayJob.Kind.ARCHIVED,
+            SourceRef.of("shop"),
+            List.of(),
+            ReplayJob.HookSelection.DEFAULT,
+            0,
+            0,
+            0,
+            0,
+            1,
+            0,
+            ReplayJob.Cursor.from(0),
+            ReplayJob.State.RUNNING,
+            ""),
+        () -> "found");
+    slots.acquire(A, SLICE);
+
+    assertThat(slots.acquire(B, SLICE)).isFalse();
+    assertThat(slots.acquire(B, 2 * SLICE)).isTrue();
+  }
+}
