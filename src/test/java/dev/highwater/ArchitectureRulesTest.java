@@ -33,7 +33,6 @@ import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.task.PhasedLifecycle;
-import java.net.URLEncoder;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -427,7 +426,6 @@ class ArchitectureRulesTest {
                 "org.jspecify.annotations",
                 "org.springframework.modulith")
             .test(type.getBaseComponentType())
-        && !type.isEquivalentTo(URLEncoder.class)
         && !type.getBaseComponentType().isPrimitive();
   }
 
