@@ -3,8 +3,10 @@ package dev.highwater.sink.kafka;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -15,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
@@ -48,15 +51,26 @@ final class BootstrapProbe {
     }
   }
 
+  /** Looks up the addresses that the client would try for one entry of the servers. */
+  interface Resolver {
+    List<InetSocketAddress> addressesOf(String server) throws UnknownHostException;
+  }
+
   private BootstrapProbe() {}
 
   /** Takes at most a fifth of the time that an attempt has to prepare. */
   static void check(ProducerSpec cluster) throws UnusableServersException, InterruptedException {
+    check(cluster, BootstrapProbe::addressesOf);
+  }
+
+  static void check(ProducerSpec cluster, Resolver resolver)
+      throws UnusableServersException, InterruptedException {
     int millis = Math.clamp(cluster.prepareTimeout().toMillis() / 5, 1, 3000);
     SocketFactory sockets = socketsFor(cluster);
     List<FutureTask<Finding>> probes = new ArrayList<>();
     for (String server : cluster.bootstrapServers()) {
-      var probe = new FutureTask<>(() -> probe(server, sockets, millis));
+      var probe =
+          new FutureTask<>(() -> probeInTurn(resolver.addressesOf(server), sockets, millis));
       // A DNS lookup would pin a virtual thread's carrier.
       Thread.ofPlatform().daemon().name("highwater-kafka-probe").start(probe);
       probes.add(probe);
@@ -93,9 +107,29 @@ final class BootstrapProbe {
     }
   }
 
-  private static Finding probe(String server, SocketFactory sockets, int millis) {
-    var address =
-        new InetSocketAddress(Utils.getHost(server), Objects.requireNonNull(Utils.getPort(server)));
+  /** The client keeps to the family of the first address. */
+  private static List<InetSocketAddress> addressesOf(String server) throws UnknownHostException {
+    int port = Objects.requireNonNull(Utils.getPort(server));
+    InetAddress[] all = InetAddress.getAllByName(Utils.getHost(server));
+    return Stream.of(all)
+        .filter(all[0].getClass()::isInstance)
+        .map(address -> new InetSocketAddress(address, port))
+        .toList();
+  }
+
+  /** One name may stand for all brokers, and the client goes on to the next if one is down. */
+  private static Finding probeInTurn(
+      List<InetSocketAddress> addresses, SocketFactory sockets, int millis) {
+    for (InetSocketAddress address : addresses) {
+      Finding finding = probe(address, sockets, millis);
+      if (finding != Finding.UNREACHABLE) {
+        return finding;
+      }
+    }
+    return Finding.UNREACHABLE;
+  }
+
+  private static Finding probe(InetSocketAddress address, SocketFactory sockets, int millis) {
     try (Socket socket = sockets.createSocket()) {
       socket.connect(address, millis);
       socket.setSoTimeout(millis);

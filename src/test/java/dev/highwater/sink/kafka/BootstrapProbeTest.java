@@ -2,6 +2,7 @@ package dev.highwater.sink.kafka;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
@@ -9,9 +10,14 @@ import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
+import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.TestTls;
 import dev.highwater.sink.egress.EgressPolicy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +41,32 @@ class BootstrapProbeTest {
             })) {
       assertThat(deliver(server).detail()).contains("is not a Kafka broker");
       assertThat(server.accepted()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void goesOnToTheNextAddressOfANameWhoseFirstBrokerIsDown() throws Exception {
+    try (var down = new Socket();
+        var up =
+            new FakeServer(
+                socket -> {
+                  socket.getOutputStream().write(new byte[] {0, 0, 0, 10});
+                  socket.getInputStream().readAllBytes();
+                })) {
+      down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      var first = (InetSocketAddress) down.getLocalSocketAddress();
+      var second = new InetSocketAddress(first.getAddress(), up.port());
+      ProducerSpec cluster =
+          SinkSettingsBinder.bind(
+                  KafkaSinkSettings.class,
+                  Map.of("bootstrap-servers", "brokers.invalid:9092", "topic", "hooks"))
+              .producerSpec(OutboundProxy.NONE);
+
+      assertThatThrownBy(() -> BootstrapProbe.check(cluster, _ -> List.of(first)))
+          .hasMessageStartingWith("no broker accepts connections");
+      BootstrapProbe.check(cluster, _ -> List.of(first, second));
+
+      assertThat(up.accepted()).isEqualTo(1);
     }
   }
 
