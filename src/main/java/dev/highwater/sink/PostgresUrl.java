@@ -204,6 +204,10 @@ public record PostgresUrl(
                   "url has an unknown sslmode; use disable, prefer, require, verify-ca or"
                       + " verify-full");
         };
+    // Prisma verifies if the value is misspelt, so ignoring it would weaken the connection.
+    require(
+        parameters.getOrDefault("sslaccept", "strict").matches("(?i)strict|accept_invalid_certs"),
+        "url has an unknown sslaccept; use strict or accept_invalid_certs");
     // All ask for proof of the server's identity, which the certificate gives.
     if ("require".equalsIgnoreCase(parameters.get("channel_binding"))
         || "strict".equalsIgnoreCase(parameters.get("sslaccept"))

@@ -102,10 +102,13 @@ record DatabaseUrl(List<String> hosts, Map<String, String> parameters) {
     }
     // node-postgres
     parameters.replace("sslmode", "no-verify", "require");
-    // Prisma
-    if ("strict".equalsIgnoreCase(parameters.remove("sslaccept"))) {
+    // Prisma, which also verifies if the value is misspelt.
+    String accept = parameters.remove("sslaccept");
+    if ("strict".equalsIgnoreCase(accept)) {
       parameters.put("sslmode", "verify-full");
       parameters.putIfAbsent("sslrootcert", "system");
+    } else if (accept != null && !accept.equalsIgnoreCase("accept_invalid_certs")) {
+      throw invalid("must have sslaccept strict or accept_invalid_certs");
     }
   }
 

@@ -48,6 +48,7 @@ class DatabaseUrlTest {
     "postgres://me:%hunter@db/x, %25",
     "postgres://db/x?password=a&hunter, does not know",
     "postgres://db/x?ssl_mode=require, ssl_mode",
+    "postgres://db/x?sslaccept=hunter, sslaccept strict or",
     "postgres://db/x?sslmode=yes, verify-full",
     "postgres://db?sslrootcert=system&sslmode=require, sslmode=verify-full"
   })

@@ -78,6 +78,7 @@ class PostgresSinkSettingsTest {
           postgres://u@h/d?password=a&canary | t | url has a parameter that is not allowed
           postgres://u@h/d?sslkey=/canary | t | url must not have sslkey
           postgres://u@h/d?sslmode=canary | t | url has an unknown sslmode
+          postgres://u@h/d?sslmode=require&sslaccept=canary | t | url has an unknown sslaccept
           postgres://u@h/d?sslmode=require&sslmode=disable | t | url has the parameter sslmode twice
           postgres://u@h/d?sslmode=verify-ca | t | url has sslmode=verify-ca, which needs
           postgres://u@h/d?targetServerType=secondary | t | url must not ask for a standby
