@@ -31,6 +31,8 @@ record SqsSinkSettings(
             help =
                 "Needs `sqs:SendMessage`. Only sources in the configuration may use the"
                     + " machine's credentials.",
+            kind = Kind.SECRET,
+            lenient = true,
             main = true)
         @Nullable String accessKeyId,
     @Setting(

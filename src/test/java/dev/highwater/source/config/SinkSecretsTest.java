@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -61,6 +62,14 @@ class SinkSecretsTest {
   void anEntryThatIsNotNamedAsACredentialStaysText(String key) {
     assertThat(read(CONFIGURATION, "http", key)).startsWith("file:");
     assertThat(read(SecretReader.FOR_API, "http", key)).startsWith("file:");
+  }
+
+  @Test
+  void anAccessKeyIdMayBeInAFileLikeItsSecret() throws IOException {
+    Files.writeString(directory.resolve("secret"), "AKIAEXAMPLE\n");
+
+    assertThat(read(CONFIGURATION, "sqs", "access-key-id")).isEqualTo("AKIAEXAMPLE");
+    assertThat(read(SecretReader.FOR_API, "sqs", "access-key-id")).startsWith("file:");
   }
 
   @ParameterizedTest
