@@ -134,9 +134,7 @@ final class ReplayCommand implements Callable<Integer> {
     if (!note.isEmpty()) {
       out.println("The replay is " + state(replay) + ": " + note);
     }
-    return state(replay).equals("done") && replay.path("dead").asLong() == 0 && note.isEmpty()
-        ? 0
-        : 1;
+    return state(replay).equals("done") && replay.path("dead").asLong() == 0 ? 0 : 1;
   }
 
   /** Shows the range as the node read it, since a wrong time zone or clock is the usual cause. */
