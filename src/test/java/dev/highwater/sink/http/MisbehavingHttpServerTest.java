@@ -71,7 +71,9 @@ class MisbehavingHttpServerTest {
         };
     peer = deaf;
     Sink target = sink(deaf, TIMEOUT);
-    assertThat(deliver(target, new byte[32 * 1024 * 1024])).isEqualTo(TIMED_OUT);
+    // A body gets one timeout for every 8 MiB.
+    assertThat(deliver(target, new byte[32 * 1024 * 1024]))
+        .isEqualTo(new DeliveryOutcome.Transient("timed out after 1200ms", null));
   }
 
   @Test
