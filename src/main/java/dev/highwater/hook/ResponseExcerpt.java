@@ -1,7 +1,9 @@
 package dev.highwater.hook;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,24 @@ public record ResponseExcerpt(Headers headers, byte[] body, boolean isText, bool
   /** What a header counts towards {@link #MAX_HEADER_BYTES}: its stored size. */
   public static int sizeOf(String name, String value) {
     return 2 * Integer.BYTES + (name + value).getBytes(UTF_8).length;
+  }
+
+  /** Shortens a masked body to its limit, without splitting a UTF-8 sequence of a text. */
+  public static ResponseExcerpt shortened(
+      Headers headers, byte[] body, boolean isText, boolean isCut) {
+    int end = Math.min(body.length, MAX_BODY_BYTES);
+    while (isText && end < body.length && (body[end] & 0xC0) == 0x80) {
+      end--;
+    }
+    return new ResponseExcerpt(
+        headers, Arrays.copyOf(body, end), isText, isCut || end < body.length);
+  }
+
+  /** Returns a copy whose body also lacks the masker's credentials. */
+  public ResponseExcerpt masked(CredentialMasker masker) {
+    Charset charset = isText ? UTF_8 : ISO_8859_1;
+    byte[] masked = masker.mask(new String(body, charset), isTruncated).getBytes(charset);
+    return shortened(headers, masked, isText, isTruncated);
   }
 
   /** The bytes of headers and body. */

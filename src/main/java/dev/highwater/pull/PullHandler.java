@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.HttpRequestHandler;
@@ -141,7 +142,11 @@ record PullHandler(
     if (source != null) {
       source.sinks().stream()
           .filter(definition -> definition.name().equals(sink.address().sink()))
-          .flatMap(definition -> definition.common().transform().headers().values().stream())
+          .map(definition -> definition.common().transform())
+          .flatMap(
+              transform ->
+                  Stream.concat(
+                      Stream.ofNullable(transform.body()), transform.headers().values().stream()))
           .forEach(expression -> credentials.addAll(FixedTextMasker.tokensIn(expression)));
     }
     return credentials;

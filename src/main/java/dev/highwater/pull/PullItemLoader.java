@@ -1,13 +1,11 @@
 package dev.highwater.pull;
 
 import dev.highwater.dispatch.PullSinks;
-import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.RequestSecrets;
-import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.EventReader;
 import dev.highwater.sink.pull.PullMessage;
 import dev.highwater.sink.pull.PullSink;
 import dev.highwater.source.EventRule;
@@ -33,7 +31,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
   static final long MAX_BYTES = 4 << 20;
 
   private static final Logger log = LoggerFactory.getLogger(PullItemLoader.class);
-  private static final EventRule.Event NO_EVENT = new EventRule.Event(null, null);
+  private static final EventReader.Event NO_EVENT = new EventReader.Event(null, null);
 
   /** Transient, so that dispatch reads the hook again and finds out why. */
   private static final DeliveryOutcome UNREADABLE =
@@ -118,15 +116,12 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     }
   }
 
-  private EventRule.Event eventOf(Hook.Content hook) {
+  private EventReader.Event eventOf(Hook.Content hook) {
     Source source = sources.find(hook.source());
     if (source == null || source.events().equals(EventRule.NONE)) {
       return NO_EVENT;
     }
     ReadBudget.requireToParse(hook);
-    EventRule rule = source.events();
-    LazyDecodedBody body = rule.shownBodyOf(hook);
-    Headers headers = RequestSecrets.forSinks(source.secretLocations(), hook).stripped().headers();
-    return new EventRule.Event(rule.idOf(headers, body), rule.typeOf(headers, body));
+    return EventReader.of(source).read(hook);
   }
 }

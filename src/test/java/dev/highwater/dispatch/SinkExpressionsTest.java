@@ -3,6 +3,7 @@ package dev.highwater.dispatch;
 import static dev.highwater.hook.expression.ExpressionFixtures.gzip;
 import static dev.highwater.hook.expression.ExpressionFixtures.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
+import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.ExpressionException;
@@ -102,6 +104,24 @@ class SinkExpressionsTest {
     assertThat(reading.deliver(attempt)).isInstanceOf(DeliveryOutcome.Transient.class);
     assertThat(sink("transform: {body: body + 1}").sink().deliver(attempt))
         .isInstanceOf(DeliveryOutcome.Delivered.class);
+  }
+
+  @Test
+  void aKeyInTheNewBodyIsHiddenInTheResponseThatQuotesIt() throws Exception {
+    transport.respondWith(
+        attempt ->
+            new DeliveryOutcome.Transient("HTTP 400", null)
+                .withResponse(
+                    new ResponseExcerpt(
+                        Headers.none(), attempt.hook().content().body(), true, false)));
+
+    DeliveryOutcome outcome =
+        deliver(
+            "transform: {body: '[\"opensesame\", \"new order\", body.id]'}", "{\"id\":\"o_1\"}");
+
+    assertThat(requireNonNull(outcome.response()).body())
+        .asString(UTF_8)
+        .isEqualTo("[\"(hidden)\",\"new order\",\"o_1\"]");
   }
 
   @Test

@@ -205,18 +205,19 @@ public abstract class PullConformance extends OperatorConformance {
     String key = "k3y0fTheApplicat1on";
     String claim = "Zy".repeat(32);
     definePull(
-        ",'previous-token':'%s','transform':{'headers':{'x-key':'\\'%s\\''}}"
-            .formatted(previous, key));
+        ",'previous-token':'%s','transform':{'body':'\\'%s\\'','headers':{'x-key':'\\'%s\\''}}"
+            .formatted(previous, "r0ut1ngKey", key));
     String id = send(0, "a");
     String encoded = Base64.getEncoder().encodeToString(previous.getBytes(UTF_8));
     String filler = "x ".repeat(70);
-    String reason = String.join(" ", encoded, key, "/claims/" + claim, filler + TOKEN);
+    String reason =
+        String.join(" ", encoded, key + "/r0ut1ngKey", "/claims/" + claim, filler + TOKEN);
 
     applied("/nack", lease(1, ""), ",'dead':true,'reason':'%s'".formatted(reason));
 
     awaitState(a, id, "dead");
     assertThat(b.get("/api/v1/hooks/" + id + "/attempts").json().findValuesAsString("body"))
-        .containsExactly("(hidden) (hidden) /claims/(hidden) " + filler + "(hidden)");
+        .containsExactly("(hidden) (hidden)/(hidden) /claims/(hidden) " + filler + "(hidden)");
   }
 
   @Test
@@ -380,6 +381,20 @@ public abstract class PullConformance extends OperatorConformance {
 
     assertThat(lease(2, "").stream().map(item -> item.path("body").asString()))
         .containsExactlyInAnyOrder("[\"ops\",1]", "[\"ops\",2]");
+  }
+
+  @Test
+  protected void theItemOfABatchHasOnlyWhatAllItsEventsShare() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + ",'event-id':{'body':'0.id'},'event-type':{'body':'0.type'}",
+        sink(""));
+
+    send(0, "[{\"id\":\"e1\",\"type\":\"paid\"},{\"id\":\"e2\",\"type\":\"paid\"}]");
+
+    JsonNode item = lease(1, "").getFirst();
+    assertThat(item.path("eventId").isNull()).isTrue();
+    assertThat(item.path("eventType").asString()).isEqualTo("paid");
   }
 
   @Test

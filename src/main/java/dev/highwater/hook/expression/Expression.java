@@ -126,6 +126,11 @@ public final class Expression {
     return FixedTextMasker.maskResult(text, tree, body);
   }
 
+  /** The expression's own text that may be a credential. */
+  public List<String> credentials() {
+    return FixedTextMasker.credentialsIn(text, tree);
+  }
+
   /** Whether the expression names {@code response.status}. */
   public boolean readsResponseStatus() {
     return tree.nodes().stream()

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Hides what looks like a key or token that is written into an expression. */
 public final class FixedTextMasker {
@@ -52,11 +53,8 @@ public final class FixedTextMasker {
   /** Hides literals whatever they look like, because a password need not look generated. */
   static byte[] maskResult(String expression, SyntaxTree tree, byte[] body) {
     List<String> forms = new ArrayList<>();
-    for (SyntaxNode node : tree.nodes()) {
-      String literal = node.isFixedText() && !isKey(node) ? textOf(node.expr.constant()) : "";
-      if (literal.length() < MIN_LITERAL_LENGTH || isWithin(node, TESTS::contains)) {
-        continue;
-      }
+    for (SyntaxNode node : literalsInResult(tree)) {
+      String literal = textOf(node.expr.constant());
       if (isWithin(node, ENCODERS.asMatchPredicate())) {
         return RequestSecrets.HIDDEN.getBytes(UTF_8);
       }
@@ -73,6 +71,23 @@ public final class FixedTextMasker {
       text = text.replace(form, RequestSecrets.HIDDEN);
     }
     return mask(expression, text).getBytes(ISO_8859_1);
+  }
+
+  /** What {@link #maskResult} hides, as it is written in the expression. */
+  static List<String> credentialsIn(String expression, SyntaxTree tree) {
+    Stream<String> literals =
+        literalsInResult(tree).stream()
+            .map(node -> textOf(node.expr.constant()))
+            .filter(PROSE.asMatchPredicate().negate());
+    return Stream.concat(literals, tokensIn(expression).stream()).toList();
+  }
+
+  private static List<SyntaxNode> literalsInResult(SyntaxTree tree) {
+    return tree.nodes().stream()
+        .filter(node -> node.isFixedText() && !isKey(node))
+        .filter(node -> textOf(node.expr.constant()).length() >= MIN_LITERAL_LENGTH)
+        .filter(node -> !isWithin(node, TESTS::contains))
+        .toList();
   }
 
   private static boolean isKey(SyntaxNode node) {

@@ -13,7 +13,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -52,13 +51,7 @@ final class ResponseExcerpts {
         isText
             ? masker.mask(text, isCut).getBytes(UTF_8)
             : masker.mask(new String(plain, ISO_8859_1), isCut).getBytes(ISO_8859_1);
-    int end = Math.min(masked.length, ResponseExcerpt.MAX_BODY_BYTES);
-    // Do not split a UTF-8 sequence.
-    while (isText && end < masked.length && (masked[end] & 0xC0) == 0x80) {
-      end--;
-    }
-    return new ResponseExcerpt(
-        headers, Arrays.copyOf(masked, end), isText, isCut || end < masked.length);
+    return ResponseExcerpt.shortened(headers, masked, isText, isCut);
   }
 
   private static String decode(byte[] body, Headers headers) {
