@@ -9,6 +9,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.FakeServer;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
@@ -250,7 +251,8 @@ class KafkaSinkTest {
   @Test
   void unreachableClusterDoesNotBlockOthers() throws Exception {
     cluster.createTopic(topic, Map.of());
-    try (Sink dead = sink(topic, "bootstrap-servers", "127.0.0.1:1");
+    try (var silent = new FakeServer(socket -> socket.getInputStream().readAllBytes());
+        Sink dead = sink(topic, "bootstrap-servers", "127.0.0.1:" + silent.port());
         Sink sink = sink(topic)) {
       List<FutureTask<DeliveryOutcome>> attempts =
           IntStream.rangeClosed(1, 16)
