@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.DeliveryTimes;
@@ -17,6 +18,7 @@ import dev.highwater.queue.rows.HookCopyIndex;
 import dev.highwater.sink.BrokerProxy;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.Store;
+import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.task.TaskFaults;
 import dev.highwater.task.TaskMonitor;
 import java.time.Duration;
@@ -483,6 +485,64 @@ class TakeoverTest extends TwoNodeFixture {
     String request = "{\"kind\":\"stored\",\"source\":\"ordered\",\"rate\":1}";
     return "/api/v1/replays/"
         + a.api().post("/api/v1/replays", request).is(201).json().path("id").asString();
+  }
+
+  @Test
+  void aRestoredDatabaseOffersNoHookThatHasEndedOrWasErasedSince() {
+    String acknowledged = a.send("pulled", "acknowledged");
+    awaitCount(1, "hw_pull_offer");
+    String erased = a.send("pulled", "erased");
+    String waiting = a.send("pulled", "waiting");
+    awaitCount(3, "hw_pull_offer");
+    TestDatabase dump = dump();
+    assertThat(pullAndAcknowledge(a)).isEqualTo(acknowledged);
+    awaitState(acknowledged, SqlConstants.DELIVERED);
+    a.api().delete("/api/v1/hooks/" + erased).is(200);
+    await().until(() -> stats(a).pending() == 1);
+
+    restore(dump);
+    reconnect(b);
+    assertThat(pull(b, "", "{\"wait\":0}").path("items")).as("without their owner").isEmpty();
+    reconnect(a);
+
+    assertThat(pullAndAcknowledge(b)).isEqualTo(waiting);
+  }
+
+  @Test
+  void aNodeLeasesNothingFromADatabaseThatLacksItsLastHeartbeat() throws Exception {
+    MemberSession session = a.bean(MemberSession.class);
+    Database connections = a.bean(Database.class);
+
+    assertThatThrownBy(
+            () ->
+                connections.transaction(
+                    tx -> {
+                      tx.update("UPDATE hw_member SET heartbeat = 0 WHERE name = 'a'");
+                      session.requireNothingLost(tx);
+                      throw new IllegalStateException("was not refused");
+                    }))
+        .isInstanceOf(StoreUnavailableException.class);
+  }
+
+  private static String pullAndAcknowledge(TestNode node) {
+    JsonNode item =
+        await()
+            .until(
+                () -> pull(node, "", "{\"max\":1,\"wait\":1}").at("/items/0"), JsonNode::isObject);
+    pull(node, "/ack", "{\"leases\":[" + item.path("lease") + "]}");
+    return item.path("id").asString();
+  }
+
+  private static JsonNode pull(TestNode node, String action, String body) {
+    return node.provider()
+        .call(
+            "POST",
+            "/pull/default/pulled/out" + action,
+            body,
+            "Authorization",
+            "Bearer " + PULL_TOKEN)
+        .is(200)
+        .json();
   }
 
   private void setSink(String source, String action) {

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.TestInstance;
 /** Two nodes for one test class. Tests revoke members themselves, so none waits for a takeover. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TwoNodeFixture {
+  static final String PULL_TOKEN = "the-token-of-a-pull-consumer";
+
   final TestCluster cluster = new TestCluster("highwater.cluster.takeover-after=10m");
   final TestNode a = cluster.a();
   final TestNode b = cluster.b();
@@ -56,6 +58,11 @@ abstract class TwoNodeFixture {
               "highwater.sources.routed.sinks[1].order-by=source",
               "highwater.sources.routed.sinks[1].filter[0].body=second",
               "highwater.sources.routed.sinks[1].filter[0].exists=true")
+          .set(
+              "highwater.sources.pulled.type=none",
+              "highwater.sources.pulled.sinks[0].name=out",
+              "highwater.sources.pulled.sinks[0].type=pull",
+              "highwater.sources.pulled.sinks[0].token=" + PULL_TOKEN)
           .set(cluster.source("widened"))
           .set(
               "highwater.sources.inbox.type=none",

@@ -157,6 +157,21 @@ public final class MemberSession {
     return hookFailures;
   }
 
+  /**
+   * For a transaction that acts on what it reads, and so must not run on a restored database before
+   * the next heartbeat has noticed the loss.
+   */
+  public void requireNothingLost(Transaction transaction) throws SQLException, StoreException {
+    Confirmed last = confirmed;
+    if (last == null
+        || !transaction.exists(
+            "SELECT FROM hw_member WHERE id = ? AND heartbeat >= ?",
+            last.membership().id(),
+            last.heartbeat())) {
+      throw unavailable();
+    }
+  }
+
   public long position() {
     Confirmed last = confirmed;
     return last == null ? 0 : last.stored().position();

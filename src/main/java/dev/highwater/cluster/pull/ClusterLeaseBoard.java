@@ -78,9 +78,10 @@ final class ClusterLeaseBoard implements LeaseBoard {
     long nonce = random.nextLong();
     List<Lease> leases =
         transaction(
-            tx ->
-                tx.query(
-                    """
+            tx -> {
+              List<Lease> taken =
+                  tx.query(
+                      """
                     WITH locked AS MATERIALIZED (
                       SELECT sink, hook_id, ordinal, bytes FROM hw_pull_offer o
                       WHERE sink = ? AND state = 'offered'
@@ -94,22 +95,27 @@ final class ClusterLeaseBoard implements LeaseBoard {
                       FROM summed s WHERE o.sink = s.sink AND o.hook_id = s.hook_id AND (s.place = 1 OR s.total <= ?)
                       RETURNING o.*)
                     SELECT hook_id, attempt, redelivered_at, replay, bytes FROM leased ORDER BY ordinal""",
-                    row ->
-                        new Lease(
-                            new LeaseId(Transaction.hookId(row, "hook_id"), nonce),
-                            0,
-                            row.getInt("attempt"),
-                            row.getLong("redelivered_at"),
-                            row.getObject("replay") == null
-                                ? null
-                                : Transaction.hookId(row, "replay"),
-                            row.getLong("bytes")),
-                    sink.toString(),
-                    demand.max(),
-                    nonce,
-                    demand.duration().toMillis(),
-                    demand.lifetime().toMillis(),
-                    demand.maxBytes()));
+                      row ->
+                          new Lease(
+                              new LeaseId(Transaction.hookId(row, "hook_id"), nonce),
+                              0,
+                              row.getInt("attempt"),
+                              row.getLong("redelivered_at"),
+                              row.getObject("replay") == null
+                                  ? null
+                                  : Transaction.hookId(row, "replay"),
+                              row.getLong("bytes")),
+                      sink.toString(),
+                      demand.max(),
+                      nonce,
+                      demand.duration().toMillis(),
+                      demand.lifetime().toMillis(),
+                      demand.maxBytes());
+              if (!taken.isEmpty()) {
+                session.requireNothingLost(tx);
+              }
+              return taken;
+            });
     if (!leases.isEmpty()) {
       onChange.run();
     }

@@ -2,6 +2,7 @@ package dev.highwater.cluster.pull;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.ClusterTasks;
+import dev.highwater.cluster.member.LossHandler;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.dispatch.PullSinks;
@@ -19,6 +20,11 @@ class ClusterPullConfiguration {
   @Bean
   ClusterOfferBoard offerBoard() {
     return new ClusterOfferBoard();
+  }
+
+  @Bean
+  LossHandler offerWithdrawalAfterLoss() {
+    return OfferRows::withdrawAll;
   }
 
   @Bean

@@ -115,6 +115,14 @@ final class OfferRows {
         collector);
   }
 
+  /**
+   * For a database that has lost commits, whose offers may be of deliveries that have ended or were
+   * erased since. Their owners miss the rows, and put those again that still hold.
+   */
+  static void withdrawAll(Transaction transaction) throws SQLException {
+    transaction.update("DELETE FROM hw_pull_offer WHERE state = 'offered'");
+  }
+
   /** Leaves rows to the next owner of their deliveries. */
   static void abandon(Transaction transaction, Collection<OfferKey> keys, UUID collector) {
     transaction.defer(
