@@ -15,9 +15,12 @@ import dev.highwater.source.signature.SignatureSchemeBuilder;
 
 /** Any sender that follows the CloudEvents webhook specification. */
 final class CloudEventsProvider implements ProviderDefinition {
-  /** Headers in binary mode, body fields in structured mode. */
+  /** Headers in binary mode, body fields in structured mode, and those of each event in a batch. */
   private static final DedupeKeySpec KEY =
-      firstOf(join(inHeader("ce-source"), inHeader("ce-id")), join(inBody("source"), inBody("id")));
+      firstOf(
+          join(inHeader("ce-source"), inHeader("ce-id")),
+          join(inBody("source"), inBody("id")),
+          join(inBody("0.source"), inBody("0.id")));
 
   @Override
   public Provider define() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.ConfiguredSecrets;
+import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -36,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -255,6 +257,27 @@ class RequestSplitterTest {
     assertThat(split(source, json("[1,2]"), "ce-id", "9", "ce-source", "/x"))
         .isEqualTo(new RequestSplitter.Whole(UnsplitReason.NO_LIST));
     assertThat(parts(source, json("[{'id':'1'},{'id':'2'}]"))).hasSize(2);
+  }
+
+  @Test
+  void aBatchOfCloudEventsIsADuplicateOnlyOfOneWithTheSameEvents() {
+    Source source = source("true", "type", "cloudevents", "secrets[0]", "the-secret-token");
+    String batch = "[{'source':'s','id':'1'},{'source':'s','id':'2'}]";
+    Function<String, List<DedupeKey>> keys =
+        second ->
+            parts(
+                    source,
+                    json(batch.replace("2", second)),
+                    "Authorization",
+                    "Bearer the-secret-token")
+                .stream()
+                .map(part -> requireNonNull(part.dedupe()))
+                .toList();
+
+    assertThat(keys.apply("2"))
+        .doesNotHaveDuplicates()
+        .isEqualTo(keys.apply("2"))
+        .doesNotContainAnyElementsOf(keys.apply("3"));
   }
 
   @Test
