@@ -221,6 +221,33 @@ class ReloadTest {
   }
 
   @Test
+  void whatARenamedSinkLeavesIsAProblemUntilItsNameReturns() throws IOException {
+    String before = source("renamed", "type: none", "");
+    apply(before);
+    api.post("/api/v1/sinks/default/renamed/out/pause", null).is(200);
+    api.post("/api/v1/hooks/" + send("renamed") + "/give-up", null).is(202);
+    String giveUp = "/api/v1/hooks/" + send("renamed") + "/give-up";
+
+    apply(before.replace("name: out", "name: next"));
+
+    assertThat(awaitProblem("renamed", "sink_removed").path("count").asInt()).isOne();
+    assertThat(problemsOf("renamed").findValuesAsString("id"))
+        .containsExactlyInAnyOrder(
+            "sink_removed.default.renamed.out", "dead_letters.default.renamed.out");
+    for (String call : List.of(giveUp, giveUp + "?sink=out")) {
+      assertThat(api.post(call, null).problem(409, "conflict"))
+          .contains("Sink out", "no longer configured");
+    }
+    JsonNode page = api.post("/api/v1/hooks/give-up?source=renamed", null).is(202).json();
+    assertThat(page.at("/notes/0/reason").asString()).isEqualTo("sink-removed");
+
+    apply(before);
+    api.post(giveUp, null).is(202);
+    await().until(() -> !problemsOf("renamed").toString().contains("sink_removed"));
+    api.delete("/api/v1/dead-letters?tenant=default&source=renamed&sink=out");
+  }
+
+  @Test
   void aBlockedKeyNamesItsHookUntilThatIsGivenUp() throws IOException {
     apply(source("keyed", "type: none", "order-by: 'header:authorization', retry.delays: [1h]"));
     consumer.respondWith("keyed", 500);

@@ -19,11 +19,13 @@ import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.BreakerValue;
+import dev.highwater.store.codec.RegistryKeyCodec;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -89,6 +91,7 @@ public final class Dispatcher implements DurableMarkListener {
   private final DispatchStats stats = new DispatchStats();
   private final ReplayOutcomeCounters counters = new ReplayOutcomeCounters();
   private final LaneRegistry lanes;
+  private volatile Map<Integer, RegistryKeyCodec.SinkName> namesWithoutLane = Map.of();
   private final SavedBacklogCounts savedCounts;
 
   private final AtomicBoolean gateOpened = new AtomicBoolean();
@@ -437,6 +440,17 @@ public final class Dispatcher implements DurableMarkListener {
   /** Counts undelivered hooks across all current and former sinks. Reads the store. Thread-safe. */
   public BacklogCountsByCause undelivered() throws StoreException {
     return savedCounts.undelivered();
+  }
+
+  /** Lists what this node holds for sinks that it no longer has. Thread-safe. */
+  public List<RemovedSink> removedSinks() throws StoreException {
+    Set<Integer> sinkIds = lanes.withoutLane();
+    if (!namesWithoutLane.keySet().containsAll(sinkIds)) {
+      Map<Integer, RegistryKeyCodec.SinkName> names = StoredBacklogCounter.names(store);
+      names.keySet().retainAll(sinkIds);
+      namesWithoutLane = names;
+    }
+    return lanes.removed(namesWithoutLane);
   }
 
   public SavedBacklogCounts savedCounts() {

@@ -11,6 +11,7 @@ import dev.highwater.store.codec.RegistryKeyCodec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -365,6 +366,39 @@ final class LaneRegistry {
     }
     return new BacklogCountsByCause(
         pending - paused - behind, behind, paused, stats.orphaned(), letters);
+  }
+
+  /** The sinks that have rows, but no lane to name them. */
+  Set<Integer> withoutLane() {
+    Set<Integer> sinkIds = new HashSet<>(orphaned.keySet());
+    sinkIds.addAll(dead.keySet());
+    return sinkIds;
+  }
+
+  /**
+   * Lists the sinks that are not configured, and have kept deliveries or dead letters.
+   *
+   * @param names of those {@link #withoutLane}
+   */
+  List<RemovedSink> removed(Map<Integer, RegistryKeyCodec.SinkName> names) {
+    List<RemovedSink> found = new ArrayList<>();
+    var none = totals(0, 0);
+    names.forEach(
+        (id, name) -> {
+          long kept = orphaned.getOrDefault(id, none).rows();
+          long letters = dead.getOrDefault(id, none).rows();
+          if (kept > 0 || letters > 0) {
+            found.add(new RemovedSink(name.source(), name.sink(), kept, letters, false));
+          }
+        });
+    for (DeliveryLane lane : byId.values()) {
+      SinkStats sink = lane.stats();
+      long kept = stats.isKept(sink) ? sink.pending() : 0;
+      if ((kept > 0 || sink.deadLetters() > 0) && !stats.sinksOf(sink.source()).contains(sink)) {
+        found.add(new RemovedSink(sink.source(), sink.sink(), kept, sink.deadLetters(), false));
+      }
+    }
+    return found;
   }
 
   /** The pending deliveries by sink id, with or without a lane. */

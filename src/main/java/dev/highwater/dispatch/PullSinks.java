@@ -36,6 +36,7 @@ public final class PullSinks {
     var address = new PullAddress(lane.source(), lane.name());
     SinkInstance next = change instanceof PendingLaneUpdate.Open(var opened) ? opened : null;
     PullSinkSettings settings = next == null ? null : next.pull();
+    lane.stats().pull().pull(settings != null);
     if (next != null && settings != null) {
       installed.put(
           address, new Installed(address, lane.id(), settings, next.sink(), lane.stats()));

@@ -10,11 +10,15 @@ import java.util.function.LongSupplier;
  * any thread may read.
  */
 public final class PullStats {
+  private static final long NEVER = Long.MIN_VALUE;
+
   private final AtomicLong expired = new AtomicLong();
   private final CompletableFuture<Void> used = new CompletableFuture<>();
+  private volatile boolean isPull;
   private volatile int offered;
   private volatile int leased;
   private volatile long unpulledSince;
+  private volatile long leasedAt = NEVER;
   private volatile OptionalLong heldSince = OptionalLong.empty();
 
   /** Deliveries that a consumer could lease now. More may be due behind them. */
@@ -36,6 +40,18 @@ public final class PullStats {
     return offered == 0 ? OptionalLong.empty() : OptionalLong.of(unpulledSince);
   }
 
+  /**
+   * Whether it is a pull sink that has leased nothing since startup, or whose offers wait although
+   * it has leased nothing since that timestamp.
+   */
+  public boolean lacksConsumerSince(long stamp) {
+    return isPull && (leasedAt == NEVER || (offered > 0 && leasedAt < stamp));
+  }
+
+  public void leasedAt(long stamp) {
+    leasedAt = stamp;
+  }
+
   /** Since when, on the writer's clock, an order repair has waited for running leases. */
   public OptionalLong heldSince() {
     return heldSince;
@@ -45,6 +61,15 @@ public final class PullStats {
     if (isHeld != heldSince.isPresent()) {
       heldSince = isHeld ? OptionalLong.of(now.getAsLong()) : OptionalLong.empty();
     }
+  }
+
+  /** Whether it is a pull sink now. */
+  public boolean isPull() {
+    return isPull;
+  }
+
+  public void pull(boolean value) {
+    isPull = value;
   }
 
   /** Runs the action once the sink is a pull sink, which most never are. It must not block. */

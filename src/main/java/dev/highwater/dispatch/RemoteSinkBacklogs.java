@@ -1,5 +1,7 @@
 package dev.highwater.dispatch;
 
+import java.util.List;
+
 /** The part of each sink's backlog that is not on this node. Thread-safe, and never blocks. */
 public interface RemoteSinkBacklogs {
   /** For {@code wal: local}. */
@@ -7,6 +9,11 @@ public interface RemoteSinkBacklogs {
 
   default SinkBacklog of(SinkStats sink) {
     return SinkBacklog.EMPTY;
+  }
+
+  /** Leaves out the sinks that a peer still has, and adds the deliveries that no node holds. */
+  default List<RemovedSink> removedEverywhere(List<RemovedSink> local) {
+    return local;
   }
 
   /** The sum over all sinks, including those that this node lacks. */

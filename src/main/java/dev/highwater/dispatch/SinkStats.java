@@ -39,6 +39,7 @@ public final class SinkStats {
   private volatile boolean failing;
   private volatile long failingSince = NONE;
   private volatile boolean triedOneHook;
+  private volatile boolean triedOvertakenHooks;
   private volatile boolean paused;
   private volatile boolean serial;
   private volatile boolean keyed;
@@ -206,11 +207,16 @@ public final class SinkStats {
   }
 
   /**
-   * Whether the failures may be the fault of a single hook: no other has been tried, and either the
-   * consumer responds or the sink's order keeps the others back.
+   * Whether the failures may be the fault of their hooks: the consumer responds, and has accepted
+   * later hooks or was sent only one; or the sink's order keeps the others behind one.
    */
-  public boolean mayBeOneBadHook() {
-    return triedOneHook && (breaker.answering() || ((serial || keyed) && pending() > 1));
+  public boolean mayBeBadHooks() {
+    return (breaker.answering() && (triedOneHook || triedOvertakenHooks))
+        || (triedOneHook && (serial || keyed) && pending() > 1);
+  }
+
+  public void triedOvertakenHooks(boolean value) {
+    triedOvertakenHooks = value;
   }
 
   public void triedOneHook(boolean value) {

@@ -50,7 +50,7 @@ public record HeldSinkDetector(
             && stamp.getAsLong() - held.getAsLong() > LATE.toMillis()) {
           found.add(awaitsLeases(sink, timeOfStamp.apply(held.getAsLong())));
         }
-      } else if (isUnpulledFor(sink, UNPULLED)) {
+      } else if (isUnpulled(sink)) {
         found.add(unpulled(sink, timeOfStamp.apply(sink.pull().unpulledSince().orElse(0))));
       } else if (hold instanceof SinkHold.Blocked blocked) {
         // Alone, it is a failing delivery like any other, although its row looks overdue.
@@ -69,14 +69,15 @@ public record HeldSinkDetector(
     return found;
   }
 
-  private boolean isUnpulledFor(SinkStats sink, Duration time) {
+  private boolean isUnpulled(SinkStats sink) {
     OptionalLong since = sink.pull().unpulledSince();
-    return since.isPresent() && stamp.getAsLong() - since.getAsLong() > time.toMillis();
+    return since.isPresent() && stamp.getAsLong() - since.getAsLong() > UNPULLED.toMillis();
   }
 
   /** Whether a pull sink's consumer is away, or has leased all that it can have. */
   private boolean awaitsConsumer(SinkStats sink) {
-    return sink.pull().leased() >= sink.pending() || isUnpulledFor(sink, LATE.dividedBy(2));
+    return sink.pull().leased() >= sink.pending()
+        || sink.pull().lacksConsumerSince(stamp.getAsLong() - LATE.toMillis() / 2);
   }
 
   private static Trouble unpulled(SinkStats sink, Instant since) {
@@ -170,7 +171,11 @@ public record HeldSinkDetector(
     SinkStats.Failure failure = sink.isFailing() ? sink.lastFailure() : null;
     String cause = "The consumer's speed, the sink's limits or its ordering hold them back.";
     String remedy =
-        "Let it catch up, speed up the consumer, or raise the sink's concurrency or rate limit.";
+        sink.pull().isPull()
+            ? "Let it catch up, lease more hooks at once, add consumers, or raise the sink's rate"
+                + " limit."
+            : "Let it catch up, speed up the consumer, or raise the sink's concurrency or rate"
+                + " limit.";
     if (failure != null) {
       cause = "The last attempt failed: " + failure.reason();
     } else if (sink.lacksMemory()) {

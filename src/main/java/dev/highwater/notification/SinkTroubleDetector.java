@@ -90,7 +90,7 @@ public final class SinkTroubleDetector implements TroubleDetector {
     BreakerStatus breaker = sink.breaker();
     boolean open = breaker.state() != BreakerStatus.State.CLOSED;
     boolean openedMeanwhile = !before.open() && breaker.since() > before.breakerSince();
-    boolean isDown = open && !sink.mayBeOneBadHook();
+    boolean isDown = open && !sink.mayBeBadHooks();
     if (open && !isDown) {
       found.add(
           Trouble.unannounced(TroubleKind.FAILING_SINK, sink.source(), sink.sink(), failing(sink)));
@@ -163,7 +163,9 @@ public final class SinkTroubleDetector implements TroubleDetector {
 
   private Diagnosis down(SinkStats sink, BreakerStatus breaker) {
     return Diagnosis.of(
-            "Sink " + nameOf(sink) + (breaker.answering() ? " refuses every hook" : " is down"),
+            "Sink "
+                + nameOf(sink)
+                + (breaker.answering() ? " has refused its latest hooks" : " is down"),
             causeOf(sink),
             "Repair the consumer, or correct the sink's settings. It is probed automatically, and"
                 + " Try now probes it at once.")
@@ -177,8 +179,9 @@ public final class SinkTroubleDetector implements TroubleDetector {
     return Diagnosis.of(
             "Deliveries to sink " + nameOf(sink) + " keep failing",
             causeOf(sink),
-            "Repair the consumer, or correct the sink's settings. Deliveries are retried on their"
-                + " schedule.")
+            "If only these hooks fail, make the consumer accept them or give them up. Otherwise"
+                + " repair the consumer, or correct the sink's settings. Deliveries are retried on"
+                + " their schedule.")
         .withSince(since.isPresent() ? timeOfStamp.apply(since.getAsLong()) : null)
         .withCount(sink.pending())
         .withLink(pageOf(sink));

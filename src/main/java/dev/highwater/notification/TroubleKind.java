@@ -48,6 +48,7 @@ public enum TroubleKind {
   SILENCE("silence", WARNING, "silence.started", "silence.ended"),
   STALLED_SINK("stalled", CRITICAL, "sink.stalled", "sink.resumed"),
   UNPULLED_SINK("not_pulled", WARNING, "sink.not_pulled", "sink.pulled"),
+  REMOVED_SINK("sink_removed", WARNING, "sink.backlog_kept", "sink.backlog_released"),
   PAUSED_SINK("paused", WARNING, null, null),
   LATE_SINK("behind", WARNING, null, null),
   DRAIN("draining", WARNING, null, null),

@@ -19,7 +19,10 @@ public enum RequestOutcome {
       "the node that holds the delivery runs an older release, which cannot do this; upgrade or "
           + "drain that node"),
   UNAVAILABLE("the node that holds the delivery did not take the request; try again"),
-  UNKNOWN("the request was not confirmed in time, and may have been applied");
+  UNKNOWN("the request was not confirmed in time, and may have been applied"),
+  SINK_REMOVED(
+      "the sink is no longer configured, and the delivery is kept for it; configure a sink of that "
+          + "name again to deliver it or give it up, or erase the hook");
 
   private final String explanation;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.dispatch.scheduling.DeliveryLane;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.SinkDefinition;
+import dev.highwater.store.codec.RegistryKeyCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,6 +68,19 @@ class LaneRegistryTest {
     assertThat(lanes.poll()).isSameAs(lane);
     lane.takeWake();
     assertThat(lane.floorAt()).as("scan position").isEqualTo(1_000);
+  }
+
+  @Test
+  void whatAStartupFindsOfAnUnconfiguredSinkIsListedUntilItReturns() {
+    var names = Map.of(ID, new RegistryKeyCodec.SinkName(SHOP, "out"));
+    lanes.initDeadLetters(Map.of(ID, new StoredBacklogCounter.Totals(2, 20, 1_000)));
+    lanes.addPending(ID, new StoredBacklogCounter.Totals(3, 30, 1_000));
+    assertThat(lanes.withoutLane()).containsExactly(ID);
+    assertThat(lanes.removed(names)).containsExactly(new RemovedSink(SHOP, "out", 3, 2, false));
+
+    lanes.install(prepared(new FakeSink()));
+
+    assertThat(lanes.removed(names)).isEmpty();
   }
 
   @Test

@@ -199,6 +199,7 @@ class ProblemListTest {
   void aPullSinkIsListedOnceNobodyHasLeasedForFiveMinutes() {
     SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
     sink.oldestDue(0);
+    sink.pull().pull(true);
     sink.pull().update(7, 0, 0);
     ProblemMonitor node =
         node(
@@ -211,10 +212,31 @@ class ProblemListTest {
         .containsExactly(tuple("not_pulled", Instant.EPOCH, 7L));
 
     sink.pull().update(6, 1, now.toEpochMilli());
+    sink.pull().leasedAt(now.toEpochMilli());
     assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("behind");
 
     sink.pull().update(0, 7, now.toEpochMilli());
     assertThat(after(SECOND, node)).isEmpty();
+  }
+
+  @Test
+  void oldHooksThatHaveJustBeenOfferedAreBehindOnlyIfAConsumerLeases() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.oldestDue(0);
+    sink.pull().pull(true);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink), _ -> null, () -> now.toEpochMilli(), Instant::ofEpochMilli));
+    assertThat(after(Duration.ofHours(1), node)).as("before the first offer").isEmpty();
+    sink.pull().update(7, 0, now.toEpochMilli());
+    assertThat(after(SECOND, node)).as("after a restart").isEmpty();
+    sink.pull().leasedAt(0);
+    assertThat(after(SECOND, node)).as("after a pause").isEmpty();
+
+    sink.pull().leasedAt(now.toEpochMilli());
+    assertThat(after(SECOND, node).getFirst().action()).contains("add consumers");
   }
 
   @Test
@@ -256,6 +278,19 @@ class ProblemListTest {
         .extracting(Problem::kind)
         .containsExactly("failing");
     sink.triedOneHook(false);
+    assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("sink_down");
+  }
+
+  @Test
+  void aConsumerThatHasAcceptedLaterHooksIsDownOnlyOnceItStopsResponding() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    ProblemMonitor node =
+        node(null, new SinkTroubleDetector(() -> List.of(sink), Instant::ofEpochMilli));
+    sink.triedOvertakenHooks(true);
+    sink.breaker(new BreakerStatus(BreakerStatus.State.OPEN, 1, OptionalLong.empty(), true));
+    assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("failing");
+
+    sink.breaker(new BreakerStatus(BreakerStatus.State.OPEN, 1, OptionalLong.empty(), false));
     assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("sink_down");
   }
 

@@ -53,9 +53,10 @@ final class ClusterDeadLetterService implements DeadLetterService {
   private record Begun(
       DeadLetterActionResult.@Nullable Declined declined,
       int requeued,
-      List<DeliveryRequeuer.Candidate> pending) {
+      List<DeliveryRequeuer.Candidate> pending,
+      List<SinkOutcome> removed) {
     Begun(DeadLetterActionResult.Declined declined) {
-      this(declined, 0, List.of());
+      this(declined, 0, List.of(), List.of());
     }
   }
 
@@ -165,10 +166,11 @@ final class ClusterDeadLetterService implements DeadLetterService {
             .iterator();
     List<DeadLetterActionResult> results = new ArrayList<>();
     for (Begun hook : hooks) {
-      List<SinkOutcome> requested =
-          hook.pending().stream()
-              .map(one -> new SinkOutcome(SinkPath.nameOf(one.sink()), outcomes.next()))
-              .toList();
+      List<SinkOutcome> requested = new ArrayList<>();
+      for (DeliveryRequeuer.Candidate one : hook.pending()) {
+        requested.add(new SinkOutcome(SinkPath.nameOf(one.sink()), outcomes.next()));
+      }
+      requested.addAll(hook.removed());
       results.add(
           hook.declined() == null
               ? DeadLetterActionResult.of(action, hook.requeued(), requested)
@@ -199,13 +201,20 @@ final class ClusterDeadLetterService implements DeadLetterService {
             .filter(name -> only == null || only.equals(name))
             .map(name -> new DeliveryRequeuer.Candidate(id, SinkPath.of(ref, name), only != null))
             .toList();
-    if (only != null && candidates.isEmpty()) {
+    List<String> waiting =
+        tx.query(
+            "SELECT sink FROM hw_delivery WHERE hook_id = ? AND state = {PENDING} AND sink <> ? ORDER BY sink",
+            row -> SinkPath.nameOf(row.getString(1)),
+            id,
+            SinkPath.ARCHIVE);
+    List<SinkOutcome> removed = SinkOutcome.ofRemoved(action, source, waiting, only);
+    if (only != null && candidates.isEmpty() && removed.isEmpty()) {
       return new Begun(new DeadLetterActionResult.NoSuchSink(ref, only));
     }
     var parts = DeliveryRequeuer.partition(tx, candidates, null);
     int requeued =
         action == Action.RETRY ? requeuer.requeue(tx, parts.others(), eligible, null) : 0;
-    return new Begun(null, requeued, parts.pending());
+    return new Begun(null, requeued, parts.pending(), removed);
   }
 
   private <T> T transaction(Database.Work<T> work) throws StoreException {

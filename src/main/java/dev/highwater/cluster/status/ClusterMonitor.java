@@ -240,7 +240,7 @@ public final class ClusterMonitor implements ClusterInspector {
       return;
     }
     skippedSinkRefreshes = 0;
-    remoteBacklogs.refresh(member, unowned.counts().bySink());
     missingSinks = missingSinkDetector.detect(member, unowned.counts().bySink());
+    remoteBacklogs.refresh(member, unowned.counts().bySink(), missingSinkDetector.configured());
   }
 }

@@ -6,12 +6,15 @@ import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
+import dev.highwater.dispatch.RemovedSink;
 import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.store.StoreException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +31,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
   private final DeliveryTimes times;
   private final MemberReportTable<Report> reports;
   private volatile Map<String, SinkBacklog> bySink = Map.of();
+  private volatile Set<String> configured = Set.of();
 
   /** A member's sinks that have a backlog or an open breaker, by path. Stored as JSON. */
   record Report(Map<String, SinkBacklog> sinks) {}
@@ -50,11 +54,38 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
     return current().values().stream().reduce(SinkBacklog.EMPTY, SinkBacklog::plus);
   }
 
+  @Override
+  public List<RemovedSink> removedEverywhere(List<RemovedSink> local) {
+    // In this order, so that a new sink's backlog is not seen before the sink.
+    Map<String, SinkBacklog> remote = current();
+    Set<String> present = configured;
+    Map<String, RemovedSink> removed = new HashMap<>();
+    local.forEach(sink -> removed.put(SinkPath.of(sink.source(), sink.sink()), sink));
+    // Members report only the sinks that they have, so the rest is unowned.
+    remote.forEach(
+        (path, backlog) -> {
+          if (backlog.rows() > 0 && !present.contains(path)) {
+            var unowned =
+                new RemovedSink(
+                    SinkPath.sourceOf(path),
+                    SinkPath.nameOf(path),
+                    backlog.pending(),
+                    backlog.deadLetters(),
+                    true);
+            removed.merge(path, unowned, RemovedSink::plus);
+          }
+        });
+    removed.keySet().removeIf(present::contains);
+    return List.copyOf(removed.values());
+  }
+
   private Map<String, SinkBacklog> current() {
     return session.current() == null ? Map.of() : bySink;
   }
 
-  void refresh(int self, Map<String, SinkBacklog> unowned) throws StoreException {
+  /** Takes the paths of the sinks that any live member has. */
+  void refresh(int self, Map<String, SinkBacklog> unowned, Set<String> paths)
+      throws StoreException {
     Map<String, SinkBacklog> sums = new HashMap<>(unowned);
     reports
         .exchange(self, localReport())
@@ -66,6 +97,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
                     .forEach((path, backlog) -> sums.merge(path, backlog, SinkBacklog::plus));
               }
             });
+    configured = paths;
     bySink = sums;
   }
 

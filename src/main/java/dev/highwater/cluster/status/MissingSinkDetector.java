@@ -22,6 +22,7 @@ final class MissingSinkDetector {
   private final String node;
   private final DispatchStats stats;
   private final MemberReportTable<Report> reports;
+  private Set<String> configured = Set.of();
 
   /** A member's label and the paths of its sinks. Stored as JSON. */
   record Report(String node, Set<String> sinks) {}
@@ -30,6 +31,11 @@ final class MissingSinkDetector {
     this.node = node;
     this.stats = stats;
     this.reports = new MemberReportTable<>(database, "sinks", Report.class);
+  }
+
+  /** The paths of the sinks that any member had at the last {@link #detect}. */
+  Set<String> configured() {
+    return configured;
   }
 
   /** Compares each member's sinks with those of its peers and those that deliveries wait for. */
@@ -42,6 +48,7 @@ final class MissingSinkDetector {
     Collection<Report> members = reports.exchange(self, new Report(node, local)).values();
     Set<String> needed = new HashSet<>();
     members.forEach(member -> needed.addAll(member.sinks()));
+    configured = Set.copyOf(needed);
     unowned.forEach(
         (path, backlog) -> {
           if (backlog.pending() > 0) {

@@ -45,8 +45,11 @@ public final class BreakerUpdater {
     DeliveryLane lane = ended.row().lane();
     DeliveryOutcome outcome = ended.effect();
     CircuitBreaker breaker = sinkInstance.breaker();
-    if (outcome instanceof DeliveryOutcome.Delivered && breaker.isHealthy()) {
-      return;
+    if (outcome instanceof DeliveryOutcome.Delivered) {
+      breaker.delivered(ended.row());
+      if (breaker.isHealthy()) {
+        return;
+      }
     }
     boolean wasClosed = breaker.isClosed();
     boolean wasHolding = breaker.isHolding();
@@ -78,6 +81,7 @@ public final class BreakerUpdater {
       lane.plan().requestCatchUp(catchUp.at(), catchUp.includesCaughtUp());
     }
     lane.stats().triedOneHook(breaker.hasTriedOneHook());
+    lane.stats().triedOvertakenHooks(breaker.hasTriedOvertakenHooks());
     lane.stats().keepsFailing(breaker.isFailing(), now);
     lane.publishBreaker();
     if (changed) {

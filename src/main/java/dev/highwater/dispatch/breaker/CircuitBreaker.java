@@ -356,6 +356,16 @@ public final class CircuitBreaker {
     return run.isOfOneHook();
   }
 
+  /** Call for every success, also one that {@linkplain #isHealthy changes nothing} else. */
+  void delivered(DueDelivery row) {
+    run.delivered(row.seq());
+  }
+
+  /** See {@link FailureRun#isOfOvertakenHooks}. */
+  boolean hasTriedOvertakenHooks() {
+    return run.isOfOvertakenHooks();
+  }
+
   /** Whether the store has, or had, a row for this breaker. */
   boolean wasEverOpen() {
     return everOpen;

@@ -19,6 +19,9 @@ final class FailureRun {
   private long outagesSince;
   private long firstSeq = NONE;
   private boolean hasSeveralHooks;
+  private long newestDelivered;
+  private long firstNewerSeq = NONE;
+  private boolean hasSeveralNewerHooks;
   private long since = NONE;
   private long scheduledSince = NONE;
 
@@ -35,6 +38,20 @@ final class FailureRun {
   void tried(long seq) {
     firstSeq = firstSeq == NONE ? seq : firstSeq;
     hasSeveralHooks |= seq != firstSeq;
+    if (seq > newestDelivered) {
+      firstNewerSeq = firstNewerSeq == NONE ? seq : firstNewerSeq;
+      hasSeveralNewerHooks |= seq != firstNewerSeq;
+    }
+  }
+
+  /** Records a success. Unlike the failures, it outlasts {@link #clear}. */
+  void delivered(long seq) {
+    newestDelivered = Math.max(newestDelivered, seq);
+  }
+
+  /** Whether a later hook was delivered than all that have failed, with at most one exception. */
+  boolean isOfOvertakenHooks() {
+    return firstSeq != NONE && !hasSeveralNewerHooks;
   }
 
   boolean isOfOneHook() {
@@ -92,6 +109,8 @@ final class FailureRun {
     failed.clear();
     firstSeq = NONE;
     hasSeveralHooks = false;
+    firstNewerSeq = NONE;
+    hasSeveralNewerHooks = false;
     outages.clear();
     stopClock();
   }

@@ -180,6 +180,7 @@ public final class OfferTracker {
     if (!entry.isLeased()) {
       long now = stamp.getAsLong();
       offersOf(entry.row).setLeased(entry, true, now);
+      entry.row.lane().stats().pull().leasedAt(now);
       entry.row.started(new AttemptTerms(now, AttemptTerms.Cost.ATTEMPT, true, false, false));
     }
   }

@@ -2,6 +2,7 @@ package dev.highwater.operator.deadletter;
 
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
+import dev.highwater.notification.RemovedSinkDetector;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterService;
@@ -49,13 +50,23 @@ class FailureConfiguration {
   }
 
   @Bean
-  BackgroundTask failureMonitorTask(FailureMonitor monitor) {
+  RemovedSinkDetector removedSinkDetector() {
+    return new RemovedSinkDetector();
+  }
+
+  @Bean
+  BackgroundTask failureMonitorTask(
+      FailureMonitor monitor,
+      RemovedSinkDetector removed,
+      Dispatcher dispatcher,
+      RemoteSinkBacklogs remote) {
     return BackgroundTask.polling(
             "failure-monitor",
             FailureMonitor.INTERVAL,
             () ->
                 ReadBudget.PROCESS.inBackground(
                     () -> {
+                      removed.update(remote.removedEverywhere(dispatcher.removedSinks()));
                       monitor.step();
                       return false;
                     }))

@@ -16,7 +16,7 @@ final class HookActionViews {
    * Pending deliveries to one sink that were not changed at once.
    *
    * @param reason after-attempt, not-pending, running, queued, behind, unclaimed, older-release,
-   *     unavailable or unknown
+   *     sink-removed, unavailable or unknown
    * @param detail the reason as a sentence
    */
   @OpenApiName("Hooks.Note")

@@ -5,8 +5,10 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.RequestOutcome;
+import dev.highwater.source.Source;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a request to discard, redeliver or give up. */
 public sealed interface DeadLetterActionResult {
@@ -44,6 +46,24 @@ public sealed interface DeadLetterActionResult {
     public String message() {
       return "Sink " + sink + ": " + outcome.explanation() + ".";
     }
+
+    /**
+     * The notes on a hook's pending deliveries to sinks that its source no longer has. A redelivery
+     * that names such a sink gets none, because it fails as one to an unknown sink.
+     *
+     * @param pending the sinks to which the hook has a pending delivery
+     * @param only the sink that the request names, or null
+     */
+    public static List<SinkOutcome> ofRemoved(
+        DeliveryRequest.Action action, Source source, List<String> pending, @Nullable String only) {
+      return pending.stream()
+          .filter(
+              name ->
+                  only == null || (only.equals(name) && action == DeliveryRequest.Action.GIVE_UP))
+          .filter(name -> source.sinks().stream().noneMatch(sink -> sink.name().equals(name)))
+          .map(name -> new SinkOutcome(name, RequestOutcome.SINK_REMOVED))
+          .toList();
+    }
   }
 
   /**
@@ -76,7 +96,7 @@ public sealed interface DeadLetterActionResult {
   record NoSuchSource(SourceRef source) implements Declined {
     @Override
     public String message() {
-      return "The source " + source + " no longer exists.";
+      return "The source " + source + " no longer exists. Configure it again, or erase the hook.";
     }
   }
 

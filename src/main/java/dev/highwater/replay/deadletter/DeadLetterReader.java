@@ -259,19 +259,29 @@ final class DeadLetterReader {
     }
   }
 
-  boolean isPending(long seq, int sinkId) throws StoreException {
+  /** The names of the current and former sinks to which the hook has a pending delivery. */
+  List<String> pendingSinks(HookHead hook) throws StoreException {
+    List<String> names = new ArrayList<>();
     try (StoreHandle handle = store.acquire()) {
-      byte[] stored = handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(seq, sinkId));
-      Delivery delivery = decode(seq, sinkId, stored);
-      return delivery != null && delivery.state() == Delivery.State.PENDING;
+      for (var sink : sinks(handle, queryOf(hook)).entrySet()) {
+        byte[] stored =
+            handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(hook.seq(), sink.getKey()));
+        Delivery delivery = decode(hook.seq(), sink.getKey(), stored);
+        if (delivery != null && delivery.state() == Delivery.State.PENDING) {
+          names.add(sink.getValue().sink());
+        }
+      }
     }
+    return names;
+  }
+
+  private static DeadLetterQuery queryOf(HookHead hook) {
+    SourceRef source = hook.content().source();
+    return new DeadLetterQuery(source.tenant(), source.name(), null, 0, DeadLetterQuery.ALL.to());
   }
 
   /** The dead letters of one hook. */
   List<Found> of(HookHead hook) throws StoreException {
-    var source = hook.content().source();
-    var query =
-        new DeadLetterQuery(source.tenant(), source.name(), null, 0, DeadLetterQuery.ALL.to());
     List<Found> found = new ArrayList<>();
     try (StoreHandle handle = store.acquire();
         Cursor cursor =
@@ -280,7 +290,7 @@ final class DeadLetterReader {
                 HookKeyCodec.delivery(hook.seq(), 0),
                 HookKeyCodec.delivery(hook.seq() + 1, 0),
                 Direction.FORWARD)) {
-      NavigableMap<Integer, SinkName> sinks = sinks(handle, query);
+      NavigableMap<Integer, SinkName> sinks = sinks(handle, queryOf(hook));
       while (cursor.next()) {
         int sinkId = HookKeyCodec.sinkOfDelivery(cursor.key());
         Delivery delivery = decode(hook.seq(), sinkId, cursor.value());

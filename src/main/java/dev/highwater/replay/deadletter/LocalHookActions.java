@@ -53,9 +53,10 @@ record LocalHookActions(
   private record Plan(
       DeadLetterActionResult.@Nullable Declined declined,
       List<SinkRequest> pending,
-      List<RedeliverOrDiscardWriteCommand.Target> others) {
+      List<RedeliverOrDiscardWriteCommand.Target> others,
+      List<SinkOutcome> removed) {
     Plan(DeadLetterActionResult.Declined declined) {
-      this(declined, List.of(), List.of());
+      this(declined, List.of(), List.of(), List.of());
     }
   }
 
@@ -76,8 +77,9 @@ record LocalHookActions(
 
     List<DeadLetterActionResult> results = new ArrayList<>();
     for (Plan plan : plans) {
-      List<SinkOutcome> requested =
-          plan.pending().stream().map(one -> new SinkOutcome(one.sink(), outcomes.next())).toList();
+      List<SinkOutcome> requested = new ArrayList<>();
+      plan.pending().forEach(one -> requested.add(new SinkOutcome(one.sink(), outcomes.next())));
+      requested.addAll(plan.removed());
       var command =
           RedeliverOrDiscardWriteCommand.redelivering(plan.others(), eligible, obligations);
       results.add(plan.declined() == null ? finish(action, command, requested) : plan.declined());
@@ -102,14 +104,16 @@ record LocalHookActions(
             .map(SinkDefinition::name)
             .filter(name -> only == null || only.equals(name))
             .toList();
-    if (only != null && sinks.isEmpty()) {
+    List<String> waiting = reader.pendingSinks(hook);
+    List<SinkOutcome> removed = SinkOutcome.ofRemoved(action, source, waiting, only);
+    if (only != null && sinks.isEmpty() && removed.isEmpty()) {
       return new Plan(new DeadLetterActionResult.NoSuchSink(ref, only));
     }
     List<SinkRequest> pending = new ArrayList<>();
     List<RedeliverOrDiscardWriteCommand.Target> others = new ArrayList<>();
     for (String sink : sinks) {
       int sinkId = sinkIds.idOf(ref, sink);
-      if (reader.isPending(hook.seq(), sinkId)) {
+      if (waiting.contains(sink)) {
         pending.add(new SinkRequest(sink, new DeliveryRequest(action, sinkId, hook.seq(), null)));
       } else if (action == Action.RETRY) {
         long bytes = hook.bodyBytes();
@@ -118,7 +122,7 @@ record LocalHookActions(
                 new RedeliveryBatch.Candidate(hook.seq(), sinkId, bytes, id), id, ref));
       }
     }
-    return new Plan(null, pending, others);
+    return new Plan(null, pending, others, removed);
   }
 
   private List<RequestOutcome> requestDurably(List<Plan> plans, StaleReadDetector detector) {

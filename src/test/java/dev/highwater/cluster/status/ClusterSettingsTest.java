@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -101,7 +102,44 @@ class ClusterSettingsTest {
   }
 
   @Test
+  void whatASinkLeavesThatNoNodeHasIsAProblemOnEveryNode() throws IOException {
+    String[] before = cluster.source("renamed");
+    write("a", before);
+    write("b", before);
+    reload(cluster.a());
+    cluster.consumer().respondWith("renamed", 503);
+    var api = cluster.b().api();
+    String dead = cluster.a().send("renamed", "{}");
+    await().until(() -> api.post("/api/v1/hooks/" + dead + "/give-up", null).status() == 202);
+    await().until(() -> !problem(cluster.b(), "dead_letters.default.renamed.out").isMissingNode());
+    api.post("/api/v1/sinks/default/renamed/out/pause", null).is(200);
+    String kept = cluster.b().send("renamed", "{}");
+
+    String[] after =
+        Stream.of(before).map(line -> line.replace("name=out", "name=next")).toArray(String[]::new);
+    write("a", after);
+    write("b", after);
+    reload(cluster.a());
+
+    for (TestNode node : List.of(cluster.a(), cluster.b())) {
+      for (String kind : List.of("sink_removed", "dead_letters")) {
+        await(kind)
+            .until(() -> problem(node, kind + ".default.renamed.out").path("count").asInt(0) == 1);
+      }
+    }
+    assertThat(api.post("/api/v1/hooks/" + kept + "/give-up", null).problem(409, "conflict"))
+        .contains("Sink out", "no longer configured");
+
+    List.of(dead, kept).forEach(id -> api.delete("/api/v1/hooks/" + id).is(200));
+    await().until(() -> !api.get("/api/v1/problems").body().contains("renamed.out"));
+    write("a");
+    write("b");
+    reload(cluster.a());
+  }
+
+  @Test
   void oneTroubleOnTwoNodesGivesOneNotification() {
+    String message = "default/once/out became a dead letter";
     cluster.consumer().respondWith("once", 500);
     List<TestNode> nodes = List.of(cluster.a(), cluster.b());
     nodes.forEach(node -> node.send("once", "{}"));
@@ -111,7 +149,7 @@ class ClusterSettingsTest {
                 cluster
                         .database()
                         .number(
-                            "SELECT count(*) FROM hw_trouble_report WHERE key LIKE 'dead_letter%'")
+                            "SELECT count(*) FROM hw_trouble_report WHERE key LIKE 'dead_letter%/once/%'")
                     == 2);
     for (TestNode node : nodes) {
       await()
@@ -119,9 +157,9 @@ class ClusterSettingsTest {
               () ->
                   assertThat(
                           node.api().get("/api/v1/notifications").json().path("recent").toString())
-                      .containsOnlyOnce("dead_letter.first"));
+                      .containsOnlyOnce(message));
     }
-    await().until(() -> received("dead_letter.first") == 1);
+    await().until(() -> received(message) == 1);
   }
 
   @Test

@@ -67,6 +67,16 @@ class CircuitBreakerTest {
   }
 
   @Test
+  void failuresAreTheHooksOwnUntilTwoAreNewerThanTheNewestSuccess() {
+    breaker.delivered(row(10));
+    fail(1, 2, 3, 11, 11);
+    assertThat(breaker.hasTriedOvertakenHooks()).isTrue();
+
+    fail(12);
+    assertThat(breaker.hasTriedOvertakenHooks()).isFalse();
+  }
+
+  @Test
   void opensAfterConsecutiveFailuresOfDistinctDeliveries() {
     fail(1, 2);
     assertThat(breaker.isHolding()).isFalse();
