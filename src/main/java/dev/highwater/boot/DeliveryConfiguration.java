@@ -269,7 +269,7 @@ class DeliveryConfiguration {
       OfferBoard offers,
       ShutdownProperties shutdown) {
     dispatcher.observeOutcomes(outcomes);
-    dispatcher.offerOn(offers);
+    dispatcher.offerOn(offers, DispatchProperties.maxOffers(Runtime.getRuntime().maxMemory()));
 
     return PhasedLifecycle.of(
         Phase.DISPATCH,

@@ -44,6 +44,11 @@ public record DispatchProperties(
   /** An attempt's HTTPS connection holds about 75 KiB of buffers, even while it waits. */
   private static final long HEAP_PER_SLOT = 512 * 1024;
 
+  /**
+   * An offer or lease of a pull sink takes up to about 1 KiB, so they get an eighth of the heap.
+   */
+  private static final long HEAP_PER_OFFER = 8 * 1024;
+
   public DispatchProperties {
     check(maxBacklog >= 1, "highwater.dispatch.max-backlog must be at least 1, not " + maxBacklog);
     check(
@@ -115,6 +120,15 @@ public record DispatchProperties(
         maxDeadLetters,
         maxDeadLetterBytes,
         maxDeadLetterAge);
+  }
+
+  /**
+   * The limit on offers and leases across all pull sinks.
+   *
+   * @param heap maximum heap size in bytes
+   */
+  public static int maxOffers(long heap) {
+    return Math.clamp(heap / HEAP_PER_OFFER, 1, Integer.MAX_VALUE);
   }
 
   public static DispatchProperties defaults() {

@@ -87,6 +87,7 @@ public final class Dispatcher implements DurableMarkListener {
   private final AttemptObserver observer;
   private OutcomeObserver outcomeObserver = OutcomeObserver.NONE;
   private OfferBoard board = OfferBoard.NONE;
+  private int maxOffers;
   private final Runnable onFatal;
   private final DispatchStats stats = new DispatchStats();
   private final ReplayOutcomeCounters counters = new ReplayOutcomeCounters();
@@ -147,9 +148,14 @@ public final class Dispatcher implements DurableMarkListener {
     outcomeObserver = listener;
   }
 
-  /** Sets where the deliveries of pull sinks are offered. Call before the start. */
-  public void offerOn(OfferBoard offers) {
+  /**
+   * Sets where the deliveries of pull sinks are offered. Call before the start.
+   *
+   * @param limit the most offers and leases of all sinks together
+   */
+  public void offerOn(OfferBoard offers, int limit) {
     board = offers;
+    maxOffers = limit;
   }
 
   public PullSinks pullSinks() {
@@ -213,7 +219,8 @@ public final class Dispatcher implements DurableMarkListener {
             counters,
             gate,
             members,
-            board);
+            board,
+            maxOffers);
     board.start(this::wake);
     scheduler.deleteBreakerRows(oldBreakers);
     return scheduler;

@@ -15,6 +15,7 @@ public final class PullStats {
   private final AtomicLong expired = new AtomicLong();
   private final CompletableFuture<Void> used = new CompletableFuture<>();
   private volatile boolean isPull;
+  private volatile boolean isLimited;
   private volatile int offered;
   private volatile int leased;
   private volatile long unpulledSince;
@@ -61,6 +62,15 @@ public final class PullStats {
     if (isHeld != heldSince.isPresent()) {
       heldSince = isHeld ? OptionalLong.of(now.getAsLong()) : OptionalLong.empty();
     }
+  }
+
+  /** Whether due deliveries wait because the sink has its share of the node's offers and leases. */
+  public boolean isLimited() {
+    return isLimited;
+  }
+
+  public void limited(boolean value) {
+    isLimited = value;
   }
 
   /** Whether it is a pull sink now. */

@@ -178,6 +178,12 @@ public record HeldSinkDetector(
                 + " limit.";
     if (failure != null) {
       cause = "The last attempt failed: " + failure.reason();
+    } else if (sink.pull().isLimited() && sink.pull().offered() == 0) {
+      // While offers wait, more of them would not help the consumer.
+      cause = "Its consumer holds the sink's whole share of the leases that fit this node's heap.";
+      remedy =
+          "Check that the consumers of all pull sinks acknowledge their hooks, lower the"
+              + " max-in-flight of sinks that hold many, or raise the heap.";
     } else if (sink.lacksMemory()) {
       cause = "They wait for memory that the large bodies of other sinks hold.";
       remedy =

@@ -246,6 +246,14 @@ enum Metric {
       MetricLabel.TENANT,
       MetricLabel.SOURCE,
       MetricLabel.SINK),
+  PULL_LIMITED(
+      Kind.GAUGE,
+      "pull.limited",
+      "",
+      "1 while the node's limit on offers and leases holds back a pull sink's deliveries",
+      MetricLabel.TENANT,
+      MetricLabel.SOURCE,
+      MetricLabel.SINK),
   PULL_UNPULLED(
       Kind.GAUGE,
       "pull.unpulled",

@@ -65,6 +65,7 @@ final class SinkMeters {
   synchronized void registerPull(SinkStats sink, LongSupplier stamp) {
     if (registered != null) {
       registered.add(gauge(Metric.PULL_OFFERED, sink, s -> s.pull().offered()));
+      registered.add(gauge(Metric.PULL_LIMITED, sink, s -> s.pull().isLimited() ? 1 : 0));
       registered.add(
           gauge(Metric.PULL_UNPULLED, sink, s -> secondsSince(s.pull().unpulledSince(), stamp)));
       registered.add(

@@ -157,7 +157,7 @@ final class DeliverySimulation implements SourceDirectory {
             puller == null ? consumer : AttemptObserver.NONE,
             () -> {});
     if (puller != null) {
-      dispatcher.offerOn(puller.restart(now));
+      dispatcher.offerOn(puller.restart(now), Integer.MAX_VALUE);
     }
     return new Node(
         dispatcher,

@@ -2,6 +2,7 @@ package dev.highwater.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.dispatch.scheduling.DeliveryScheduler;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -15,6 +16,7 @@ import dev.highwater.queue.WatermarkSnapshot;
 import dev.highwater.queue.command.ErasedDelivery;
 import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.pull.PullSinkFactory;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
@@ -140,6 +142,14 @@ public final class DispatchRig implements AutoCloseable {
     return created;
   }
 
+  /** Opens a dispatcher without a thread. The caller runs {@link Dispatcher#step}. */
+  DeliveryScheduler open(OfferBoard board, int maxOffers) throws StoreException {
+    Dispatcher created = newDispatcher();
+    dispatcher = created;
+    created.offerOn(board, maxOffers);
+    return created.open(ExplicitSinkRemovals.NONE, gate, members::get, System::nanoTime);
+  }
+
   /** Creates a dispatcher without starting it. */
   Dispatcher newDispatcher() {
     return new Dispatcher(
@@ -149,7 +159,7 @@ public final class DispatchRig implements AutoCloseable {
             this::marks, stamp::get, storeHandle, configured, erasures, undelivered),
         configured,
         EnvelopeSource.NONE,
-        List.of(configured),
+        List.of(configured, new PullSinkFactory(() -> Instant.ofEpochMilli(wall.get()))),
         () -> Instant.ofEpochMilli(wall.get()),
         RandomGenerator.getDefault(),
         new Observer(),

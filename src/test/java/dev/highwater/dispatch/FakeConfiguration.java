@@ -47,6 +47,16 @@ final class FakeConfiguration implements SourceDirectory, SinkFactory, SinkIds {
 
   /** Adds or replaces a sink. */
   FakeSink sink(String tenant, String source, String name, String... settings) {
+    return sinkOfType("fake", tenant, source, name, settings);
+  }
+
+  /** Adds or replaces a pull sink. */
+  void pullSink(String tenant, String source, String name) {
+    sinkOfType("pull", tenant, source, name, "token", "a-token-of-twenty-characters");
+  }
+
+  private FakeSink sinkOfType(
+      String type, String tenant, String source, String name, String... settings) {
     Map<String, String> map = new TreeMap<>();
     for (int i = 0; i < settings.length; i += 2) {
       map.put(settings[i], settings[i + 1]);
@@ -54,7 +64,7 @@ final class FakeConfiguration implements SourceDirectory, SinkFactory, SinkIds {
     var ref = new SourceRef(tenant, source);
     var definitions = sources.computeIfAbsent(ref, r -> new ArrayList<>());
     definitions.removeIf(known -> known.name().equals(name));
-    definitions.add(SinkDefinition.of(name, "fake", map));
+    definitions.add(SinkDefinition.of(name, type, map));
     var sink = new FakeSink();
     all.add(sink);
     sinks.put(ref + "/" + name, sink);

@@ -240,6 +240,25 @@ class ProblemListTest {
   }
 
   @Test
+  void aPullSinkThatHasLeasedItsShareOfTheNodeSaysWhyItIsBehind() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.oldestDue(0);
+    sink.pull().pull(true);
+    sink.pull().update(0, 2, 0);
+    sink.pull().leasedAt(0);
+    sink.pull().limited(true);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink), _ -> null, () -> now.toEpochMilli(), Instant::ofEpochMilli));
+    assertThat(after(Duration.ofMinutes(2), node).getFirst().cause()).contains("node's heap");
+
+    sink.pull().limited(false);
+    assertThat(after(SECOND, node).getFirst().action()).contains("add consumers");
+  }
+
+  @Test
   void aPullSinkIsStalledOnceItsOrderRepairHasWaitedForLeasesForAMinute() {
     SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
     sink.pull().update(0, 2, 0);

@@ -464,6 +464,16 @@ public final class DeliveryLane {
   }
 
   boolean mayStart() {
+    return isReadyToStart() && (offers == null || !isPull() || offers.isAdmitted(this));
+  }
+
+  /** Whether the lane delivers to a pull sink. */
+  boolean isPull() {
+    return state instanceof LaneState.Open(SinkInstance sink) && sink.pull() != null;
+  }
+
+  /** Whether the sink's own state and limits allow another row to start. */
+  boolean isReadyToStart() {
     return isActive()
         && next() != null
         && (rateLimiter == null || rateLimiter.admits())
@@ -478,8 +488,8 @@ public final class DeliveryLane {
     return pull == null
         || (offers != null
             && inFlight() < pull.maxInFlight()
-            && offers.hasRoom(
-                usage.running(), rateLimiter == null ? Long.MAX_VALUE : rateLimiter.capacity()));
+            && (rateLimiter == null
+                || offers.unleased() + usage.running() < rateLimiter.capacity()));
   }
 
   private @Nullable DueDelivery next() {

@@ -77,6 +77,7 @@ public final class DeliveryScheduler {
    *
    * @param nanoTime times attempts
    * @param wake called on an attempt's thread when it ends
+   * @param maxOffers the limit of the {@link OfferBudget}
    */
   public DeliveryScheduler(
       DispatchProperties limits,
@@ -92,7 +93,8 @@ public final class DeliveryScheduler {
       ReplayOutcomeCounters counters,
       DeliveryGate deliveryGate,
       LiveMemberCount members,
-      OfferBoard board) {
+      OfferBoard board,
+      int maxOffers) {
     this.board = board;
     this.gate = new DeliveryGateEnforcer(deliveryGate);
     this.stats = stats;
@@ -113,7 +115,9 @@ public final class DeliveryScheduler {
             queue.erasures(),
             loader::erased);
     this.breakers = new BreakerUpdater(stamp, outcomes, deliveryGate.probeTurns());
-    this.offers = new OfferTracker(board, stamp, wallClock, classifier, outcomes, observer);
+    this.offers =
+        new OfferTracker(
+            board, new OfferBudget(maxOffers), stamp, wallClock, classifier, outcomes, observer);
     this.launcher =
         new AttemptLauncher(
             stamp,
@@ -285,6 +289,7 @@ public final class DeliveryScheduler {
       more |= launcher.round();
       more |= orderRepair.round(this::changed);
       more |= reaper.round();
+      more |= offers.resumeLimited(this::changed);
       more |= planner.hasWork() || outcomes.canWrite();
     }
     return more;

@@ -6,14 +6,10 @@ import dev.highwater.dispatch.SinkInstance;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that one lane has on the board, leased or not. Owned by the dispatch thread. */
 final class LaneOffers {
-  /** A lane may always offer this many, however many the others do. */
-  private static final int GUARANTEED = 16;
-
   /** One offered row. */
   static final class Entry {
     final Offer offer;
@@ -34,32 +30,48 @@ final class LaneOffers {
   }
 
   private final PullAddress address;
-  private final BooleanSupplier nodeHasRoom;
+  private final OfferBudget budget;
   private final Map<Long, Entry> bySeq = new HashMap<>();
   private int leased;
   private long unpulledSince;
 
+  // What the budget has counted for this lane.
+  private boolean hasShare;
+  private int charged;
+
   /** The sink of the newest offer; null once all offers are being withdrawn. */
   private @Nullable SinkInstance offeredFor;
 
-  LaneOffers(PullAddress address, BooleanSupplier nodeHasRoom) {
+  LaneOffers(PullAddress address, OfferBudget budget) {
     this.address = address;
-    this.nodeHasRoom = nodeHasRoom;
+    this.budget = budget;
   }
 
   PullAddress address() {
     return address;
   }
 
+  /** Whether the budget allows the lane of a pull sink another row. */
+  boolean isAdmitted(DeliveryLane lane) {
+    // Rows are taken in batches, and those on their way to the board count too.
+    charge(true, lane.inFlight());
+    return budget.admits(lane);
+  }
+
   /**
-   * Whether the lane may offer another row.
+   * Brings the budget up to date. Leases that outlast their pull sink count until they end.
    *
-   * @param taken the rows that are on their way to the board
-   * @param burst the most rows that the rate limit lets start at once
+   * @param isPull whether the lane delivers to a pull sink now
+   * @param inFlight the lane's rows in flight
    */
-  boolean hasRoom(int taken, long burst) {
-    int waiting = unleased() + taken;
-    return waiting < burst && (waiting < GUARANTEED || nodeHasRoom.getAsBoolean());
+  void charge(boolean isPull, int inFlight) {
+    if (isPull != hasShare) {
+      hasShare = isPull;
+      budget.addSinks(address.source().tenant(), isPull ? 1 : -1);
+    }
+    int rows = isPull ? inFlight : bySeq.size();
+    budget.addRows(rows - charged);
+    charged = rows;
   }
 
   void add(Entry entry, long now) {

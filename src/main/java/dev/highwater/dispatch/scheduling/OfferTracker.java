@@ -12,6 +12,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.sink.DeliveryOutcome;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -24,17 +25,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An offered row is in flight, but holds no slot and no body. Its attempt begins only with a
  * lease. Until then it can be withdrawn, which leaves it due in the store as if it had never been
- * read.
+ * read. The {@link OfferBudget} bounds the rows of all pull sinks together.
  */
 public final class OfferTracker {
   private static final Logger log = LoggerFactory.getLogger(OfferTracker.class);
 
-  /** Above this many offers in all, a lane makes only a few. */
-  private static final int MAX_OFFERS = 32_768;
-
   private static final int EVENTS_PER_ROUND = 2_048;
 
   private final OfferBoard board;
+  private final OfferBudget budget;
   private final LongSupplier stamp;
   private final InstantSource wallClock;
   private final OutcomeClassifier classifier;
@@ -45,12 +44,14 @@ public final class OfferTracker {
 
   OfferTracker(
       OfferBoard board,
+      OfferBudget budget,
       LongSupplier stamp,
       InstantSource wallClock,
       OutcomeClassifier classifier,
       OutcomeWriter outcomes,
       AttemptObserver observer) {
     this.board = board;
+    this.budget = budget;
     this.stamp = stamp;
     this.wallClock = wallClock;
     this.classifier = classifier;
@@ -63,16 +64,27 @@ public final class OfferTracker {
     SinkInstance sink = lane.sinkInstance();
     if (lane.offers() == null && sink != null && sink.pull() != null) {
       var address = new PullAddress(lane.source(), lane.name());
-      lane.offers(new LaneOffers(address, () -> byNumber.size() < MAX_OFFERS));
+      lane.offers(new LaneOffers(address, budget));
     }
     LaneOffers offers = lane.offers();
     if (offers != null) {
       if (offers.hasOffersNotFor(lane.isActive() ? sink : null)) {
         withdrawAll(lane);
       }
+      offers.charge(lane.isPull(), lane.inFlight());
+      if (!lane.isPull() || !lane.isReadyToStart()) {
+        budget.stopWaiting(lane);
+      }
       lane.stats().pull().update(offers.unleased(), offers.leased(), offers.unpulledSince());
       lane.stats().pull().held(lane.keyOrder().isRepairing() && offers.leased() > 0, stamp);
     }
+  }
+
+  /** Reschedules the lanes for which the budget has room again, and returns whether any had. */
+  boolean resumeLimited(Consumer<DeliveryLane> changed) {
+    List<DeliveryLane> admitted = budget.takeAdmitted();
+    admitted.forEach(changed);
+    return !admitted.isEmpty();
   }
 
   /** Call once the row has its stored state and has given back its slot. */
