@@ -136,6 +136,10 @@ public final class CliRunner {
     moveCommandToFront(all);
     CommandLine line = parserFor(all.isEmpty() ? "" : all.getFirst());
     setVersion(line, all.contains(JSON));
+    // A Base64 id may begin like -h or -V, which the parser would take for a group of options.
+    if (all.stream().anyMatch(argument -> argument.matches("(--[\\w-]+=)?-[hV].+"))) {
+      line.setAllowOptionsAsOptionParameters(true).setPosixClusteredShortOptionsAllowed(false);
+    }
     return line.setOut(out).setErr(err).execute(all.toArray(String[]::new));
   }
 

@@ -81,6 +81,27 @@ class CliRunnerTest {
             new PrintWriter(err, true));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"--event-id -hAb1", "--event-id=-hAb1", "--event-id -VAb1", "--event-id -x"})
+  void anIdMayBeginLikeTheOptionsForHelpAndVersion(String option) {
+    responses.put("GET /api/v1/hooks", "{\"items\":[]}");
+
+    assertThat(run(("search " + option).split(" "))).as("%s", err).isZero();
+
+    assertThat(requests).anyMatch(request -> request.startsWith("GET /api/v1/hooks"));
+  }
+
+  @Test
+  void aSearchTextThatBeginsLikeTheOptionForVersionIsNotTakenForIt() {
+    assertThat(run("search", "-VAb1")).isEqualTo(2);
+  }
+
+  @Test
+  void anOptionIsNotTakenForAMissingValue() {
+    assertThat(run("erase", "shop", "--event-id", "--whole-batch")).isEqualTo(2);
+  }
+
   private void queueIs(boolean accepting) {
     responses.put("GET /api/v1/node", "{}");
     responses.put(
