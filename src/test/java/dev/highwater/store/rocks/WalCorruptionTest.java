@@ -18,11 +18,14 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -443,13 +446,33 @@ class WalCorruptionTest {
       engine = RocksEngine.factory(settings()).open();
     }
 
+    /** Copies again if a background flush changed the files meanwhile, as no crash leaves a mix. */
     void now() throws IOException {
-      Files.createDirectory(saved);
-      try (var files = Files.list(settings().database())) {
-        for (Path file : files.toList()) {
-          Files.copy(file, saved.resolve(file.getFileName()));
+      while (true) {
+        FileSystemUtils.deleteRecursively(saved);
+        Files.createDirectory(saved);
+        try {
+          Map<Path, Long> before = sizes();
+          for (Path file : before.keySet()) {
+            Files.copy(file, saved.resolve(file.getFileName()));
+          }
+          if (sizes().equals(before)) {
+            return;
+          }
+        } catch (NoSuchFileException _) {
+          // The flush has deleted a log.
         }
       }
+    }
+
+    private Map<Path, Long> sizes() throws IOException {
+      Map<Path, Long> sizes = new HashMap<>();
+      try (var files = Files.list(settings().database())) {
+        for (Path file : files.toList()) {
+          sizes.put(file, Files.size(file));
+        }
+      }
+      return sizes;
     }
 
     @Override
