@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SqlConstants;
+import dev.highwater.cluster.erasure.TombstoneSynchronizer;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.dispatch.SinkStats;
@@ -506,6 +507,32 @@ class TakeoverTest extends TwoNodeFixture {
     reconnect(a);
 
     assertThat(pullAndAcknowledge(b)).isEqualTo(waiting);
+  }
+
+  @Test
+  void aRestoredDatabaseShowsNoHookThatWasErasedSince() {
+    String kept = a.send("once", "kept");
+    String erased = a.send("once", "erased");
+    TestDatabase dump = dump();
+    a.api().delete("/api/v1/hooks/" + erased).is(200);
+
+    restore(dump);
+    // The monitor keeps the node from uploading its tombstones.
+    synchronized (a.bean(TombstoneSynchronizer.class)) {
+      a.proxy().restore();
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(a.api().get("/api/v1/hooks/" + erased).is(503).json().toString())
+                      .contains("lost erasures"));
+      a.api().get("/api/v1/hooks/" + erased + "/body").is(503);
+      a.api().get("/api/v1/hooks").is(503);
+    }
+    reconnect(a);
+    reconnect(b);
+
+    await().untilAsserted(() -> a.api().get("/api/v1/hooks/" + kept).is(200));
+    a.api().get("/api/v1/hooks/" + erased).is(404);
   }
 
   @Test

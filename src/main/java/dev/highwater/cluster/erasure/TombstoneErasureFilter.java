@@ -16,6 +16,7 @@ import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
+import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.TombstoneCodec;
 import dev.highwater.store.codec.TombstoneCodec.ErasedEvent;
 import dev.highwater.store.codec.TombstoneCodec.ErasedHook;
@@ -59,6 +60,14 @@ final class TombstoneErasureFilter implements ErasureFilter {
   @Override
   public boolean isErased(StoreHandle view, Hook.Content hook) throws StoreException {
     return view.get(RowKind.TOMBSTONE, TombstoneCodec.key(new ErasedHook(hook.id()))) != null;
+  }
+
+  @Override
+  public void requireErasuresKept(Transaction transaction) throws SQLException, StoreException {
+    if (!TombstoneTable.hasAnchor(transaction, local.position())) {
+      throw new StoreUnavailableException(
+          "the cluster's database has lost erasures, which this node is about to repeat");
+    }
   }
 
   @Override

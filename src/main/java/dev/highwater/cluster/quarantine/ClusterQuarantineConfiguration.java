@@ -6,6 +6,7 @@ import dev.highwater.cluster.erasure.LocalCopyEraser;
 import dev.highwater.cluster.erasure.TombstoneSynchronizer;
 import dev.highwater.cluster.member.IdleDetector;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookRow;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.LocalSinkNames;
@@ -119,6 +120,7 @@ class ClusterQuarantineConfiguration {
       QuarantineTable table,
       @Qualifier("storedQuarantine") QuarantineService local,
       TombstoneSynchronizer tombstones,
+      ErasureFilter erasures,
       Store store,
       LocalSinkNames names,
       HookTable hooks,
@@ -129,6 +131,7 @@ class ClusterQuarantineConfiguration {
         table,
         local,
         tombstones,
+        erasures,
         undelivered,
         (transaction, incoming) -> {
           List<HookRow> rows = new ArrayList<>();

@@ -5,6 +5,7 @@ import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.erasure.TombstoneSynchronizer;
 import dev.highwater.cluster.erasure.TombstoneTable;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
@@ -51,6 +52,7 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
   private final QuarantineTable table;
   private final QuarantineService local;
   private final TombstoneSynchronizer tombstones;
+  private final ErasureFilter erasures;
   private final HookInserter hooks;
   private final UndeliveredHookLog undelivered;
 
@@ -66,6 +68,7 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
       QuarantineTable table,
       QuarantineService local,
       TombstoneSynchronizer tombstones,
+      ErasureFilter erasures,
       UndeliveredHookLog undelivered,
       HookInserter hooks) {
     this.undelivered = undelivered;
@@ -73,6 +76,7 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
     this.table = table;
     this.local = local;
     this.tombstones = tombstones;
+    this.erasures = erasures;
     this.hooks = hooks;
   }
 
@@ -144,19 +148,19 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
   public @Nullable QuarantineEntry read(HookId id) throws StoreException {
     return database
         .<Optional<QuarantineEntry>>transaction(
-            transaction ->
-                QuarantineTable.rows(transaction, BY_ID, id).isEmpty()
-                    ? Optional.empty()
-                    : table.read(transaction, id))
+            transaction -> exists(transaction, id) ? table.read(transaction, id) : Optional.empty())
         .orElse(null);
+  }
+
+  private boolean exists(Transaction transaction, HookId id) throws SQLException, StoreException {
+    erasures.requireErasuresKept(transaction);
+    return !QuarantineTable.rows(transaction, BY_ID, id).isEmpty();
   }
 
   /** The database encrypts an entry as a whole, so only this node's copy can be read in part. */
   @Override
   public @Nullable QuarantineHead readHead(HookId id) throws StoreException {
-    if (database
-        .transaction(transaction -> QuarantineTable.rows(transaction, BY_ID, id))
-        .isEmpty()) {
+    if (!database.transaction(transaction -> exists(transaction, id))) {
       return null;
     }
     try {

@@ -14,6 +14,12 @@ public interface ErasureFilter {
   /** Whether this node has a tombstone for the hook. Runs on the writer thread for each import. */
   boolean isErased(StoreHandle view, Hook.Content hook) throws StoreException;
 
+  /**
+   * Precedes a read of content. A restored database holds erased hooks again, until this node has
+   * uploaded its tombstones.
+   */
+  void requireErasuresKept(Transaction transaction) throws SQLException, StoreException;
+
   /** The hooks that the database has tombstones for. Holds off erasures until the commit. */
   Set<HookId> erasedAmong(Transaction transaction, List<Hook.Content> hooks) throws SQLException;
 

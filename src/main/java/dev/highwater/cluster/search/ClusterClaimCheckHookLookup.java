@@ -4,6 +4,7 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.status.UnreplicatedHookQueries;
 import dev.highwater.hook.Hook;
@@ -33,13 +34,19 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
   private final Database database;
   private final MemberSession session;
   private final HookTable hooks;
+  private final ErasureFilter erasures;
 
   ClusterClaimCheckHookLookup(
-      Store store, Database database, MemberSession session, HookTable hooks) {
+      Store store,
+      Database database,
+      MemberSession session,
+      HookTable hooks,
+      ErasureFilter erasures) {
     this.store = store;
     this.database = database;
     this.session = session;
     this.hooks = hooks;
+    this.erasures = erasures;
   }
 
   /** Any copy will do: a claim URL is issued only for a hook that is already durable. */
@@ -72,6 +79,7 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
 
   private Optional<Hook.Content> read(Transaction tx, HookId id)
       throws SQLException, StoreException {
+    erasures.requireErasuresKept(tx);
     boolean uploading = UnreplicatedHookQueries.mayAwaitUpload(tx, id);
     Optional<Hook.Content> hook = hooks.content(tx, id);
     if (hook.isEmpty() && uploading) {

@@ -3,6 +3,7 @@ package dev.highwater.cluster.search;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
@@ -35,13 +36,16 @@ final class ClusterFeedIndex implements FeedIndex {
   private final Database database;
   private final MemberSession session;
   private final HookTable hooks;
+  private final ErasureFilter erasures;
 
   private record Row(long seq, HookId id, ValuePrefix content) {}
 
-  ClusterFeedIndex(Database database, MemberSession session, HookTable hooks) {
+  ClusterFeedIndex(
+      Database database, MemberSession session, HookTable hooks, ErasureFilter erasures) {
     this.database = database;
     this.session = session;
     this.hooks = hooks;
+    this.erasures = erasures;
   }
 
   @Override
@@ -98,6 +102,7 @@ final class ClusterFeedIndex implements FeedIndex {
     var _ =
         database.transaction(
             tx -> {
+              erasures.requireErasuresKept(tx);
               Row row = next(tx, source, seq);
               while (row != null && row.seq() <= newest && offer(tx, row, wantsMore)) {
                 row = next(tx, source, row.seq());

@@ -5,6 +5,7 @@ import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.DeliveryRow;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.hook.HookHead;
@@ -48,6 +49,7 @@ final class ClusterHookReader {
   private final Database database;
   private final MemberSession session;
   private final HookTable hooks;
+  private final ErasureFilter erasures;
   private final ClusterEventIndex events;
   private final LongSupplier nanoTime;
 
@@ -71,11 +73,13 @@ final class ClusterHookReader {
       Database database,
       MemberSession session,
       HookTable hooks,
+      ErasureFilter erasures,
       ClusterEventIndex events,
       LongSupplier nanoTime) {
     this.database = database;
     this.session = session;
     this.hooks = hooks;
+    this.erasures = erasures;
     this.events = events;
     this.nanoTime = nanoTime;
   }
@@ -88,7 +92,11 @@ final class ClusterHookReader {
   OptionalLong scan(HookQuery criteria, long below, int limit, Collector collector)
       throws StoreException {
     session.require();
-    return database.transaction(tx -> new Scan(tx, criteria, limit, collector).run(below));
+    return database.transaction(
+        tx -> {
+          erasures.requireErasuresKept(tx);
+          return new Scan(tx, criteria, limit, collector).run(below);
+        });
   }
 
   /** Returns null if the database has no such hook. */
@@ -102,7 +110,8 @@ final class ClusterHookReader {
   }
 
   private Optional<HookWithDeliveries> find(Transaction tx, HookId id, boolean withBody)
-      throws SQLException {
+      throws SQLException, StoreException {
+    erasures.requireErasuresKept(tx);
     // Deliveries first: a hook purged in between must not appear without them.
     Routing routing = routingOf(tx, List.of(id)).get(id);
     Optional<HookHead> found = routing == null ? Optional.empty() : hooks.head(tx, id);

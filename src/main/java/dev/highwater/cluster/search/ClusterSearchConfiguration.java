@@ -2,6 +2,7 @@ package dev.highwater.cluster.search;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.ingest.claim.ClaimCheckHookLookup;
 import dev.highwater.operator.search.FeedIndex;
@@ -21,10 +22,12 @@ class ClusterSearchConfiguration {
       Database database,
       MemberSession session,
       HookTable hooks,
+      ErasureFilter erasures,
       ClusterEventIndex events,
       SourceDirectory sources) {
     return new ClusterHookSearch(
-        new ClusterHookReader(database, session, hooks, events, System::nanoTime), sources);
+        new ClusterHookReader(database, session, hooks, erasures, events, System::nanoTime),
+        sources);
   }
 
   @Bean
@@ -39,13 +42,18 @@ class ClusterSearchConfiguration {
   }
 
   @Bean
-  FeedIndex feedIndex(Database database, MemberSession session, HookTable hooks) {
-    return new ClusterFeedIndex(database, session, hooks);
+  FeedIndex feedIndex(
+      Database database, MemberSession session, HookTable hooks, ErasureFilter erasures) {
+    return new ClusterFeedIndex(database, session, hooks, erasures);
   }
 
   @Bean
   ClaimCheckHookLookup claimedHookLookup(
-      Store store, Database database, MemberSession session, HookTable hooks) {
-    return new ClusterClaimCheckHookLookup(store, database, session, hooks);
+      Store store,
+      Database database,
+      MemberSession session,
+      HookTable hooks,
+      ErasureFilter erasures) {
+    return new ClusterClaimCheckHookLookup(store, database, session, hooks, erasures);
   }
 }

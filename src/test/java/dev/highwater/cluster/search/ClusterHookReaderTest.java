@@ -6,6 +6,7 @@ import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
@@ -30,6 +31,7 @@ class ClusterHookReaderTest {
             node.bean(Database.class),
             node.bean(MemberSession.class),
             node.bean(HookTable.class),
+            node.bean(ErasureFilter.class),
             node.bean(ClusterEventIndex.class),
             () -> TimeUnit.SECONDS.toNanos(collector.offered.size()));
     var criteria = new HookQuery("default", "once", null, 0, Long.MAX_VALUE, null);
