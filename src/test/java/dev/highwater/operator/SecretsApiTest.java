@@ -82,6 +82,34 @@ class SecretsApiTest extends OperatorApiFixture {
   }
 
   @Test
+  void aSuccessConditionThatCouldTestAnEchoedTokenNeedsItAgain() {
+    String sink = "'bearer-token': '%s', 'success': {'when': '%s'}";
+    create("'type': 'none'", "'bearer-token': 't0ken'");
+
+    put("'type': 'none'", sink.formatted("(hidden)", "response.status == 200")).is(200);
+    assertThat(put("'type': 'none'", sink.formatted("(hidden)", "response.body.ok")).is(400).body())
+        .contains("sinks[0].bearer-token", "must be given again", "success.when");
+    put("'type': 'none'", sink.formatted("t0ken", "response.body.ok")).is(200);
+    put("'type': 'none'", sink.formatted("(hidden)", "response.body.ok")).is(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'sinks.0.success.when': 'response.body.ok'
+          'sinks.0': {'success': {'when': 'response.body.ok'}}
+          'sinks.': [{'success': {'when': 'response.body.ok'}}]
+          """)
+  void aSinkWithKeptCredentialsCannotBeChangedFromOutsideItsEntry(String setting) {
+    create("'type': 'none'", "'bearer-token': 't0ken'");
+
+    put("'type': 'none', " + setting, "'bearer-token': '(hidden)'").is(400);
+  }
+
+  @Test
   void aSinksFilterCannotBeUsedToGuessOrShowASecret() {
     String masked = "'type': 'gitlab', 'secrets': 1";
     String given = "'type': 'gitlab', 'secrets': ['s3cret']";

@@ -138,6 +138,12 @@ public final class Expression {
             node -> node.isVariable(ResponseInput.VARIABLE) && "status".equals(node.fieldTaken()));
   }
 
+  /** Whether the expression is given more of a response than its status. */
+  public boolean readsResponseContent() {
+    return ResponseInput.FIELDS.stream()
+        .anyMatch(field -> !field.equals("status") && tree.responseFields().of(field) != null);
+  }
+
   /** Whether the result can differ between the events of a batch. */
   public boolean readsEvent() {
     return !eventFields.isEmpty();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a change through which its author could read a source's secret without knowing it. {@link
- * MaskedSecretMerger} does the same for the credentials of sinks.
+ * KeptCredentialGuard} does the same for the credentials of sinks.
  *
  * @param submitted the document with its masks
  * @param current the stored document; empty for a new source

@@ -2,37 +2,25 @@ package dev.highwater.source.registry.document;
 
 import static dev.highwater.config.SettingDescription.uniform;
 
-import dev.highwater.sink.PostgresUrl;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the masks in a submitted document with the stored values, so that writing back what was
- * read changes nothing. A mask that does not stand for exactly one stored value is refused.
+ * read changes nothing. A mask that does not stand for exactly one stored value is refused, and so
+ * is one that {@link KeptCredentialGuard} does not allow.
  */
 public final class MaskedSecretMerger {
-  private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
-
-  /** Besides its URLs, these decide who receives a sink's credentials. */
-  private static final Set<String> DESTINATION_KEYS =
-      Set.of("type", "bootstrapservers", "sentinelmaster", "tls");
-
-  /** Scheme and authority of each address in a comma-separated list. */
-  private static final Pattern ORIGIN = Pattern.compile("(?:^|,) *((?:[a-z]+://)?[^/?#,]*)");
-
   /** In a list entry: its position in the stored list, which masks alone cannot always tell. */
   private static final String STORED_INDEX = "stored-index";
 
@@ -85,7 +73,21 @@ public final class MaskedSecretMerger {
   public static SourceDocument apply(SourceDocument submitted, SourceDocument current)
       throws InvalidDocumentException {
     var stored = new Stored(current.tree(), countsAsText(SourceSecretMasker.of(current)));
-    return new SourceDocument(settings("", submitted.tree(), stored));
+    Map<String, Object> merged = settings("", submitted.tree(), stored);
+    new KeptCredentialGuard(
+            "",
+            withPlainMasks(sinkEntries(submitted.tree())),
+            sinkEntries(current.tree()),
+            sinkEntries(merged))
+        .checkDottedSinks();
+    return new SourceDocument(merged);
+  }
+
+  /** The list of sinks, and top-level names such as {@code sinks.0.url} that add to it. */
+  private static Map<String, Object> sinkEntries(Map<String, Object> tree) {
+    Map<String, Object> entries = new LinkedHashMap<>(tree);
+    entries.keySet().removeIf(name -> !SettingSecrecy.isInSinks(DocumentSettings.pathOf(name)));
+    return entries;
   }
 
   private static Map<String, Object> settings(String parent, Map<?, ?> submitted, Stored stored)
@@ -265,8 +267,8 @@ public final class MaskedSecretMerger {
       throws InvalidDocumentException {
     Object result = merge(key, submitted, former);
     Object before = former.value();
-    if (before != null && !destination(key, before).equals(destination(key, result))) {
-      requireCredentials(key, submitted, result);
+    if (before != null) {
+      new KeptCredentialGuard(key, withPlainMasks(submitted), before, result).checkHost();
     }
     return result;
   }
@@ -285,8 +287,8 @@ public final class MaskedSecretMerger {
       Stored former = indexed != null ? indexed : storedSink(sink, sinks, stored.items());
       Object result = merge(sinkKey, withoutIndex(sink), former);
       Object before = former.value();
-      if (before != null && !destination(sinkKey, before).equals(destination(sinkKey, result))) {
-        requireCredentials(sinkKey, withPlainMasks(sink), result);
+      if (before != null) {
+        new KeptCredentialGuard(sinkKey, withPlainMasks(sink), before, result).checkSink();
       }
       merged.add(result);
     }
@@ -316,47 +318,5 @@ public final class MaskedSecretMerger {
     Map<Object, Object> rest = new HashMap<>(sink instanceof Map<?, ?> map ? map : Map.of());
     rest.remove("name");
     return rest;
-  }
-
-  /** Everything that decides who receives a section's credentials, in any spelling of the keys. */
-  private static Set<String> destination(String parent, Object section) {
-    Map<String, Object> flat = new HashMap<>();
-    SourceDocument.flatten("", section, flat);
-    Set<String> destination = new HashSet<>();
-    flat.forEach(
-        (key, value) -> {
-          String name = NOT_A_LETTER.matcher(uniform(key)).replaceAll("");
-          if (name.equals("url") && PostgresUrl.hasItsScheme(value.toString())) {
-            // Its parameters decide whether the server must prove who it is.
-            destination.add(name + "=" + value);
-          } else if (DESTINATION_KEYS.contains(name) || SettingSecrecy.isUrl(parent + "." + key)) {
-            ORIGIN
-                .matcher(value.toString().toLowerCase(Locale.ROOT))
-                .results()
-                .forEach(origin -> destination.add(name + "=" + origin.group(1)));
-          }
-        });
-    return destination;
-  }
-
-  /** Otherwise whoever may edit a source could read its secrets by sending them to their server. */
-  private static void requireCredentials(String key, Object submitted, Object merged)
-      throws InvalidDocumentException {
-    Map<String, Object> values = new HashMap<>();
-    SourceDocument.flatten(key, merged, values);
-    values
-        .entrySet()
-        .removeIf(
-            entry -> entry.getValue().equals("") || !SettingSecrecy.isCredential(entry.getKey()));
-    // A mask may stand for a whole section, such as basic.
-    List<String> kept =
-        SecretMaskDetector.find(key, submitted).stream()
-            .filter(mask -> values.keySet().stream().anyMatch(name -> name.startsWith(mask)))
-            .toList();
-    if (!kept.isEmpty()) {
-      throw new InvalidDocumentException(
-          String.join(", ", kept),
-          "must be given again: credentials are not kept when the host, port, scheme or type changes");
-    }
   }
 }

@@ -120,7 +120,7 @@ final class SettingSecrecy implements SecretNames.Declarations {
     return !isShown(section) || isUrl(key) || isSecret(key);
   }
 
-  private static boolean isInSinks(String path) {
+  static boolean isInSinks(String path) {
     return (path + ".").startsWith(SINKS);
   }
 
