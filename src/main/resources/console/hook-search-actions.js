@@ -7,6 +7,7 @@ import { count, number } from './format.js';
 import { button } from './parts.js';
 
 /** @typedef {import('./hook-search.js').Criteria} Criteria */
+/** @typedef {{ reason: string, detail: string, otherEvents: number, uncountedHooks?: number }} BatchNote */
 
 /** The browser holds the whole file before it saves it. */
 const MAX_EXPORTED = 10_000;
@@ -72,10 +73,16 @@ async function replay(criteria, { rows, hasMore }, signal) {
   let cursor = String((rows[0]?.seq ?? 0) + 1);
   let queued = 0;
   let skipped = 0;
+  /** @type {BatchNote[]} at most one for each page */
+  const batches = [];
   let isOpen = true;
+  const selectsEvents = Object.entries(criteria).some(([name, value]) => value && name.startsWith('event-'));
   await ask({
     title: `Replay ${count(rows.length, 'hook')}${hasMore ? ' and all older matches' : ''}?`,
-    text: 'Each is delivered again, under the same id, to the sinks it was sent to. Keep this page open until all are queued.',
+    text: [
+      'Each is delivered again, under the same id, to the sinks it was sent to. Keep this page open until all are queued.',
+      selectsEvents && 'A hook that holds a batch of events is sent whole, including the events that do not match.',
+    ],
     action: 'Replay',
     danger: false,
     tells: false,
@@ -85,11 +92,23 @@ async function replay(criteria, { rows, hasMore }, signal) {
         const page = await post('hooks/redeliver', undefined, { ...criteria, cursor });
         queued += page.hooks;
         skipped += page.skipped;
+        batches.push(...(page.notes ?? []).filter((/** @type {BatchNote} */ note) => note.reason === 'whole-batch'));
         cursor = page.next;
       }
       const note = skipped > 0 ? ` Skipped ${number(skipped)}: already queued, unreadable or without a sink.` : '';
-      say(`${cursor ? 'Stopped. ' : ''}Queued ${count(queued, 'hook')} for delivery.${note}`);
+      say(`${cursor ? 'Stopped. ' : ''}Queued ${count(queued, 'hook')} for delivery.${note}${batchText(batches)}`);
     },
   });
   isOpen = false;
+}
+
+/** @param {BatchNote[]} notes */
+function batchText(notes) {
+  if (notes.length === 0) {
+    return '';
+  }
+  const others = notes.reduce((sum, note) => sum + note.otherEvents, 0);
+  const uncounted = notes.reduce((sum, note) => sum + (note.uncountedHooks ?? 0), 0);
+  const more = uncounted > 0 ? ` ${count(uncounted, 'hook')} may hold more.` : '';
+  return ` ${notes[0].detail} Other events: ${number(others)}.${more}`;
 }

@@ -129,6 +129,7 @@ function part(replay, list) {
     !isOver && track(replay.share, `Progress of ${name} of ${replay.source}`),
     h('p', {}, progress(replay, isOver)),
     replay.note && h('p', { class: 'soft' }, sentence(replay.note)),
+    replay.filterNote && h('p', { class: 'soft' }, replay.filterNote),
     h('p', { class: 'soft small' }, 'Started ', time(replay.createdAt)),
   );
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.ingest.rejection.RejectionLog;
+import dev.highwater.operator.BatchActionConformance;
 import dev.highwater.operator.ConformanceNode;
 import dev.highwater.operator.DeadLetterConformance;
 import dev.highwater.operator.ErasureConformance;
@@ -261,6 +262,33 @@ class LocalSearchTest extends SearchApiConformance {
 
     DeadLetters() {
       super(node(), node(), LocalSearchTest.consumer);
+    }
+  }
+
+  @Nested
+  class BatchActions extends BatchActionConformance {
+
+    BatchActions() {
+      super(node(), node(), LocalSearchTest.consumer);
+    }
+
+    @Test
+    void theConsoleTellsOfTheOtherEventsInBatches() {
+      define(BATCHES, "one");
+      delivered(0, batch("e1:open", "e2:mail.bounce", "e3:click"));
+      try (var browser =
+          ConsoleBrowser.open("http://127.0.0.1:" + port("management") + "/console/")) {
+        browser.go("hooks?by=type&q=mail.bounce&source=" + source, "e2");
+        browser.press("Replay results");
+        browser.awaitText("is sent whole");
+        browser.tabTo("Replay");
+        browser.enter();
+        browser.awaitText("Other events: 2.");
+
+        replay("'kind':'stored','filter':[{'body':'0.type','in':['open']}]");
+        browser.go("replays", "sends the whole batch");
+        assertThat(browser.browserErrors()).isEmpty();
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.highwater.cli;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,17 +46,41 @@ final class SearchCommand implements Runnable {
       description = "With --replay or --give-up: only this sink.")
   private @Nullable String sink;
 
-  private record Note(String sink, String reason, long deliveries, String detail) {
+  /** Only the note on batches has no sink, and counts events. */
+  private record Note(
+      @JsonInclude(Include.NON_EMPTY) String sink,
+      String reason,
+      long deliveries,
+      String detail,
+      @JsonInclude(Include.NON_DEFAULT) long otherEvents,
+      @JsonInclude(Include.NON_DEFAULT) long uncountedHooks) {
     static Note of(JsonNode note) {
       return new Note(
-          note.path("sink").asString(),
+          note.path("sink").asString(""),
           note.path("reason").asString(),
           note.path("deliveries").asLong(),
-          note.path("detail").asString());
+          note.path("detail").asString(),
+          note.path("otherEvents").asLong(0),
+          note.path("uncountedHooks").asLong(0));
     }
 
     Note plus(Note other) {
-      return new Note(sink, reason, deliveries + other.deliveries, detail);
+      return new Note(
+          sink,
+          reason,
+          deliveries + other.deliveries,
+          detail,
+          otherEvents + other.otherEvents,
+          uncountedHooks + other.uncountedHooks);
+    }
+
+    String line() {
+      if (!reason.equals("whole-batch")) {
+        return detail + " Deliveries: " + deliveries + ".";
+      }
+      String uncounted =
+          uncountedHooks == 0 ? "" : " Hooks that may hold more: " + uncountedHooks + ".";
+      return detail + " Other events: " + otherEvents + "." + uncounted;
     }
   }
 
@@ -163,9 +189,7 @@ final class SearchCommand implements Runnable {
       // Also after a failure, because the earlier pages stay changed.
       out.json(total);
       out.println(summary.apply(total));
-      total
-          .notes()
-          .forEach(note -> out.println(note.detail() + " Deliveries: " + note.deliveries() + "."));
+      total.notes().forEach(note -> out.println(note.line()));
     }
     if (total.hooks() + total.skipped() == 0) {
       filter.explainNoMatch(node, out);

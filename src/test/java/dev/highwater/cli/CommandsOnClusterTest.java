@@ -358,6 +358,19 @@ class CommandsOnClusterTest {
   }
 
   @Test
+  void actingOnASearchTellsOfTheOtherEventsInBatches() {
+    createSource("\"type\":\"none\",\"event-type\":{\"body\":\"0.type\"}");
+    a.send(source, "[{\"type\":\"open\"},{\"type\":\"bounce\"},{\"type\":\"click\"}]");
+    String search = "search --event-type bounce --state delivered --source " + source;
+
+    await().until(() -> outputOf(search), text -> text.contains("bounce"));
+    assertThat(outputOf(search + " --replay")).contains("queued too. Other events: 2.");
+    await().until(() -> outputOf(search), text -> text.contains("bounce"));
+    assertThat(outputOf(search + " --replay --json"))
+        .contains("[{\"reason\":\"whole-batch\",\"deliveries\":1,", "\"otherEvents\":2}]");
+  }
+
+  @Test
   void pendingDeliveriesAreGivenUpAndRedeliveredSinglyOrBySearch() {
     createSource("\"type\":\"none\"");
     String sink = "/api/v1/sinks/" + source + "/app/";

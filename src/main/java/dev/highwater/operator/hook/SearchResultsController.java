@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -149,9 +150,11 @@ final class SearchResultsController {
       @RequestParam(defaultValue = "200") int limit,
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
-    HookPage page = pageToChange(search.toQuery(secrets), sink, cursor, limit);
+    HookQuery query = search.toQuery(secrets);
+    HookPage page = pageToChange(query, sink, cursor, limit);
     // In order of arrival, which consumers and ordered sinks expect.
-    return summarize(page, letters.redeliver(idsOf(page).reversed(), sink), "queued");
+    List<DeadLetterActionResult> results = letters.redeliver(idsOf(page).reversed(), sink);
+    return summarize(query, page, results.reversed(), "queued");
   }
 
   /**
@@ -168,9 +171,10 @@ final class SearchResultsController {
       @RequestParam(defaultValue = "200") int limit,
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
-    HookPage page = pageToChange(search.toQuery(secrets), sink, cursor, limit);
+    HookQuery query = search.toQuery(secrets);
+    HookPage page = pageToChange(query, sink, cursor, limit);
     // Newest first, like the pages: freeing an order key earlier would send its next match.
-    return summarize(page, letters.giveUp(idsOf(page), sink), "given up");
+    return summarize(query, page, letters.giveUp(idsOf(page), sink), "given up");
   }
 
   private HookPage pageToChange(
@@ -198,8 +202,9 @@ final class SearchResultsController {
     return page.hooks().stream().map(HookSummary::id).toList();
   }
 
-  private static ChangedPage summarize(
-      HookPage page, List<DeadLetterActionResult> results, String verb) {
+  /** The results are in the order of the page's hooks. */
+  private ChangedPage summarize(
+      HookQuery query, HookPage page, List<DeadLetterActionResult> results, String verb) {
     int changed = 0;
     int deliveries = 0;
     for (DeadLetterActionResult result : results) {
@@ -217,11 +222,18 @@ final class SearchResultsController {
           result.notes(),
           "A node that holds pending deliveries did not take the request; " + progress);
     }
+    var others = new OtherEventCounter(hooks, sources, query);
+    for (int i = 0; i < results.size(); i++) {
+      if (results.get(i) instanceof DeadLetterActionResult.Done done) {
+        others.add(page.hooks().get(i), done.deliveries());
+      }
+    }
     return new ChangedPage(
         changed,
         deliveries,
         page.hooks().size() + page.corrupt().size() - changed,
-        HookActionViews.notesOf(results),
+        Stream.concat(HookActionViews.notesOf(results).stream(), others.notes(verb).stream())
+            .toList(),
         ApiPage.cursorOf(page.next()));
   }
 }

@@ -9,6 +9,7 @@ import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.replay.ReplayRequest;
 import dev.highwater.replay.ReplayStatus;
+import dev.highwater.source.EventRule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** The API's request and response bodies for replays. */
 final class ReplayViews {
   private static final int DEFAULT_RATE = 100;
+  private static final String WHOLE_BATCH =
+      "If one event of a batch passes the filter, the replay sends the whole batch, with its other"
+          + " events.";
 
   private ReplayViews() {}
 
@@ -47,6 +51,7 @@ final class ReplayViews {
    * @param sinks the target sinks; empty for a quarantine replay, which goes to all matching sinks
    * @param rate the maximum deliveries per second
    * @param note why the replay is not progressing or, once it is done, what the archive lacked
+   * @param filterNote present if the filter may select events of batches, which are sent whole
    * @param share the fraction processed, from 0 to 1
    * @param left items remaining; an upper bound for stored hooks
    * @param due deliveries queued by this replay
@@ -68,13 +73,14 @@ final class ReplayViews {
       Instant createdAt,
       ReplayJob.State state,
       @Nullable String note,
+      @Nullable String filterNote,
       double share,
       long left,
       long due,
       long skipped,
       long delivered,
       long dead) {
-    static JobView of(ReplayStatus view, ClockHistory history) {
+    static JobView of(ReplayStatus view, ClockHistory history, EventRule events) {
       ReplayJob job = view.job();
       ClockHistory range = job.kind() == ReplayJob.Kind.DEAD_LETTERS ? history : ClockHistory.NONE;
       return new JobView(
@@ -90,12 +96,19 @@ final class ReplayViews {
           Instant.ofEpochMilli(job.createdAt()),
           job.state(),
           job.note().isEmpty() ? null : job.note(),
+          events.readsBatches() && mayTestEvents(job) ? WHOLE_BATCH : null,
           view.progress(),
           view.remaining(),
           job.cursor().moved(),
           job.cursor().skipped(),
           view.tally().delivered(),
           view.tally().dead());
+    }
+
+    /** A header is the same for all events of a hook. */
+    private static boolean mayTestEvents(ReplayJob job) {
+      return job.choice().filter().keySet().stream()
+          .anyMatch(key -> key.endsWith(".body") || key.endsWith(".when"));
     }
   }
 

@@ -16,6 +16,7 @@ import dev.highwater.replay.ReplayPage;
 import dev.highwater.replay.ReplayRequest;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,12 @@ import org.springframework.web.bind.annotation.RestController;
 final class ReplaysController {
   private final ReplayService replays;
   private final HookRedactor secrets;
+  private final SourceDirectory sources;
 
-  ReplaysController(ReplayService replays, HookRedactor secrets) {
+  ReplaysController(ReplayService replays, HookRedactor secrets, SourceDirectory sources) {
     this.replays = replays;
     this.secrets = secrets;
+    this.sources = sources;
   }
 
   /** Lists replays, newest first, including finished ones. */
@@ -154,7 +157,8 @@ final class ReplaysController {
   }
 
   private ReplayViews.JobView viewOf(ReplayStatus replay) {
-    return ReplayViews.JobView.of(replay, replays.clockHistory());
+    return ReplayViews.JobView.of(
+        replay, replays.clockHistory(), sources.eventRuleOf(replay.job().source()));
   }
 
   private ReplayViews.JobView viewOrThrow(ReplayOperationResult outcome) {

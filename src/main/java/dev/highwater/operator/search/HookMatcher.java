@@ -81,7 +81,8 @@ public final class HookMatcher {
     return rule.find(maskedHeaders(hook), body, this::isWanted) != null;
   }
 
-  private boolean testsEvent() {
+  /** Whether the query has an event id or type. */
+  public boolean testsEvent() {
     return query.eventId() != null || type != null;
   }
 
@@ -89,7 +90,8 @@ public final class HookMatcher {
     return sources.eventRuleOf(head.content().source()).shownBodyOf(head);
   }
 
-  private boolean isWanted(EventRule.Event event) {
+  /** Whether the event has the query's id and type. */
+  public boolean isWanted(EventRule.Event event) {
     String actual = event.type();
     return (query.eventId() == null || query.eventId().equals(event.id()))
         && (type == null || (actual != null && type.matches(actual.toLowerCase(Locale.ROOT))));

@@ -20,6 +20,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.UndeliveredRemoval.Reason;
+import dev.highwater.operator.BatchActionConformance;
 import dev.highwater.operator.ConformanceNode;
 import dev.highwater.operator.DeadLetterConformance;
 import dev.highwater.operator.ErasureConformance;
@@ -366,6 +367,14 @@ class ClusterRedeliveryTest extends OperatorConformance {
   class DeadLetters extends DeadLetterConformance {
 
     DeadLetters() {
+      super(first(), second(), cluster.consumer());
+    }
+  }
+
+  @Nested
+  class BatchActions extends BatchActionConformance {
+
+    BatchActions() {
       super(first(), second(), cluster.consumer());
     }
   }

@@ -1,0 +1,147 @@
+package dev.highwater.operator;
+
+import static dev.highwater.operator.OperatorCalls.awaitReplay;
+import static dev.highwater.operator.OperatorCalls.awaitState;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.hook.body.Batch;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** An action that selects events takes their whole batches and says so, in either WAL mode. */
+public abstract class BatchActionConformance extends OperatorConformance {
+  protected static final String BATCHES =
+      UNSIGNED + ",'event-id':{'body':'0.id'},'event-type':{'body':'0.type'}";
+
+  protected BatchActionConformance(ConformanceNode a, ConformanceNode b, TestConsumer consumer) {
+    super(a, b, consumer);
+  }
+
+  @Test
+  protected void redeliveringEventsCountsTheOthersInTheirBatches() {
+    define(BATCHES, "one", "two");
+    String body = batch("e1:open", "e2:bounce", "e3:bounce", "e4:click");
+    String mixed = delivered(0, body);
+    delivered(1, batch("e5:bounce", "e6:open"));
+    delivered(0, batch("e7:bounce", "e8:bounce"));
+    delivered(1, batch("e9:open", "e10:open"));
+
+    JsonNode page = act("redeliver", "event-type=BOUN*");
+
+    assertThat(page.path("hooks").asInt()).isEqualTo(3);
+    JsonNode note = onlyNote(page);
+    assertThat(note.path("otherEvents").asInt()).isEqualTo(3);
+    assertThat(note.path("deliveries").asInt()).isEqualTo(4);
+    assertThat(note.path("detail").asString()).contains("queued too");
+    assertThat(note.has("uncountedHooks")).isFalse();
+    await().until(() -> consumer.deliveriesOf(mixed).size() == 4);
+    assertThat(consumer.deliveriesOf(mixed)).allMatch(one -> one.body().equals(body));
+
+    awaitState(b, mixed, "delivered");
+    note = onlyNote(act("redeliver", "event-id=e2&sink=one"));
+    assertThat(note.path("otherEvents").asInt()).isEqualTo(3);
+    assertThat(note.path("deliveries").asInt()).isOne();
+  }
+
+  @Test
+  protected void thereIsNoNoteIfEveryEventWasSelected() {
+    define(BATCHES, "one");
+    String id = delivered(0, batch("e1:bounce", "e2:bounce"));
+
+    for (String search : List.of("event-type=bounce", "state=delivered")) {
+      JsonNode page = act("redeliver", search);
+      assertThat(page.path("hooks").asInt()).isOne();
+      assertThat(page.path("notes")).isEmpty();
+      awaitState(b, id, "delivered");
+    }
+  }
+
+  @Test
+  protected void aPartOfASplitRequestHasNoOtherEvents() {
+    define(UNSIGNED + ",'split':'$.items','event-type':{'body':'type'}", "one");
+    send(0, "{\"items\":" + batch("e1:open", "e2:bounce") + "}");
+    await().until(() -> OperatorCalls.ids(b, "hooks?state=delivered&source=" + source).size() == 2);
+
+    JsonNode page = act("redeliver", "event-type=bounce");
+
+    assertThat(page.path("hooks").asInt()).isOne();
+    assertThat(page.path("notes")).isEmpty();
+  }
+
+  @Test
+  protected void givingUpCountsOnlyTheBatchesThatItChanged() {
+    define(BATCHES, "one");
+    delivered(0, batch("e1:bounce", "e2:open", "e3:open"));
+    a.post("/api/v1/sinks/default/" + source + "/one/pause", null).is(200);
+    String waiting = send(0, batch("e4:open", "e5:bounce"));
+    await().until(() -> b.get("/api/v1/hooks/" + waiting).status() == 200);
+
+    JsonNode page = act("give-up", "event-type=bounce");
+
+    assertThat(page.path("skipped").asInt()).isOne();
+    assertThat(onlyNote(page).path("otherEvents").asInt()).isOne();
+    assertThat(onlyNote(page).path("detail").asString()).contains("given up too");
+    awaitState(b, waiting, "dead");
+  }
+
+  @Test
+  protected void aBatchThatCannotBeReadToItsEndIsReportedAsUncounted() {
+    define(BATCHES, "one");
+    delivered(0, batch(Collections.nCopies(Batch.MAX_EVENTS + 1, "e:a").toArray(String[]::new)));
+
+    JsonNode note = onlyNote(act("redeliver", "event-type=a"));
+
+    assertThat(note.path("otherEvents").asInt()).isZero();
+    assertThat(note.path("uncountedHooks").asInt()).isOne();
+  }
+
+  @Test
+  protected void aReplayThatFiltersEventsSaysThatItSendsWholeBatches() {
+    define(BATCHES, "one");
+    String body = batch("e1:open", "e2:bounce");
+    String id = delivered(0, body);
+
+    JsonNode byType = replayed("{'when':'event.type == \\u0027bounce\\u0027'}");
+
+    assertThat(byType.path("filterNote").asString("")).contains("whole batch");
+    assertThat(consumer.deliveriesOf(id)).hasSize(2).allMatch(one -> one.body().equals(body));
+    assertThat(replayed("{'body':'0.type','in':['bounce']}").has("filterNote")).isTrue();
+    assertThat(replayed("{'header':'x-absent','exists':false}").has("filterNote")).isFalse();
+    define(UNSIGNED, "one");
+    assertThat(replayed("{'body':'0.type','in':['open']}").has("filterNote")).isFalse();
+  }
+
+  private JsonNode replayed(String rule) {
+    return awaitReplay(b, replay("'kind':'stored','filter':[" + rule + "]"), "done");
+  }
+
+  private JsonNode act(String action, String search) {
+    return b.post("/api/v1/hooks/" + action + "?source=" + source + "&" + search, null)
+        .is(202)
+        .json();
+  }
+
+  private static JsonNode onlyNote(JsonNode page) {
+    assertThat(page.path("notes").findValuesAsString("reason")).containsExactly("whole-batch");
+    return page.at("/notes/0");
+  }
+
+  protected final String delivered(int turn, String body) {
+    String id = send(turn, body);
+    awaitState(b, id, "delivered");
+    return id;
+  }
+
+  /** Each event is written as {@code id:type}. */
+  protected static String batch(String... events) {
+    return Stream.of(events)
+        .map(event -> "{\"id\":\"" + event.replace(":", "\",\"type\":\"") + "\"}")
+        .collect(Collectors.joining(",", "[", "]"));
+  }
+}
