@@ -110,6 +110,15 @@ class SecretsApiTest extends OperatorApiFixture {
   }
 
   @Test
+  void aGuessBesideAMaskIsRefusedWhetherOrNotItIsRight() {
+    create("'type': 'gitlab', 'secrets': ['s3cret']", "");
+    String edit = "'type': 'telegram', 'secrets': ['%s', {'stored-index': 0}]";
+
+    assertThat(put(edit.formatted("s3cret"), "").is(400).json().path("detail"))
+        .isEqualTo(put(edit.formatted("other"), "").is(400).json().path("detail"));
+  }
+
+  @Test
   void aSinksFilterCannotBeUsedToGuessOrShowASecret() {
     String masked = "'type': 'gitlab', 'secrets': 1";
     String given = "'type': 'gitlab', 'secrets': ['s3cret']";

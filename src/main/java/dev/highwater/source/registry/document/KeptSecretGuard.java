@@ -9,7 +9,6 @@ import dev.highwater.source.Source;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
 import dev.highwater.source.schema.SourceDescription;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -100,11 +99,12 @@ public record KeptSecretGuard(
   private void checkMasksStay() throws InvalidDocumentException {
     Set<Object> hidden = new HashSet<>(current.flat().values());
     hidden.removeAll(new HashSet<>(shown(current).values()));
-    hidden.removeAll(new HashSet<>(submitted.flat().values()));
     hidden.remove(SourceSecretMasker.HIDDEN);
+    Map<String, Object> given = submitted.flat();
     Map<String, Object> values = merged.flat();
     for (var setting : shown(merged).entrySet()) {
       if (hidden.contains(setting.getValue())
+          && !setting.getValue().equals(given.get(setting.getKey()))
           && setting.getValue().equals(values.get(setting.getKey()))) {
         throw new InvalidDocumentException(
             setting.getKey(), "must be given again: this change would show the masked value");
@@ -118,8 +118,8 @@ public record KeptSecretGuard(
 
   private void requireAgain(String key, String change) throws InvalidDocumentException {
     Pattern keys = Pattern.compile(SettingDescription.uniform(key) + "\\d*");
-    List<String> given = List.copyOf(select(submitted, keys).values());
-    if (!given.containsAll(select(merged, keys).values())) {
+    // A value beside a mask does not count, or the response would confirm a guess.
+    if (!select(submitted, keys).equals(select(merged, keys))) {
       throw new InvalidDocumentException(
           key, "must be given again: stored secrets are not kept when " + change);
     }
