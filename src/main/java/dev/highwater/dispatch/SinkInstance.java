@@ -49,11 +49,13 @@ public final class SinkInstance {
    *
    * @param type the source type
    * @param secrets what is withheld from the sink
+   * @param eventLists where its provider has several events in one request
    * @param inputs what the sink takes from the source's verifier or event rule; only for comparing
    */
-  public record SourceTraits(String type, SecretLocations secrets, List<Object> inputs) {
+  public record SourceTraits(
+      String type, SecretLocations secrets, List<List<String>> eventLists, List<Object> inputs) {
     public static final SourceTraits UNKNOWN =
-        new SourceTraits("none", SecretLocations.NONE, List.of());
+        new SourceTraits("none", SecretLocations.NONE, List.of(), List.of());
 
     static SourceTraits of(Source source, SinkDefinition sink) {
       // The rows of a postgres sink have the event's id and type.
@@ -61,7 +63,8 @@ public final class SinkInstance {
           sink.type().equals("postgres")
               ? List.of(source.events())
               : ProviderSignatures.traits(source, sink);
-      return new SourceTraits(source.type(), source.secretLocations(), inputs);
+      return new SourceTraits(
+          source.type(), source.secretLocations(), source.events().lists(), inputs);
     }
   }
 
@@ -115,6 +118,10 @@ public final class SinkInstance {
 
   public NewestPolicy newest() {
     return rules.newest();
+  }
+
+  public List<List<String>> eventLists() {
+    return sourceTraits.eventLists();
   }
 
   /** Whether an attempt of the hook would get past the sink's {@code when} rules. */

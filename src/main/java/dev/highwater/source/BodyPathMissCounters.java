@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BodyPathMissCounters {
   static final BodyPathMissCounters NONE =
-      new BodyPathMissCounters(List.of(), SplitRule.NONE, List.of());
+      new BodyPathMissCounters(List.of(), SplitRule.NONE, EventRule.NONE, List.of());
 
   private static final Logger log = LoggerFactory.getLogger(BodyPathMissCounters.class);
 
@@ -83,7 +83,7 @@ public final class BodyPathMissCounters {
   private final List<PathCounter> counters;
 
   public BodyPathMissCounters(
-      List<BodyPath> dedupePaths, SplitRule split, List<SinkDefinition> sinks) {
+      List<BodyPath> dedupePaths, SplitRule split, EventRule events, List<SinkDefinition> sinks) {
     List<PathCounter> all = new ArrayList<>();
     for (BodyPath path : dedupePaths) {
       all.add(
@@ -112,7 +112,7 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule(ORDER_BY, sink.name()),
                 order.text(),
-                request -> lacksOneKey(order, request.view())));
+                request -> lacksOneKey(order, events, request.view())));
       }
       BodyPath version = pathIn(sink.common().version());
       if (version != null) {
@@ -127,8 +127,8 @@ public final class BodyPathMissCounters {
   }
 
   /** A delivery has one order key, so a batch with several is in order only for its first. */
-  private static boolean lacksOneKey(BodyPath order, LazyDecodedBody body) {
-    return order.select(body).text() == null || order.differsWithin(body);
+  private static boolean lacksOneKey(BodyPath order, EventRule events, LazyDecodedBody body) {
+    return order.select(body).text() == null || order.differsWithin(body, events.lists());
   }
 
   /** Counted at intake, because dispatch looks at a hook again for every attempt. */

@@ -6,6 +6,7 @@ import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.signature.DedupeKeySpec;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
   private final DedupeKeySpec configured;
   private final boolean scopedEventIds;
   private final boolean onlyFirstEventIsSigned;
+  private final List<List<String>> eventLists;
 
   /** Creates the rule of a provider's own keys. */
   public DedupeKeyExtractor(ProviderSignatureSchemes provider, Duration window) {
@@ -44,6 +47,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
         provider.variants().stream()
             .anyMatch(variant -> isScoped(variant.key()) || isFirstOfBatch(variant.key()));
     this.onlyFirstEventIsSigned = false;
+    this.eventLists = List.of();
   }
 
   /**
@@ -54,19 +58,22 @@ public final class DedupeKeyExtractor implements DedupeRule {
    */
   public DedupeKeyExtractor(
       Function<UnverifiedRequest, DedupeKeySpec> keySelector, Duration window) {
-    this(keySelector, window, new DedupeKeySpec.None(), Set.of());
+    this(keySelector, window, new DedupeKeySpec.None(), Set.of(), List.of());
   }
 
   /**
    * Creates a rule that also reports the body paths of a key that the user {@code configured}.
    *
    * @param signedFields see {@link ProviderSignatureSchemes#fieldsSignedWithoutBody}
+   * @param eventLists see {@link Provider.Builder#eventLists}
    */
   public DedupeKeyExtractor(
       Function<UnverifiedRequest, DedupeKeySpec> keySelector,
       Duration window,
       DedupeKeySpec configured,
-      Set<BodyPath> signedFields) {
+      Set<BodyPath> signedFields,
+      List<BodyPath> eventLists) {
+    this.eventLists = eventLists.stream().map(BodyPath::steps).toList();
     this.keySelector = keySelector;
     this.window = window;
     this.configured = configured;
@@ -172,9 +179,16 @@ public final class DedupeKeyExtractor implements DedupeRule {
       return id;
     }
     var hashes = new ByteArrayOutputStream();
+    Consumer<BodyValues> reader = first -> paths.forEach(path -> path.read(first));
     Batch.End end =
-        new Batch(request.view(), first -> paths.forEach(path -> path.read(first)))
+        new Batch(request.view(), reader)
             .find(event -> !paths.stream().allMatch(path -> addHash(hashes, path.read(event))));
+    if (end == Batch.End.ALL_VISITED && !eventLists.isEmpty()) {
+      // A pass of its own, so that the provider's inner lists do not change stored keys.
+      end =
+          new Batch(request.view(), reader, eventLists)
+              .find(event -> paths.stream().anyMatch(path -> path.read(event) == null));
+    }
     if (end == Batch.End.ALL_VISITED && hashes.size() == paths.size() * HASH_BYTES) {
       return id;
     }

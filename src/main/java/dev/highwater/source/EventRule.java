@@ -173,6 +173,11 @@ public final class EventRule {
             .toList());
   }
 
+  /** The paths to the first item of each list that the provider declares. */
+  public List<List<String>> lists() {
+    return lists;
+  }
+
   /** Whether a hook can have several events. */
   public boolean readsBatches() {
     return id.readsList() || type.readsList() || !lists.isEmpty();

@@ -22,6 +22,7 @@ class SecretStrippingSinkTest {
       new SinkInstance.SourceTraits(
           "gitlab",
           new SecretLocations(Set.of("x-gitlab-token"), Set.of(), Set.of(), true),
+          List.of(),
           List.of());
 
   private final List<DeliveryAttempt> seen = new ArrayList<>();

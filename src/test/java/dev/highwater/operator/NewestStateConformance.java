@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.hook.SourceRef;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,27 @@ public abstract class NewestStateConformance extends OperatorConformance {
     String hooks = "hooks?source=" + source + "&progress=";
     await().until(() -> OperatorCalls.ids(a, hooks + "delivered").size() == 2);
     await().until(() -> OperatorCalls.ids(a, hooks + "superseded").size() == 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"body:entry.0.messaging.0.k", "source"})
+  protected void batchIsNotSkippedIfAnotherListOfItsProviderHasEvents(String order)
+      throws GeneralSecurityException {
+    store(
+        SourceRef.of(source),
+        "'type':'meta','secrets':['a-long-enough-secret'],'handshake':'off'",
+        "{'name':'out','type':'http','url':'%s','order-by':'%s','version':'%s'}"
+            .formatted(consumer.url(source), order, "body:entry.0.messaging.0.v"));
+    List<String> progress = new ArrayList<>();
+
+    for (String lists : List.of("9}]", "2}],'standby':[{}]", "3}],'standby':[]")) {
+      String body = "{'entry':[{'messaging':[{'k':1,'v':%s}]}".formatted(lists);
+      String id = sendSigned(0, "", body.replace('\'', '"'), "a-long-enough-secret");
+      await().until(() -> delivery(id).path("state").asString(), "delivered"::equals);
+      progress.add(delivery(id).path("progress").asString());
+    }
+
+    assertThat(progress).containsExactly("delivered", "delivered", "superseded");
   }
 
   @Test

@@ -174,6 +174,35 @@ class BatchTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      "statuses":[{"id":"a"}]                            | false
+      "statuses":[{"id":"a"}],"messages":[]              | false
+      "statuses":[{"id":"a"}],"messages":[{"id":"m"}]    | true
+      "errors":[{"code":1}],"statuses":[{"id":"a"}]      | true
+      """)
+  void eventsInAnotherListOfTheProviderDoNotShareTheKey(String members, boolean hasOthers) {
+    String path = "entry.0.changes.0.value.statuses.0.id";
+    String json = "{\"entry\":[{\"changes\":[{\"value\":{%s}}]}]}".formatted(members);
+    Source meta = sourceOf("meta", Map.of("dedupe.body", path));
+
+    assertThat(BodyPath.parse(path).differsWithin(input(meta, json).body(), meta.events().lists()))
+        .isEqualTo(hasOthers);
+    assertThat(new String(dedupeKey(meta, json), UTF_8).equals("a")).isNotEqualTo(hasOthers);
+  }
+
+  @Test
+  void aDedupeKeyOutsideTheProvidersListsIgnoresTheirLength() {
+    Source meta = sourceOf("meta", Map.of("dedupe.body", "entry.0.id"));
+
+    assertThat(dedupeKey(meta, "{\"entry\":[{\"id\":\"a\",\"messaging\":[{},{}]}]}"))
+        .asString(UTF_8)
+        .isEqualTo("a");
+  }
+
   @Test
   void aProvidersOwnDedupeKeyReadsNoFurtherThanItsField() {
     Source paddle = sourceOf("paddle", Map.of());
@@ -425,7 +454,7 @@ class BatchTest {
 
     assertThat(BodyPath.parse(path).select(Headers.none(), body)).isEqualTo("7");
     assertThat(
-            new BodyPathMissCounters(List.of(), SplitRule.NONE, sinks)
+            new BodyPathMissCounters(List.of(), SplitRule.NONE, EventRule.NONE, sinks)
                 .missedBy(verdict.request(), false, sinks))
         .hasSize(isCounted ? 1 : 0);
   }

@@ -93,7 +93,6 @@ final class BurstReader {
       throws StoreException {
     DeliveryLane lane = head.lane();
     SinkInstance sink = burst.sink();
-    VersionRule rule = sink.newest().version();
     List<OrderBlockedDelivery> rows =
         lane.keyOrder().parked(lane, key, orderReader, from, MAX_HOOKS);
     boolean hasUnread = rows.size() == MAX_HOOKS;
@@ -115,13 +114,13 @@ final class BurstReader {
       }
       lastSeq = Math.max(lastSeq, row.seq());
       bytes += row.length();
-      Burst.Candidate next = hook == null ? null : comparable(row.seq(), hook, rule, kind);
+      Burst.Candidate next = hook == null ? null : comparable(row.seq(), hook, sink, kind);
       if (next != null && next.version() == null) {
         versionless = newerOf(next, versionless);
       } else if (next != null) {
         best = newerOf(next, best);
       }
-      if (rule == null
+      if (sink.newest().version() == null
           && from == Direction.BACKWARD
           && next != null
           && versionless != null
@@ -136,8 +135,9 @@ final class BurstReader {
 
   /** Returns null if the hook's version is of another kind. */
   private Burst.@Nullable Candidate comparable(
-      long seq, Hook hook, @Nullable VersionRule rule, @Nullable StateVersion kind) {
-    StateVersion version = rule == null ? null : rule.of(hook.content());
+      long seq, Hook hook, SinkInstance sink, @Nullable StateVersion kind) {
+    VersionRule rule = sink.newest().version();
+    StateVersion version = rule == null ? null : rule.of(hook.content(), sink.eventLists());
     return version == null || kind == null || kind.isTime() == version.isTime()
         ? new Burst.Candidate(seq, hook.content().id(), version, gate.lateUntil(hook))
         : null;

@@ -79,7 +79,8 @@ public final class NewestJudge {
     Delivery delivery = loaded.delivery();
     OrderKey key = row.orderKey();
     VersionRule rule = policy.version();
-    StateVersion version = key == null || rule == null ? null : versionOf(row.lane(), rule, hook);
+    StateVersion version =
+        key == null || rule == null ? null : versionOf(row.lane(), sink, rule, hook);
     StateVersion own = rule == null && policy.debounces() ? arrivalAsVersion(hook) : version;
     row.versionRaise(null);
     RememberedVersion known =
@@ -127,8 +128,9 @@ public final class NewestJudge {
             .wasOvertakenBy(known.hook());
   }
 
-  private static @Nullable StateVersion versionOf(DeliveryLane lane, VersionRule rule, Hook hook) {
-    StateVersion version = rule.of(hook.content());
+  private static @Nullable StateVersion versionOf(
+      DeliveryLane lane, SinkInstance sink, VersionRule rule, Hook hook) {
+    StateVersion version = rule.of(hook.content(), sink.eventLists());
     if (version == null && lane.logSuppressor().isFirstVersionless()) {
       log.warn(
           "Sink {} takes versions from {} but hook {} has no number or timestamp there; such hooks"
@@ -270,7 +272,8 @@ public final class NewestJudge {
 
   /** Newer state of one key does not replace a batch's events of other keys. */
   private static boolean maySkip(SinkInstance sink, Hook hook) {
-    return !(sink.order() instanceof OrderRule.Keyed order && order.hasOtherKeys(hook.content()));
+    return !(sink.order() instanceof OrderRule.Keyed order
+        && order.hasOtherKeys(hook.content(), sink.eventLists()));
   }
 
   private static DeliveryStateChange superseded(Hook hook, DeliveryNote.Rule rule, HookId by) {

@@ -7,6 +7,7 @@ import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.BodyPath;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +48,13 @@ public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
    * Returns null if the hook has no readable version. A number is read as sent, to every digit. A
    * batch has the highest version among the events of its key, if they all have one of one kind.
    */
-  @Nullable StateVersion of(Hook.Content hook) {
+  @Nullable StateVersion of(Hook.Content hook, List<List<String>> eventLists) {
     var body = new LazyDecodedBody(hook.headers(), hook.body());
     StateVersion first = versionIn(body);
     if (first == null) {
       return null;
     }
-    var batch = new Batch(body, this::followPaths);
+    var batch = new Batch(body, this::followPaths, eventLists);
     return batch.hasLists() ? highestIn(batch, keyIn(body), first) : first;
   }
 

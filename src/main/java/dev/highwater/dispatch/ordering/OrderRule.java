@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +42,8 @@ public sealed interface OrderRule {
       return value == null ? null : digest(value);
     }
 
-    /** Whether the hook is a batch that may have events of other keys than its own. */
-    default boolean hasOtherKeys(Hook.Content hook) {
+    /** Whether the hook is a batch that may have events of other keys than its own, or of none. */
+    default boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
       return false;
     }
 
@@ -98,8 +99,8 @@ public sealed interface OrderRule {
     }
 
     @Override
-    public boolean hasOtherKeys(Hook.Content hook) {
-      return path.differsWithin(new LazyDecodedBody(hook.headers(), hook.body()));
+    public boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
+      return path.differsWithin(new LazyDecodedBody(hook.headers(), hook.body()), eventLists);
     }
   }
 

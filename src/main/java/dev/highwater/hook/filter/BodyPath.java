@@ -136,9 +136,13 @@ public final class BodyPath {
     return select(new LazyDecodedBody(headers, body)).text();
   }
 
-  /** Whether the body is a {@link Batch} whose events may differ in that value. */
-  public boolean differsWithin(LazyDecodedBody body) {
-    var batch = new Batch(body, this::read);
+  /**
+   * Whether the body is a {@link Batch} whose events may differ in that value.
+   *
+   * @param eventLists the provider's lists, whose events lack a value that lies in another list
+   */
+  public boolean differsWithin(LazyDecodedBody body, List<List<String>> eventLists) {
+    var batch = new Batch(body, this::read, eventLists);
     if (!batch.hasLists()) {
       return false;
     }

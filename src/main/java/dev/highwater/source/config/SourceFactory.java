@@ -7,6 +7,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.source.BodyPathMissCounters;
 import dev.highwater.source.DedupeKeyExtractor;
 import dev.highwater.source.DedupeRule;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.IpAddressRange;
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderClientFactory;
@@ -89,6 +90,7 @@ final class SourceFactory {
     List<IpAddressRange> allowFrom = allowFrom(key + ".allow-from", properties.allowFrom());
     List<SinkDefinition> definitions = sinks.of(key + ".sinks", properties.sinks());
     SplitRule split = SplitRuleParser.of(key + ".split", provider, properties.split());
+    EventRule events = EventRuleParser.of(key, provider, properties, dedupe, verifier, split);
     var source =
         new Source(
             ref,
@@ -103,13 +105,13 @@ final class SourceFactory {
             limits,
             definitions,
             signing.challenge("highwater"),
-            new BodyPathMissCounters(dedupe.configuredPaths(), split, definitions),
+            new BodyPathMissCounters(dedupe.configuredPaths(), split, events, definitions),
             properties.subPaths(),
             properties.recovery() == null
                 ? null
                 : new RecoverySettingsParser(key + ".recovery", properties.recovery())
                     .parse(provider, properties.dedupe()),
-            EventRuleParser.of(key, provider, properties, dedupe, verifier, split),
+            events,
             storesLocallyOnOutage(key + ".on-outage", properties.onOutage()),
             new ConfiguredSecrets(secrets),
             properties.expectEvery(),
@@ -311,7 +313,8 @@ final class SourceFactory {
       return ruleOf(signing, window);
     }
     DedupeKeySpec only = keys.getFirst();
-    return new DedupeKeyExtractor(request -> only, window, only, signing.fieldsSignedWithoutBody());
+    return new DedupeKeyExtractor(
+        request -> only, window, only, signing.fieldsSignedWithoutBody(), provider.eventLists());
   }
 
   private static DedupeRule ruleOf(ProviderSignatureSchemes signing, Duration window) {
@@ -320,7 +323,8 @@ final class SourceFactory {
             signing::keyOf,
             window,
             signing.variants().getFirst().key(),
-            signing.fieldsSignedWithoutBody())
+            signing.fieldsSignedWithoutBody(),
+            List.of())
         : new DedupeKeyExtractor(signing, window);
   }
 
