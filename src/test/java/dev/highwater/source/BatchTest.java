@@ -195,6 +195,17 @@ class BatchTest {
   }
 
   @Test
+  void anOrderKeyOutsideTheProvidersListsIsSharedHoweverLongTheyAre() {
+    Source gitlab = sourceOf("gitlab", Map.of());
+    String json = "{\"project_id\":1,\"changes\":[%s{}]}".formatted("{},".repeat(Batch.MAX_EVENTS));
+
+    assertThat(
+            BodyPath.parse("project_id")
+                .differsWithin(input(gitlab, json).body(), gitlab.events().lists()))
+        .isFalse();
+  }
+
+  @Test
   void aDedupeKeyOutsideTheProvidersListsIgnoresTheirLength() {
     Source meta = sourceOf("meta", Map.of("dedupe.body", "entry.0.id"));
 

@@ -55,7 +55,7 @@ public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
       return null;
     }
     var batch = new Batch(body, this::followPaths, eventLists);
-    return batch.hasLists() ? highestIn(batch, keyIn(body), first) : first;
+    return path.variesIn(batch) ? highestIn(batch, keyIn(body), first) : first;
   }
 
   private void followPaths(BodyValues body) {

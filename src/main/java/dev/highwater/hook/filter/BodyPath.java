@@ -136,6 +136,11 @@ public final class BodyPath {
     return select(new LazyDecodedBody(headers, body)).text();
   }
 
+  /** If false, all events share the value, so none needs to be read. */
+  public boolean variesIn(Batch batch) {
+    return readings.stream().anyMatch(batch::varies);
+  }
+
   /**
    * Whether the body is a {@link Batch} whose events may differ in that value.
    *
@@ -143,7 +148,7 @@ public final class BodyPath {
    */
   public boolean differsWithin(LazyDecodedBody body, List<List<String>> eventLists) {
     var batch = new Batch(body, this::read, eventLists);
-    if (!batch.hasLists()) {
+    if (!variesIn(batch)) {
       return false;
     }
     String first = select(body).text();
