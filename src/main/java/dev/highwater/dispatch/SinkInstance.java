@@ -64,7 +64,7 @@ public final class SinkInstance {
               ? List.of(source.events())
               : ProviderSignatures.traits(source, sink);
       return new SourceTraits(
-          source.type(), source.secretLocations(), source.events().lists(), inputs);
+          source.type(), source.secretLocations(), source.events().separateLists(), inputs);
     }
   }
 

@@ -128,7 +128,7 @@ public final class BodyPathMissCounters {
 
   /** A delivery has one order key, so a batch with several is in order only for its first. */
   private static boolean lacksOneKey(BodyPath order, EventRule events, LazyDecodedBody body) {
-    return order.select(body).text() == null || order.differsWithin(body, events.lists());
+    return order.select(body).text() == null || order.differsWithin(body, events.separateLists());
   }
 
   /** Counted at intake, because dispatch looks at a hook again for every attempt. */

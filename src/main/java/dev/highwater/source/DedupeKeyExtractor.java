@@ -73,7 +73,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
       DedupeKeySpec configured,
       Set<BodyPath> signedFields,
       List<BodyPath> eventLists) {
-    this.eventLists = eventLists.stream().map(BodyPath::steps).toList();
+    this.eventLists = Batch.separate(eventLists.stream().map(BodyPath::steps).toList());
     this.keySelector = keySelector;
     this.window = window;
     this.configured = configured;

@@ -43,6 +43,7 @@ public final class EventRule {
   private final EventField id;
   private final EventField type;
   private final List<List<String>> lists;
+  private final List<List<String>> separateLists;
   private final Set<String> secretFields;
   private final int fingerprint;
 
@@ -68,6 +69,7 @@ public final class EventRule {
    */
   public EventRule(EventField id, EventField type, List<BodyPath> lists, Set<String> secretFields) {
     this.lists = lists.stream().map(BodyPath::steps).toList();
+    this.separateLists = Batch.separate(this.lists);
     this.secretFields = Set.copyOf(secretFields);
     this.id = id;
     this.type = type;
@@ -173,9 +175,9 @@ public final class EventRule {
             .toList());
   }
 
-  /** The paths to the first item of each list that the provider declares. */
-  public List<List<String>> lists() {
-    return lists;
+  /** The paths to the first item of the provider's lists; see {@link Batch#separate}. */
+  public List<List<String>> separateLists() {
+    return separateLists;
   }
 
   /** Whether a hook can have several events. */

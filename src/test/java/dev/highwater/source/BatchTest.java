@@ -189,7 +189,9 @@ class BatchTest {
     String json = "{\"entry\":[{\"changes\":[{\"value\":{%s}}]}]}".formatted(members);
     Source meta = sourceOf("meta", Map.of("dedupe.body", path));
 
-    assertThat(BodyPath.parse(path).differsWithin(input(meta, json).body(), meta.events().lists()))
+    assertThat(
+            BodyPath.parse(path)
+                .differsWithin(input(meta, json).body(), meta.events().separateLists()))
         .isEqualTo(hasOthers);
     assertThat(new String(dedupeKey(meta, json), UTF_8).equals("a")).isNotEqualTo(hasOthers);
   }
@@ -201,8 +203,21 @@ class BatchTest {
 
     assertThat(
             BodyPath.parse("project_id")
-                .differsWithin(input(gitlab, json).body(), gitlab.events().lists()))
+                .differsWithin(input(gitlab, json).body(), gitlab.events().separateLists()))
         .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"list_folder.accounts.0, a", "delta.users.0, 7"})
+  void twoFormsOfOneDropboxChangeAreOneEvent(String path, String key) {
+    String json = "{\"list_folder\":{\"accounts\":[\"a\"]},\"delta\":{\"users\":[7]}}";
+    Source dropbox = sourceOf("dropbox", Map.of("dedupe.body", path));
+
+    assertThat(
+            BodyPath.parse(path)
+                .differsWithin(input(dropbox, json).body(), dropbox.events().separateLists()))
+        .isFalse();
+    assertThat(dedupeKey(dropbox, json)).asString(UTF_8).isEqualTo(key);
   }
 
   @Test

@@ -76,6 +76,19 @@ public final class Batch {
     return path.contains(FIRST);
   }
 
+  /**
+   * Returns a provider's lists if each has events of its own, and otherwise none. Outermost lists
+   * that are not members of one object are other forms of the same events, as Dropbox's are.
+   */
+  public static List<List<String>> separate(List<List<String>> declared) {
+    long owners =
+        declared.stream()
+            .map(first -> first.subList(0, Math.max(0, first.indexOf(FIRST) - 1)))
+            .distinct()
+            .count();
+    return owners == 1 ? declared : List.of();
+  }
+
   private List<String> canonical(List<String> path) {
     return canonical.computeIfAbsent(path, body::canonical);
   }
@@ -114,7 +127,7 @@ public final class Batch {
     return body.hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
   }
 
-  private static boolean startsWith(List<String> path, List<String> start) {
+  static boolean startsWith(List<String> path, List<String> start) {
     return path.size() >= start.size() && path.subList(0, start.size()).equals(start);
   }
 
