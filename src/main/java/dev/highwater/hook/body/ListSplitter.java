@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.EnvelopeIds;
+import dev.highwater.hook.Headers;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -68,8 +70,13 @@ public final class ListSplitter {
     this.path = path;
   }
 
-  /** Splits at the first of the paths that leads to a list. Never throws. */
-  public static Result split(LazyDecodedBody body, List<List<String>> paths) {
+  /**
+   * Splits at the first of the paths that leads to a list. Never throws.
+   *
+   * @param eventLists the provider's lists, whose events must all be in that list
+   */
+  public static Result split(
+      LazyDecodedBody body, List<List<String>> paths, List<List<String>> eventLists) {
     FormField field = body.onlyField();
     BytesWithCharset json = field == null ? body.jsonBytes() : jsonIn(field);
     if (json == null) {
@@ -91,7 +98,8 @@ public final class ListSplitter {
       Result result =
           new ListSplitter(text, byByte ? ISO_8859_1 : json.charset(), json.charset(), path)
               .read(path.isEmpty() && body.hasLines());
-      if (result instanceof Elements found && hasListBeside(found, paths)) {
+      if (result instanceof Elements found
+          && (hasListBeside(found, paths) || leavesEvents(found, eventLists))) {
         return new Whole(UnsplitReason.SEVERAL_LISTS);
       }
       if (!result.equals(new Whole(UnsplitReason.NO_LIST))) {
@@ -121,6 +129,23 @@ public final class ListSplitter {
         .anyMatch(
             other ->
                 other instanceof Elements || other.equals(new Whole(UnsplitReason.TOO_MANY_PARTS)));
+  }
+
+  /** Whether the list is one of the provider's, and the envelope still has an event. */
+  private static boolean leavesEvents(Elements found, List<List<String>> eventLists) {
+    List<String> first = ElementValues.firstOf(found.list());
+    if (eventLists.stream().noneMatch(list -> Batch.startsWith(list, first))) {
+      return false;
+    }
+    var envelope = new LazyDecodedBody(Headers.none(), found.envelope().getBytes(UTF_8));
+    // The item whose list was emptied is visited as one event.
+    var visited = new AtomicInteger();
+    return new Batch(envelope, _ -> {}, eventLists)
+            .find(
+                event ->
+                    visited.incrementAndGet() > 1
+                        || eventLists.stream().anyMatch(list -> event.select(list).isPresent()))
+        != Batch.End.ALL_VISITED;
   }
 
   private static List<String> parentOf(List<String> path) {

@@ -59,12 +59,12 @@ final class PartContext {
         : path;
   }
 
-  /** Lists among the enclosing fields hold none of this part's events. */
+  /** The lists around the part have it as their only item. Others hold none of its events. */
   BodyPathResult findItem(
       List<String> path,
       Predicate<@Nullable BatchItem> wanted,
       Function<List<String>, BodyPathResult> inElement) {
-    if (path.equals(part.list())) {
+    if (Batch.startsWith(ElementValues.firstOf(part.list()), ElementValues.firstOf(path))) {
       var _ = wanted.test(null);
       return BodyPathResult.OTHER;
     }

@@ -101,7 +101,10 @@ public final class RequestSplitter {
     if (source.split().configuredPath() == null && request.headers().first("ce-id") != null) {
       return new Whole(UnsplitReason.NO_LIST);
     }
-    return switch (ListSplitter.split(received.view(), source.split().lists())) {
+    // The provider's own split is at its outermost lists, which leaves no event out.
+    List<List<String>> eventLists =
+        source.split().configuredPath() == null ? List.of() : source.events().separateLists();
+    return switch (ListSplitter.split(received.view(), source.split().lists(), eventLists)) {
       case ListSplitter.Whole(var reason) -> new Whole(reason);
       case ListSplitter.Elements list -> split(list);
     };

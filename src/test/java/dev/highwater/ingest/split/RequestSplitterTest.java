@@ -325,6 +325,41 @@ class RequestSplitterTest {
     return "[" + (element + ",").repeat(elements - 1) + element + "]";
   }
 
+  private static Source meta(String split) {
+    return source(split, "type", "meta", "secrets[0]", "a-long-enough-secret", "handshake", "off");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      [{'changes':[{'value':{'statuses':[1,2],'contacts':[1],'messages':[]}}]}]   | false
+      [{'changes':[{'value':{'statuses':[1,2],'messages':[{}]}}]}]                | true
+      [{'changes':[{'value':{'statuses':[1,2]}},{'value':{'messages':[{}]}}]}]    | true
+      [{'changes':[{'value':{'statuses':[1,2]}},{'field':'account_update'}]}]     | true
+      [{'changes':[{'value':{'statuses':[1,2]}}]},{'messaging':[{}]}]             | true
+      """)
+  void aRequestStaysWholeIfAnInnerListLacksSomeOfItsEvents(String entries, boolean staysWhole) {
+    var outcome =
+        split(meta("entry.0.changes.0.value.statuses"), json("{'entry':" + entries + "}"));
+
+    assertThat(outcome instanceof RequestSplitter.Whole whole ? whole.reason().code() : "split")
+        .isEqualTo(staysWhole ? "several_lists" : "split");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"value.statuses.0.id", "entry.0.changes.0.value.statuses.0.id"})
+  void aPartOfAnInnerListIsABatchOfTheListsWithinIt(String path) {
+    Source meta = meta("entry.0.changes");
+    String body = "{'entry':[{'changes':[{'value':{'statuses':[{'id':1},{'id':2}]}}]}]}";
+    var part = LazyDecodedBody.of(parts(meta, json(body)).getFirst());
+
+    assertThat(BodyPath.parse(path).differsWithin(part, meta.events().separateLists())).isTrue();
+    assertThat(meta.events().eventsOf(Headers.none(), part).all()).hasSize(2);
+  }
+
   @Test
   void aRequestWithOver4MibOutsideItsListStaysWhole() {
     String large = "'" + "x".repeat(4 << 20) + "'";
