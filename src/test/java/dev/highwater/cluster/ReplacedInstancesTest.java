@@ -262,7 +262,7 @@ class ReplacedInstancesTest {
             "highwater.cluster.handover-timeout=1s",
             "highwater.intake.shutdown-timeout=1s")
         .start();
-    try (var commit = a.proxy().holdCommit("hw_hook")) {
+    try (var commit = a.proxy().holdCommit("INSERT INTO hw_hook")) {
       var hook = TwoNodeFixture.inBackground(() -> a.post("once", "{}").is(504));
       commit.awaitTriggered();
       a.proxy().blackhole();
