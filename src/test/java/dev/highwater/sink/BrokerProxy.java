@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -167,7 +168,8 @@ public final class BrokerProxy implements AutoCloseable {
 
   /** Resets all open connections. */
   public void resetConnections() {
-    open.forEach(ProxiedConnection::reset);
+    // A copy, since a sink can reconnect before the loop has ended.
+    List.copyOf(open).forEach(ProxiedConnection::reset);
   }
 
   @Override
