@@ -92,6 +92,9 @@ public abstract class OperatorConformance {
   }
 
   protected final void deleteSource() {
+    // A source with pending deliveries is not deleted.
+    String pending = "hooks?tenant=default&state=pending&source=" + source;
+    await().until(() -> OperatorCalls.ids(a, pending).isEmpty());
     String tag = a.get(sourcePath()).tag();
     changeEverywhere(
         SourceRef.of(source), () -> a.call("DELETE", sourcePath(), null, "If-Match", tag).is(204));
