@@ -226,6 +226,11 @@ public final class RequestSecrets {
     return text.mask(other);
   }
 
+  /** Whether text from outside a request, such as a setting, has a catch URL's token. */
+  public static boolean hasCatchUrl(String text) {
+    return SecretText.hasCatchUrl(text);
+  }
+
   private Headers headers(boolean masks) {
     List<String> pairs = new ArrayList<>(2 * hook.headers().size());
     hook.headers()

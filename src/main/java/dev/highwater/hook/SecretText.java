@@ -53,6 +53,10 @@ final class SecretText {
     }
   }
 
+  static boolean hasCatchUrl(String text) {
+    return CATCH_URL.matcher(decode(text)).find();
+  }
+
   boolean isIn(String text) {
     return !find(decode(text)).isEmpty();
   }

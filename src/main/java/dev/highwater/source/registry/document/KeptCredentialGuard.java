@@ -70,7 +70,9 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
   /** Checks a change of the server, which receives every credential. */
   void checkHost() throws InvalidDocumentException {
     if (!hosts(before).equals(hosts(merged))) {
-      requireAgain(SettingSecrecy::isCredential, "the host, port, scheme or type changes");
+      requireAgain(
+          name -> SettingSecrecy.isCredential(name) || isCarried(name),
+          "the host, port, scheme or type changes");
     }
   }
 

@@ -43,6 +43,10 @@ public final class MaskedSecretMerger {
       return NONE;
     }
 
+    boolean isMasked() {
+      return !Objects.equals(value, shown);
+    }
+
     List<Stored> items() {
       if (!(value instanceof List<?> list)) {
         return value instanceof String ? List.of(this) : List.of();
@@ -103,6 +107,8 @@ public final class MaskedSecretMerger {
         value = setting(key, value, stored.child(name));
       } else if (value instanceof Map<?, ?> section) {
         value = settings(key, section, stored.child(name));
+      } else if (stored.child(name).isMasked()) {
+        value = merge(key, value, stored.child(name));
       }
       merged.put(name, value);
     }

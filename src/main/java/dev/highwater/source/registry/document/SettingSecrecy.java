@@ -114,10 +114,16 @@ final class SettingSecrecy implements SecretNames.Declarations {
     return any(DocumentSettings.pathOf(key), setting -> setting.kind() == Kind.URL);
   }
 
-  /** Whether a mask can stand here. Anywhere else, text that looks like one is a value. */
+  /**
+   * Whether a mask can stand here. Anywhere else, text that looks like one is a value, unless the
+   * stored value has a catch URL.
+   */
   static boolean mayBeMasked(String key) {
-    String section = DocumentSettings.pathOf(key).split("\\.", 2)[0];
-    return !isShown(section) || isUrl(key) || isSecret(key);
+    String path = DocumentSettings.pathOf(key);
+    return !isShown(path.split("\\.", 2)[0])
+        || isUrl(key)
+        || isSecret(key)
+        || path.equals("jwt.audience");
   }
 
   static boolean isInSinks(String path) {

@@ -3,6 +3,7 @@ package dev.highwater.source.registry.document;
 import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.config.SettingsErrorMasker;
+import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -40,7 +41,23 @@ public final class SourceSecretMasker {
 
   /** Returns a redacted copy, with each list of secrets replaced by its size. */
   public static Map<String, Object> of(SourceDocument document) {
-    return section("", document.tree());
+    Map<String, Object> shown = section("", document.tree());
+    shown.replaceAll((_, value) -> withoutCatchUrls(value));
+    return shown;
+  }
+
+  /** Any text may repeat the source's URL, as the audience of a token does. */
+  private static Object withoutCatchUrls(Object shown) {
+    return switch (shown) {
+      case Map<?, ?> map -> {
+        Map<Object, Object> copy = new LinkedHashMap<>(map);
+        copy.replaceAll((_, value) -> withoutCatchUrls(value));
+        yield copy;
+      }
+      case List<?> list -> list.stream().map(SourceSecretMasker::withoutCatchUrls).toList();
+      case String text when RequestSecrets.hasCatchUrl(text) -> HIDDEN;
+      default -> shown;
+    };
   }
 
   private static Map<String, Object> section(String key, Map<?, ?> settings) {

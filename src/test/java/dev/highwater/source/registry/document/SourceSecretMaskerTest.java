@@ -1,6 +1,7 @@
 package dev.highwater.source.registry.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("fast")
 class SourceSecretMaskerTest {
@@ -38,6 +40,47 @@ class SourceSecretMaskerTest {
 
     assertThat(shown).isEqualTo(computing(name, masked ? "(hidden)" : expression));
     assertThat(MaskedSecretMerger.apply(new SourceDocument(shown), stored)).isEqualTo(stored);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://hooks.example.com/in/%s", "to=%%2Fin%%2F%s&v=1"})
+  void aTextThatRepeatsACatchUrlIsMaskedAndKept(String form) throws Exception {
+    var stored = new SourceDocument(repeating(form.formatted("aB3_-".repeat(8) + "xyz")));
+    Map<String, Object> shown = SourceSecretMasker.of(stored);
+
+    assertThat(shown).isEqualTo(repeating("(hidden)"));
+    assertThat(MaskedSecretMerger.apply(new SourceDocument(shown), stored)).isEqualTo(stored);
+  }
+
+  @Test
+  void aMaskedAudienceIsNotStoredAsAValue() {
+    var copy = new SourceDocument(Map.of("jwt", Map.of("audience", List.of("(hidden)"))));
+
+    assertThatThrownBy(() -> MaskedSecretMerger.apply(copy, new SourceDocument(Map.of())))
+        .hasMessageContaining("no stored value");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://other.example.com/a", "https://app.example.com/b"})
+  void aMaskedBodyIsNotKeptForAnotherReader(String url) {
+    String body = "'/in/" + "x".repeat(43) + "'";
+    var stored = sending(body, "https://app.example.com/a");
+
+    assertThatThrownBy(() -> MaskedSecretMerger.apply(sending("(hidden)", url), stored))
+        .hasMessageContaining("must be given again");
+  }
+
+  private static SourceDocument sending(String body, String url) {
+    var sink = Map.of("name", "app", "url", url, "transform", Map.of("body", body));
+    return new SourceDocument(Map.of("sinks", List.of(sink)));
+  }
+
+  private static Map<String, Object> repeating(String text) {
+    return Map.of(
+        "jwt",
+        Map.of("audience", List.of("another", text), "claims", Map.of("target", text)),
+        "sinks",
+        List.of(Map.of("name", "app", "transform", Map.of("body", text))));
   }
 
   private static Map<String, Object> computing(String header, String expression) {
