@@ -44,6 +44,8 @@ public final class EventRule {
   private final EventField type;
   private final List<List<String>> lists;
   private final List<List<String>> separateLists;
+  private final List<List<String>> contextLists;
+  private final List<List<String>> keyPaths;
   private final Set<String> secretFields;
   private final int fingerprint;
 
@@ -58,16 +60,26 @@ public final class EventRule {
   public record Events(List<Event> all, boolean isComplete) {}
 
   public EventRule(EventField id, EventField type) {
-    this(id, type, List.of(), Set.of());
+    this(id, type, List.of(), List.of(), List.of(), Set.of());
   }
 
   /**
    * Creates a source's rule.
    *
    * @param lists see {@link Provider.Builder#eventLists}
+   * @param contextLists see {@link Provider.Builder#contextLists}
+   * @param keyPaths the body paths of the configured dedupe key
    * @param secretFields the body fields in which the source has its secret
    */
-  public EventRule(EventField id, EventField type, List<BodyPath> lists, Set<String> secretFields) {
+  public EventRule(
+      EventField id,
+      EventField type,
+      List<BodyPath> lists,
+      List<BodyPath> contextLists,
+      List<BodyPath> keyPaths,
+      Set<String> secretFields) {
+    this.contextLists = contextLists.stream().map(BodyPath::steps).toList();
+    this.keyPaths = keyPaths.stream().map(BodyPath::steps).filter(Batch::isListPath).toList();
     this.lists = lists.stream().map(BodyPath::steps).toList();
     this.separateLists = Batch.separate(this.lists);
     this.secretFields = Set.copyOf(secretFields);
@@ -91,18 +103,26 @@ public final class EventRule {
     return value == null ? null : cut(value);
   }
 
-  /** Returns the body's events. Those of a batch differ in what the rule reads from its list. */
+  /**
+   * Returns the body's events as filters see them. The lists of the dedupe key count too, although
+   * they add no id or type, since deduplication takes their items for events.
+   */
   public Batch batchOf(Headers headers, LazyDecodedBody body) {
-    return batchOf(headers, body, lists);
+    return batchOf(headers, body, lists, keyPaths).withContext(contextLists);
   }
 
-  private Batch batchOf(Headers headers, LazyDecodedBody body, List<List<String>> declared) {
+  private Batch batchOf(
+      Headers headers,
+      LazyDecodedBody body,
+      List<List<String>> declared,
+      List<List<String>> otherPaths) {
     return new Batch(
         body,
         values -> {
           if (id.readsList() || type.readsList()) {
             var _ = eventOf(headers, values);
           }
+          otherPaths.forEach(values::scan);
         },
         declared);
   }
@@ -150,7 +170,7 @@ public final class EventRule {
       List<List<String>> declared,
       Predicate<BodyValues> wanted) {
     if (id.readsList() || type.readsList() || !declared.isEmpty()) {
-      return batchOf(headers, body, declared).find(wanted);
+      return batchOf(headers, body, declared, List.of()).find(wanted);
     }
     return wanted.test(body) ? Batch.End.FOUND : Batch.End.ALL_VISITED;
   }
@@ -182,7 +202,7 @@ public final class EventRule {
 
   /** Whether a hook can have several events. */
   public boolean readsBatches() {
-    return id.readsList() || type.readsList() || !lists.isEmpty();
+    return id.readsList() || type.readsList() || !lists.isEmpty() || !keyPaths.isEmpty();
   }
 
   /** Whether a hook can have several event ids. */
@@ -281,6 +301,8 @@ public final class EventRule {
         && id.equals(rule.id)
         && type.equals(rule.type)
         && lists.equals(rule.lists)
+        && contextLists.equals(rule.contextLists)
+        && keyPaths.equals(rule.keyPaths)
         && fingerprint == rule.fingerprint
         && secretFields.equals(rule.secretFields);
   }

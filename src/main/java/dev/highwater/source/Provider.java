@@ -26,6 +26,7 @@ public record Provider(
     EventField eventId,
     EventField eventType,
     List<BodyPath> eventLists,
+    List<BodyPath> contextLists,
     Handshake handshake,
     SuccessResponse success,
     DataSize maxBody,
@@ -65,6 +66,7 @@ public record Provider(
         eventId,
         eventType,
         eventLists,
+        contextLists,
         handshake,
         success,
         maxBody,
@@ -98,7 +100,7 @@ public record Provider(
 
   /** The paths of the outermost lists of events in its requests; empty if it sends no batches. */
   public List<List<String>> batchLists() {
-    return new EventRule(eventId, eventType, eventLists, Set.of())
+    return new EventRule(eventId, eventType, eventLists, List.of(), List.of(), Set.of())
         .batchOf(Headers.none(), new LazyDecodedBody(Headers.none(), new byte[0]))
         .outerLists();
   }
@@ -114,6 +116,7 @@ public record Provider(
     private EventField eventId = EventField.NONE;
     private EventField eventType = EventField.NONE;
     private List<BodyPath> eventLists = List.of();
+    private List<BodyPath> contextLists = List.of();
     private Duration dedupeWindow = Duration.ofDays(3);
     private Handshake handshake = new Handshake.None();
     private SuccessResponse success = SuccessResponse.DEFAULT;
@@ -186,6 +189,15 @@ public record Provider(
       return this;
     }
 
+    /**
+     * Sets the paths to the first item of each list that holds no events, but describes those
+     * beside it. Filters try an event with each item.
+     */
+    public Builder contextLists(String... paths) {
+      this.contextLists = Stream.of(paths).map(BodyPath::parse).toList();
+      return this;
+    }
+
     /** Sets how the provider validates a URL. Default: it does not. */
     public Builder handshake(Handshake handshake) {
       this.handshake = handshake;
@@ -254,6 +266,7 @@ public record Provider(
           eventId,
           eventType,
           eventLists,
+          contextLists,
           handshake,
           success,
           maxBody,

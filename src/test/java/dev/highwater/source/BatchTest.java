@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BatchTest {
   private static final Headers FORM =
       Headers.of("Content-Type", "application/x-www-form-urlencoded");
+  private static final String WHATSAPP = "entry.0.changes.0.value.";
   private static final String THREE =
       """
       [{"id":"a","event":"processed","to":"x"},{"id":"b","event":"bounce","to":"y"},{"id":"c","event":"open","to":"z"}]""";
@@ -91,6 +92,8 @@ class BatchTest {
       meta | entry.0.changes.0.value.statuses.0.s | 2 | {"entry":[{"changes":[{"value":{"statuses":[{"s":"a"},{"s":"b"}]}}]}]}
       meta | entry.0.changes.0.value.statuses.0.s | 5 | {"entry":[{"changes":[{},{"value":{"messages":[{},{}],"statuses":[{"s":"a"},{"s":"b"}]}}]}]}
       meta | entry.0.changes.0.value.history.0.threads.0.messages.0.s | 3 | {"entry":[{"changes":[{"value":{"history":[{"threads":[{"messages":[{}]},{"messages":[{},{"s":"b"}]}]}]}}]}]}
+      meta | entry.0.changes.0.value.user_actions.0.s | 2 | {"entry":[{"changes":[{"value":{"user_actions":[{"s":"a"},{"s":"b"}]}}]}]}
+      meta | entry.0.changes.0.value.user_id_update.0.s | 2 | {"entry":[{"changes":[{"value":{"contacts":[{}],"user_id_update":[{"s":"a"},{"s":"b"}]}}]}]}
       meta | entry.0.messaging.0.s | 3 | {"entry":[{"changes":[{"field":"f"}],"messaging":[{},{"s":"b"}]}]}
       meta | entry.0.standby.0.s | 3 | {"entry":[{"messaging":[{}]},{"standby":[{},{"s":"b"}]}]}
       x | direct_message_events.0.s | 2 | {"direct_message_events":[{"s":"a"},{"s":"b"}]}
@@ -111,6 +114,81 @@ class BatchTest {
     assertThat(filter("[0].body=" + path + ";[0].in=b").matches(hook)).isTrue();
     assertThat(filter("[0].body=" + path + ";[0].in=c").matches(hook)).isFalse();
     assertThat(sender.events().eventsOf(Headers.none(), hook.body()).all()).hasSize(count);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "none, event-id.header=X-Id;dedupe.body=events.0.id",
+    "none, event-id.header=X-Id;dedupe.join[0].body=absent;dedupe.join[1].body=events.0.id",
+    "github, dedupe.body=events.0.id",
+    "stripe, dedupe.body=events.0.id",
+    "custom, event-id.header=X-Id;scheme.event-key.body=events.0.id;scheme.signature.header=X-Signature;scheme.algorithm=hmac-sha256;scheme.encoding=hex;scheme.signed={body}"
+  })
+  void aFilterReadsEachItemOfTheListOfTheDedupeKey(String type, String settings) {
+    Source sender =
+        type.equals("none")
+            ? SourceFixture.parse(source.ref(), settingsOf("", settings))
+            : sourceOf(type, settingsOf("", settings));
+    ExpressionInput hook = input(sender, "{\"events\":%s,\"commits\":%s}".formatted(THREE, THREE));
+    String bounce = "[0].body=events.0.event;[0].in=bounce";
+
+    assertThat(filter(bounce).matches(hook)).isTrue();
+    assertThat(filter(bounce).matchesWithoutFailure(hook)).isTrue();
+    assertThat(filter(bounce + ";[1].body=events.0.to;[1].in=z").matches(hook)).isFalse();
+    assertThat(filter("[0].body=commits.0.event;[0].in=bounce").matches(hook)).isFalse();
+    assertThat(sender.events().readsBatches()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      true  | [0].body=~contacts.0.wa_id;[0].in=b
+      true  | [0].body=~contacts.0.wa_id;[0].in=d
+      true  | [0].body=~contacts.0.wa_id;[0].not-in[0]=a;[0].not-in[1]=c;[0].not-in[2]=d
+      false | [0].body=~contacts.0.wa_id;[0].in=e
+      false | [0].body=~contacts.0.wa_id;[0].exists=false
+      false | [0].body=~contacts.1.wa_id;[0].in=a
+      true  | [0].body=~contacts.0.wa_id;[0].in=b;[1].body=~messages.0.type;[1].in=image
+      true  | [0].body=~contacts.0.wa_id;[0].in=b;[1].body=~contacts.0.name;[1].in=Bo
+      false | [0].body=~contacts.0.wa_id;[0].in=a;[1].body=~contacts.0.name;[1].in=Bo
+      false | [0].body=~contacts.0.wa_id;[0].in=d;[1].body=~messages.0.type;[1].in=image
+      """)
+  void aFilterTriesAWhatsAppEventWithEachContactOfItsChange(boolean passes, String rules) {
+    String json =
+        """
+        {"entry":[{"changes":[
+          {"value":{"contacts":[{"wa_id":"a"},{"wa_id":"b","name":"Bo"}],
+                    "messages":[{"type":"text"},{"type":"image"}]}},
+          {"value":{"contacts":[{"wa_id":"c"},{"wa_id":"d"}],"statuses":[{},{}]}}]}]}""";
+    ExpressionInput hook = input(sourceOf("meta", Map.of()), json);
+
+    assertThat(filter(rules.replace("~", WHATSAPP)).matches(hook)).isEqualTo(passes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 100, false", "100, 200, true"})
+  void aRequestWithTooManyContactsToTryPasses(int contacts, int messages, boolean passes) {
+    String json =
+        "{\"entry\":[{\"changes\":[{\"value\":{\"contacts\":[%s{}],\"messages\":[%s{}]}}]}]}"
+            .formatted("{},".repeat(contacts - 1), "{},".repeat(messages - 1));
+    HookFilter filter = filter("[0].body=" + WHATSAPP + "contacts.0.wa_id;[0].in=b");
+
+    assertThat(filter.matches(input(sourceOf("meta", Map.of()), json))).isEqualTo(passes);
+  }
+
+  @Test
+  void aWhatsAppContactIsNoEvent() {
+    String json =
+        """
+        {"entry":[{"changes":[{"field":"messages",
+          "value":{"contacts":[{"wa_id":"a"}],"messages":[{"id":"m"}]}}]}]}""";
+    Source meta = sourceOf("meta", Map.of("dedupe.body", WHATSAPP + "messages.0.id"));
+
+    assertThat(meta.events().eventsOf(Headers.none(), input(meta, json).body()).all())
+        .containsExactly(new EventRule.Event("m", "messages"));
+    assertThat(dedupeKey(meta, json)).asString(UTF_8).isEqualTo("m");
   }
 
   @Test
@@ -486,12 +564,16 @@ class BatchTest {
   }
 
   private static HookFilter filter(String rules) {
+    return FilterSettings.extractFrom(settingsOf("filter", rules)).filter();
+  }
+
+  private static Map<String, String> settingsOf(String prefix, String text) {
     Map<String, String> settings = new HashMap<>();
-    for (String setting : rules.split(";", -1)) {
+    for (String setting : text.split(";", -1)) {
       String[] parts = setting.split("=", 2);
-      settings.put("filter" + parts[0], parts[1]);
+      settings.put(prefix + parts[0], parts[1]);
     }
-    return FilterSettings.extractFrom(settings).filter();
+    return settings;
   }
 
   private ExpressionInput input(String json) {

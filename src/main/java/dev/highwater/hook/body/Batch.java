@@ -46,6 +46,8 @@ public final class Batch {
 
   private final List<List<String>> declared;
 
+  private List<List<String>> contextLists = List.of();
+
   /** A path is compared with the lists for every event. */
   private final Map<List<String>, List<String>> canonical = new HashMap<>();
 
@@ -65,6 +67,12 @@ public final class Batch {
     this.declared = declared;
     reader.accept(new Shared(this::addLists));
     declared.forEach(this::addLists);
+  }
+
+  /** Sets the paths to the first item of the lists for {@link #inAnyContext}. Returns this. */
+  public Batch withContext(List<List<String>> paths) {
+    contextLists = paths;
+    return this;
   }
 
   private boolean isDeclared(List<String> list) {
@@ -125,6 +133,19 @@ public final class Batch {
     var visit = new Visit(wanted);
     var whole = new Shared(_ -> {});
     return body.hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
+  }
+
+  /**
+   * Returns a test that tries an event with each item of the context lists as the first. Such a
+   * list describes the events beside it, as WhatsApp's contacts do, but its order does not say
+   * which. Once {@value #MAX_EVENTS} later items have been tried, an event that has more passes.
+   */
+  public Predicate<BodyValues> inAnyContext(Predicate<BodyValues> wanted) {
+    Predicate<BodyValues> test = wanted;
+    for (List<String> first : contextLists) {
+      test = new ContextTest(canonical(first), test);
+    }
+    return test;
   }
 
   static boolean startsWith(List<String> path, List<String> start) {
@@ -205,6 +226,74 @@ public final class Batch {
         end = End.FOUND;
       }
       return end;
+    }
+  }
+
+  private final class ContextTest implements Predicate<BodyValues> {
+    private final List<String> first;
+    private final Predicate<BodyValues> wanted;
+    private int tries;
+
+    ContextTest(List<String> first, Predicate<BodyValues> wanted) {
+      this.first = first;
+      this.wanted = wanted;
+    }
+
+    @Override
+    public boolean test(BodyValues event) {
+      var item = new ItemAt(event, first, 0);
+      while (!wanted.test(new Item(event, first, item))) {
+        // If the test did not read this item, another cannot change its result.
+        if (!item.wasRead) {
+          return false;
+        }
+        item = new ItemAt(event, first, item.index + 1);
+        if (event.select(item.pathTo(List.of())).isAbsent()) {
+          return false;
+        }
+        if (++tries > MAX_EVENTS) {
+          break;
+        }
+      }
+      return true;
+    }
+  }
+
+  /** An item that is read by its index, which also finds it in the envelope of a part. */
+  private static final class ItemAt implements BatchItem {
+    private final BodyValues event;
+    private final List<String> first;
+    private final int index;
+    private boolean wasRead;
+
+    ItemAt(BodyValues event, List<String> first, int index) {
+      this.event = event;
+      this.first = first;
+      this.index = index;
+    }
+
+    List<String> pathTo(List<String> rest) {
+      List<String> path = new ArrayList<>(first);
+      path.set(first.size() - 1, Integer.toString(index));
+      path.addAll(rest);
+      return path;
+    }
+
+    /** Ids and types stay those of the event. */
+    @Override
+    public BodyPathResult scan(List<String> path) {
+      return event.scan(Stream.concat(first.stream(), path.stream()).toList());
+    }
+
+    @Override
+    public BodyPathResult select(List<String> path) {
+      wasRead = true;
+      return event.select(pathTo(path));
+    }
+
+    @Override
+    public BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
+      return BodyPathResult.ABSENT;
     }
   }
 

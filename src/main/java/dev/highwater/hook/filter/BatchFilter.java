@@ -87,7 +87,7 @@ final class BatchFilter {
     } catch (ExpressionException e) {
       commonFailure = e;
     }
-    Batch.End end = batch.find(this::passes);
+    Batch.End end = batch.find(batch.inAnyContext(this::passes));
     if (end != Batch.End.FOUND && failure != null) {
       throw failure;
     }

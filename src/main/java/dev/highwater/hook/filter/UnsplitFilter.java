@@ -12,6 +12,7 @@ import dev.highwater.hook.filter.HookFilter.HeaderRule;
 import dev.highwater.hook.filter.HookFilter.Rule;
 import dev.highwater.hook.filter.HookFilter.WhenRule;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Applies rules that were written for parts to a request that has a list but stayed whole. They
@@ -33,10 +34,11 @@ final class UnsplitFilter {
   private static boolean mayPassIn(List<String> list, List<Rule> rules, ExpressionInput hook) {
     List<String> first = ElementValues.firstOf(list);
     List<String> outermost = first.subList(0, first.indexOf("0") + 1);
+    Predicate<BodyValues> passes =
+        event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event));
     return hook.body().select(outermost).isPresent()
         && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
-        && new Batch(hook.body(), _ -> {}, List.of(first))
-                .find(event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event)))
+        && new Batch(hook.body(), _ -> {}, List.of(first)).find(hook.batch().inAnyContext(passes))
             != Batch.End.ALL_VISITED;
   }
 

@@ -42,6 +42,8 @@ final class EventRuleParser {
             ? provider.eventType()
             : field(key + ".event-type", properties.eventType(), ".", secret).inElementsOf(split),
         provider.eventLists(),
+        provider.contextLists(),
+        dedupe.configuredPaths(),
         verifier.secretLocations().fields());
   }
 

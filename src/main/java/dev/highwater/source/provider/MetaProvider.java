@@ -38,10 +38,13 @@ final class MetaProvider implements ProviderDefinition {
             WHATSAPP + "calls.0",
             WHATSAPP + "groups.0",
             WHATSAPP + "user_preferences.0",
+            WHATSAPP + "user_actions.0",
+            WHATSAPP + "user_id_update.0",
             WHATSAPP + "automatic_events.0",
             WHATSAPP + "state_sync.0",
             WHATSAPP + "history.0.threads.0.messages.0",
             WHATSAPP + "errors.0")
+        .contextLists(WHATSAPP + "contacts.0")
         .dedupeWindow(Duration.ofDays(8))
         .handshake(
             new Handshake.Subscription("GET", "hub.mode", "hub.verify_token", "hub.challenge"))

@@ -18,7 +18,9 @@ import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.body.UnsplitReason;
+import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.BodyPath;
+import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand.IncomingHook;
 import dev.highwater.source.EventRule;
@@ -358,6 +360,25 @@ class RequestSplitterTest {
 
     assertThat(BodyPath.parse(path).differsWithin(part, meta.events().separateLists())).isTrue();
     assertThat(meta.events().eventsOf(Headers.none(), part).all()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "entry, changes.0.value.contacts.0.wa_id",
+    "entry, entry.0.changes.0.value.contacts.0.wa_id",
+    "entry.0.changes, value.contacts.0.wa_id",
+    "entry.0.changes.0.value.messages, entry.0.changes.0.value.contacts.0.wa_id"
+  })
+  void aFilterOnAPartReadsEachWhatsAppContact(String list, String path) {
+    Source meta = meta(list);
+    String value = "{'contacts':[{'wa_id':'a'},{'wa_id':'b'}],'messages':[{},{}]}";
+    var part = parts(meta, json("{'entry':[{'changes':[{'value':" + value + "}]}]}")).getLast();
+
+    assertThat(List.of("b", "c"))
+        .map(id -> new HashMap<>(Map.of("filter[0].body", path, "filter[0].in", id)))
+        .map(rule -> FilterSettings.extractFrom(rule).filter())
+        .map(filter -> filter.matches(new ExpressionInput(meta, part)))
+        .containsExactly(true, false);
   }
 
   @Test

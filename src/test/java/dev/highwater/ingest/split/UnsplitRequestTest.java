@@ -131,4 +131,29 @@ class UnsplitRequestTest {
     assertThat(source("events").events().eventsOf(hook.headers(), LazyDecodedBody.of(hook)).all())
         .containsExactly(new EventRule.Event("a", "open"), new EventRule.Event("b", "bounce"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"b, true", "c, false"})
+  void anElementIsTriedWithEachWhatsAppContact(String contact, boolean expected) {
+    Source meta =
+        SourceFixture.parse(
+            SHOP,
+            Map.ofEntries(
+                Map.entry("type", "meta"),
+                Map.entry("secrets[0]", "a-long-enough-secret"),
+                Map.entry("handshake", "off"),
+                Map.entry("split", "entry.0.changes.0.value.messages"),
+                Map.entry("sinks[0].name", "out"),
+                Map.entry("sinks[0].type", "http"),
+                Map.entry("sinks[0].url", "https://example.com/"),
+                Map.entry("sinks[0].filter[0].body", "entry.0.changes.0.value.contacts.0.wa_id"),
+                Map.entry("sinks[0].filter[0].in[0]", contact),
+                Map.entry("sinks[0].filter[1].body", "type"),
+                Map.entry("sinks[0].filter[1].in[0]", "image")));
+    String value =
+        "{'contacts':[{'wa_id':'a'},{'wa_id':'b'}],'messages':[{},{'type':'image'}],'errors':[{}]}";
+
+    assertThat(isSelected(meta, "{'entry':[{'changes':[{'value':" + value + "}]}]}"))
+        .isEqualTo(expected);
+  }
 }
