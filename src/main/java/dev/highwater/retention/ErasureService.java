@@ -2,6 +2,7 @@ package dev.highwater.retention;
 
 import dev.highwater.hook.HookId;
 import dev.highwater.store.StoreException;
+import java.util.Set;
 
 /** Erases hooks on an operator's request. Thread-safe. Calls block until the erasure is durable. */
 public interface ErasureService {
@@ -12,6 +13,9 @@ public interface ErasureService {
 
   /** Erases the hooks of one event, if their dedupe keys are within the window. */
   EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException;
+
+  /** The hooks that the next call of {@link #eraseByEventId} would erase. */
+  Set<HookId> findByEventId(ProviderEventId event) throws StoreException;
 
   /** Erases one batch. Start from 0 and call again while the result has a next seq. */
   EraseOutcome eraseTenant(String tenant, long from) throws StoreException;

@@ -163,13 +163,23 @@ public final class HookEraser implements ErasureService {
 
   @Override
   public EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException {
+    Map<Long, HookId> copies = copiesOf(event);
+    // Erased keys are gone, so the next call starts over.
+    return eraseCopies(
+        copies, copies.size() == MAX_ERASED_PER_CALL ? OptionalLong.of(0) : OptionalLong.empty());
+  }
+
+  @Override
+  public Set<HookId> findByEventId(ProviderEventId event) throws StoreException {
+    return Set.copyOf(copiesOf(event).values());
+  }
+
+  private Map<Long, HookId> copiesOf(ProviderEventId event) throws StoreException {
     Map<Long, HookId> copies = new HashMap<>();
     try (StoreHandle handle = store.acquire()) {
       event.findIn(handle, MAX_ERASED_PER_CALL).forEach(row -> copies.put(row.seq(), row.id()));
     }
-    // Erased keys are gone, so the next call starts over.
-    return eraseCopies(
-        copies, copies.size() == MAX_ERASED_PER_CALL ? OptionalLong.of(0) : OptionalLong.empty());
+    return copies;
   }
 
   /** Erases the durable hooks among these, given as ids by seq, in one write. */

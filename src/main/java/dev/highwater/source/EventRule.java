@@ -202,7 +202,12 @@ public final class EventRule {
 
   /** Whether a hook can have several events. */
   public boolean readsBatches() {
-    return id.readsList() || type.readsList() || !lists.isEmpty() || !keyPaths.isEmpty();
+    return id.readsList() || type.readsList() || !lists.isEmpty() || hasKeyLists();
+  }
+
+  /** Whether the dedupe key is read from a list. */
+  public boolean hasKeyLists() {
+    return !keyPaths.isEmpty();
   }
 
   /** Whether a hook can have several event ids. */

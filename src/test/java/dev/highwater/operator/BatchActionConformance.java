@@ -117,6 +117,20 @@ public abstract class BatchActionConformance extends OperatorConformance {
     assertThat(replayed("{'body':'0.type','in':['open']}").has("filterNote")).isFalse();
   }
 
+  @Test
+  protected void aKeyThatIsNotTheEventIdErasesABatchOnlyWhenAsked() {
+    define(UNSIGNED + ",'dedupe':{'body':'0.id'},'event-id':{'header':'x-id'}", "one");
+    String both = delivered(0, batch("e1:open", "e2:bounce"));
+    delivered(1, batch("e3:open"));
+    String erase = "/api/v1/hooks?tenant=default&source=" + source + "&key=";
+
+    assertThat(b.delete(erase + "e1").problem(409, "conflict")).contains(both, "whole-batch=true");
+
+    assertThat(b.delete(erase + "e3").is(200).json().path("hooks").asInt()).isOne();
+    assertThat(b.delete(erase + "e1&whole-batch=true").is(200).json().path("hooks").asInt())
+        .isOne();
+  }
+
   private JsonNode replayed(String rule) {
     return awaitReplay(b, replay("'kind':'stored','filter':[" + rule + "]"), "done");
   }

@@ -105,10 +105,16 @@ final class ClusterErasureService implements ErasureService {
   }
 
   @Override
-  public EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException {
+  public Set<HookId> findByEventId(ProviderEventId event) throws StoreException {
     session.require();
     Set<HookId> ids = new HashSet<>(hooks.find(event));
     ids.addAll(copies.findEvent(event, Long.MAX_VALUE));
+    return ids;
+  }
+
+  @Override
+  public EraseOutcome eraseByEventId(ProviderEventId event) throws StoreException {
+    Set<HookId> ids = findByEventId(event);
     return erase(
         new ErasedEvent(event.source(), event.bytes(), event.scoped()),
         _ -> new Batch(ids, ids.size() < TombstoneTable.PAGE_SIZE));

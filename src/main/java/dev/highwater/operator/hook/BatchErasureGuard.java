@@ -8,6 +8,8 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
@@ -21,7 +23,9 @@ import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +113,35 @@ final class BatchErasureGuard {
     throw ApiException.conflict(
         "Nothing was erased: the key may belong to a batch with other events. Erase by event-id, or"
             + " repeat with whole-batch=true.");
+  }
+
+  /**
+   * Checks hooks that were found by their dedupe key. If the key is not the event id, a search for
+   * it misses them.
+   */
+  void checkKeyed(Collection<HookId> hooks, EventRule rule) throws StoreException {
+    for (HookId id : hooks) {
+      if (ReadBudget.briefly(() -> hasSeveralEvents(id, rule))) {
+        throw ApiException.conflict(
+            "This call erased nothing: hook "
+                + id
+                + " is a batch that also holds other events. To erase them too, repeat with"
+                + " whole-batch=true.");
+      }
+    }
+  }
+
+  private boolean hasSeveralEvents(HookId id, EventRule rule) throws StoreException {
+    HookWithDeliveries found = search.find(id);
+    if (found == null) {
+      return false;
+    }
+    Hook.Content hook = found.hook().content();
+    ReadBudget.requireToParse(hook);
+    var events = new AtomicInteger();
+    return rule.batchOf(hook.headers(), LazyDecodedBody.of(hook))
+            .find(_ -> events.incrementAndGet() > 1)
+        != Batch.End.ALL_VISITED;
   }
 
   /** Whether one of the source's newest hooks was split from a request. */

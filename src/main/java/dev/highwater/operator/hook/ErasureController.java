@@ -17,6 +17,7 @@ import dev.highwater.operator.security.Role;
 import dev.highwater.retention.EraseOutcome;
 import dev.highwater.retention.ErasureService;
 import dev.highwater.retention.ProviderEventId;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.stats.StatsService;
@@ -149,8 +150,13 @@ final class ErasureController {
       }
       byte[] id = DedupeKey.hashIfTooLong(key.getBytes(StandardCharsets.UTF_8));
       var event = new ProviderEventId(ref, id, known != null && known.dedupe().hasScopedEventIds());
+      List<HookId> missed = batches.check(event, key, wholeBatch);
+      EventRule rule = sources.eventRuleOf(ref);
+      if (!wholeBatch && rule.hasKeyLists()) {
+        batches.checkKeyed(ReadBudget.briefly(() -> erasure.findByEventId(event)), rule);
+      }
       int hooks = 0;
-      for (HookId batch : batches.check(event, key, wholeBatch)) {
+      for (HookId batch : missed) {
         hooks += done(erasure.eraseById(batch)).hooks();
       }
       // Bodies are read, to compare their hashes, before anything is erased.
