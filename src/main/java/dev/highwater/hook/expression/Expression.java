@@ -2,12 +2,9 @@ package dev.highwater.hook.expression;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.types.CelKind;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelEvaluationException;
-import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelVariableResolver;
 import dev.highwater.hook.HeaderCharsetConverter;
 import java.util.HashMap;
@@ -27,9 +24,8 @@ public final class Expression {
   private static final int MAX_HEADER_BYTES = 8192;
 
   private final String setting;
-  private final String text;
+  private final CompiledExpression compiled;
   private final SyntaxTree tree;
-  private final CelRuntime.Program program;
   private final List<String> eventFields;
   private final boolean readsEnvelope;
 
@@ -45,25 +41,11 @@ public final class Expression {
   /** A computed body. */
   public record Body(byte[] bytes, String contentType) {}
 
-  private Expression(String setting, String text, Kind kind) {
+  private Expression(String setting, CompiledExpression compiled) {
     this.setting = setting;
-    this.text = text;
-    CelAbstractSyntaxTree ast = CelEnvironment.compile(text, kind);
-    boolean isCondition = kind == Kind.CONDITION || kind == Kind.RESPONSE_CONDITION;
-    CelKind result = ast.getResultType().kind();
-    if (isCondition && result != CelKind.BOOL && result != CelKind.DYN) {
-      throw new IllegalArgumentException(
-          "must give true or false, not " + ast.getResultType().name());
-    }
-    if (kind == Kind.HEADER && (result == CelKind.MAP || result == CelKind.LIST)) {
-      throw new IllegalArgumentException("must give one value; use toJson() or join()");
-    }
-    this.tree = new SyntaxTree(ast);
-    if (isCondition) {
-      SyntaxRules.checkCondition(tree, tree.nodes().getFirst());
-    }
-    this.program = CelEnvironment.program(ast);
-    this.eventFields = Stream.of("id", "type").filter(this::readsEventField).toList();
+    this.compiled = compiled;
+    this.tree = compiled.tree();
+    this.eventFields = List.copyOf(Stream.of("id", "type").filter(this::readsEventField).toList());
     this.readsEnvelope = tree.nodes().stream().anyMatch(node -> node.isVariable("envelope"));
   }
 
@@ -82,11 +64,9 @@ public final class Expression {
    */
   public static Expression compile(String setting, String text, Kind kind) {
     try {
-      return new Expression(setting, text, kind);
+      return new Expression(setting, CompiledExpression.of(text, kind));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(setting + " " + e.getMessage(), e);
-    } catch (StackOverflowError e) {
-      throw new IllegalArgumentException(setting + " is nested too deeply", e);
     }
   }
 
@@ -123,12 +103,12 @@ public final class Expression {
 
   /** Returns a body that this expression computed, without what may be a credential of its own. */
   public byte[] withoutFixedText(byte[] body) {
-    return FixedTextMasker.maskResult(text, tree, body);
+    return FixedTextMasker.maskResult(compiled.text(), tree, body);
   }
 
   /** The expression's own text that may be a credential. */
   public List<String> credentials() {
-    return FixedTextMasker.credentialsIn(text, tree);
+    return FixedTextMasker.credentialsIn(compiled.text(), tree);
   }
 
   /** Whether the expression names {@code response.status}. */
@@ -227,7 +207,7 @@ public final class Expression {
     CelVariableResolver variables = name -> resolved.computeIfAbsent(name, lookup);
     try {
       meter.checkHookBudget();
-      return converter.apply(JsonValueWriter.unwrap(program.trace(variables, meter)));
+      return converter.apply(JsonValueWriter.unwrap(compiled.program().trace(variables, meter)));
     } catch (CelEvaluationException e) {
       throw new ExpressionException(
           setting + " failed" + FailureDescriber.describe(e, tree, meter));
@@ -242,12 +222,12 @@ public final class Expression {
   public boolean equals(@Nullable Object other) {
     return other instanceof Expression that
         && setting.equals(that.setting)
-        && text.equals(that.text);
+        && compiled.text().equals(that.compiled.text());
   }
 
   @Override
   public int hashCode() {
-    return text.hashCode();
+    return compiled.text().hashCode();
   }
 
   /** Omits the text, which may hold secrets. */

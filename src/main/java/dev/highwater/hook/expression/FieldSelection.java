@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of a JSON value that are needed. The rest of a large body is skipped, not held. */
 final class FieldSelection {
-  private final Map<String, FieldSelection> fields = new HashMap<>();
+  /** Most selections have no fields or few, and each expression holds several. */
+  private Map<String, FieldSelection> fields = Map.of();
+
   private boolean whole;
 
   static FieldSelection everything() {
@@ -20,6 +22,9 @@ final class FieldSelection {
   void add(List<String> path) {
     FieldSelection at = this;
     for (String name : path) {
+      if (at.fields.isEmpty()) {
+        at.fields = HashMap.newHashMap(1);
+      }
       at = at.fields.computeIfAbsent(name, _ -> new FieldSelection());
     }
     at.whole = true;

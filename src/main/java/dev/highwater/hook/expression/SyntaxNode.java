@@ -3,7 +3,6 @@ package dev.highwater.hook.expression;
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ final class SyntaxNode {
   final @Nullable SyntaxNode parent;
 
   /** In order of evaluation; a method's receiver is first. */
-  final List<SyntaxNode> children = new ArrayList<>();
+  List<SyntaxNode> children = List.of();
 
   /** The position in a pre-order walk, so that descendants follow without gaps. */
   final int index;

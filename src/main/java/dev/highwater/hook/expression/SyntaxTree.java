@@ -5,9 +5,7 @@ import dev.cel.common.CelSource;
 import dev.cel.common.CelSourceLocation;
 import dev.cel.common.ast.CelExpr;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class SyntaxTree {
   private final CelSource source;
   private final List<SyntaxNode> nodes = new ArrayList<>();
-  private final Map<Long, SyntaxNode> byId = new HashMap<>();
+
+  /** The parser numbers the steps from 1 with few gaps. */
+  private final @Nullable SyntaxNode[] byId;
+
   private final FieldSelection bodyFields = new FieldSelection();
   private final FieldSelection envelopeFields = new FieldSelection();
   private final FieldSelection responseFields = new FieldSelection();
@@ -24,7 +25,10 @@ final class SyntaxTree {
   SyntaxTree(CelAbstractSyntaxTree ast) {
     source = ast.getSource();
     add(ast.getExpr(), null);
+    long lastId = nodes.stream().mapToLong(node -> node.expr.id()).max().orElseThrow();
+    byId = new SyntaxNode[Math.toIntExact(lastId + 1)];
     for (SyntaxNode node : nodes) {
+      byId[(int) node.expr.id()] = node;
       if (node.isVariable("body")) {
         bodyFields.add(pathFrom(node));
       } else if (node.isVariable("envelope")) {
@@ -37,17 +41,16 @@ final class SyntaxTree {
     }
   }
 
-  private void add(CelExpr expr, @Nullable SyntaxNode parent) {
+  private SyntaxNode add(CelExpr expr, @Nullable SyntaxNode parent) {
     var node = new SyntaxNode(expr, parent, nodes.size());
     nodes.add(node);
-    byId.put(expr.id(), node);
-    if (parent != null) {
-      parent.children.add(node);
-    }
+    List<SyntaxNode> children = new ArrayList<>();
     for (CelExpr child : childrenOf(expr)) {
-      add(child, node);
+      children.add(add(child, node));
     }
+    node.children = List.copyOf(children);
     node.lastDescendant = nodes.size() - 1;
+    return node;
   }
 
   private static List<CelExpr> childrenOf(CelExpr expr) {
@@ -86,7 +89,7 @@ final class SyntaxTree {
   }
 
   SyntaxNode nodeOf(CelExpr expr) {
-    return Objects.requireNonNull(byId.get(expr.id()));
+    return Objects.requireNonNull(byId[(int) expr.id()]);
   }
 
   /** The parts of the body that the expression can reach. */
