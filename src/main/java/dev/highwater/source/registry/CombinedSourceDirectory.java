@@ -10,6 +10,7 @@ import dev.highwater.source.registry.document.SourceDocument;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,12 @@ public final class CombinedSourceDirectory implements SourceDirectory {
   private final ConcurrentMap<SourceRef, String> damage = new ConcurrentHashMap<>();
 
   private long bytes;
+
+  /** Of the entries of {@link #stored}. Accessed only within serialized changes. */
+  private final Map<SourceRef, SourceFootprint> footprints = new HashMap<>();
+
+  private List<SourceFootprint> configuredFootprints = List.of();
+  private final SourceFootprintTotal heap = new SourceFootprintTotal();
 
   /**
    * A stored source.
@@ -80,6 +87,7 @@ public final class CombinedSourceDirectory implements SourceDirectory {
 
   CombinedSourceDirectory(ConfiguredSources configured) {
     this.configured = configured;
+    countConfigured();
   }
 
   @Override
@@ -166,6 +174,9 @@ public final class CombinedSourceDirectory implements SourceDirectory {
               + String.join(", ", masked)
               + "; replace the source with the real values");
     }
+    SourceFootprint footprint = SourceFootprint.of(entry.source(), entry.document());
+    heap.replace(footprintOf(ref), footprint);
+    footprints.put(ref, footprint);
     identities.putIfAbsent(ref, new Object());
     Entry former = stored.put(ref, entry);
     bytes += entry.document().length;
@@ -177,6 +188,8 @@ public final class CombinedSourceDirectory implements SourceDirectory {
   }
 
   void remove(SourceRef ref) {
+    heap.replace(footprintOf(ref), SourceFootprint.NONE);
+    footprints.remove(ref);
     identities.remove(ref);
     damage.remove(ref);
     Entry former = stored.remove(ref);
@@ -188,6 +201,15 @@ public final class CombinedSourceDirectory implements SourceDirectory {
 
   void replaceConfigured(ConfiguredSources next) {
     configured.replaceWith(next);
+    countConfigured();
+  }
+
+  private void countConfigured() {
+    List<SourceFootprint> former = configuredFootprints;
+    configuredFootprints =
+        configured.all().stream().map(source -> SourceFootprint.of(source, new byte[0])).toList();
+    configuredFootprints.forEach(footprint -> heap.replace(SourceFootprint.NONE, footprint));
+    former.forEach(footprint -> heap.replace(footprint, SourceFootprint.NONE));
   }
 
   Map<SourceRef, Entry> storedEntries() {
@@ -205,6 +227,20 @@ public final class CombinedSourceDirectory implements SourceDirectory {
   /** Total size of the stored documents. */
   long bytes() {
     return bytes;
+  }
+
+  SourceFootprint footprintOf(SourceRef ref) {
+    return footprints.getOrDefault(ref, SourceFootprint.NONE);
+  }
+
+  /** The estimated heap of all sources, including the configured ones. */
+  long heapBytes() {
+    return heap.bytes();
+  }
+
+  /** What {@link #heapBytes} would be if this source were stored with this footprint. */
+  long heapBytesWith(SourceRef ref, SourceFootprint footprint) {
+    return heap.bytesAfter(footprintOf(ref), footprint);
   }
 
   boolean hasTenant(String tenant) {

@@ -92,6 +92,7 @@ class SourceRegistryConfiguration {
         catchUrls,
         removed,
         properties,
+        Runtime.getRuntime().maxMemory(),
         clock.source());
   }
 

@@ -55,6 +55,7 @@ public final class StoredSourceService {
   private final InMemoryCatchUrlIndex catchUrls;
   private final RemovedSinkCache removed;
   private final StoredSourcesProperties limits;
+  private final long maxHeap;
   private final InstantSource clock;
 
   StoredSourceService(
@@ -67,6 +68,7 @@ public final class StoredSourceService {
       InMemoryCatchUrlIndex catchUrls,
       RemovedSinkCache removed,
       StoredSourcesProperties limits,
+      long maxHeap,
       InstantSource clock) {
     this.directory = directory;
     this.publisher = publisher;
@@ -77,6 +79,7 @@ public final class StoredSourceService {
     this.catchUrls = catchUrls;
     this.removed = removed;
     this.limits = limits;
+    this.maxHeap = maxHeap;
     this.clock = clock;
   }
 
@@ -146,7 +149,7 @@ public final class StoredSourceService {
       return new ReadOnly();
     }
     Entry former = directory.entry(ref);
-    LimitReached full = exceededLimit(ref, former, document.length);
+    LimitReached full = exceededLimit(candidate.source(), former, document);
     if (full != null) {
       return full;
     }
@@ -191,7 +194,9 @@ public final class StoredSourceService {
   }
 
   /** The limit that the change would exceed, or null. The command detects conflicts. */
-  private @Nullable LimitReached exceededLimit(SourceRef ref, @Nullable Entry former, int length) {
+  private @Nullable LimitReached exceededLimit(
+      Source source, @Nullable Entry former, byte[] document) {
+    SourceRef ref = source.ref();
     if (former == null && directory.size() >= limits.maxSources()) {
       return new LimitReached(
           "reached the limit of "
@@ -209,13 +214,33 @@ public final class StoredSourceService {
               + "max-sources-per-tenant");
     }
     long before = former == null ? 0 : former.document().length;
-    if (directory.bytes() - before + length > limits.maxBytes().toBytes()) {
+    if (document.length > before
+        && directory.bytes() - before + document.length > limits.maxBytes().toBytes()) {
       return new LimitReached(
           "stored source documents would exceed their total size limit; see "
               + StoredSourcesProperties.PREFIX
               + "max-bytes");
     }
-    return null;
+    boolean isRepair = former != null && former.source() == null && document.length <= before;
+    return exceededHeap(ref, SourceFootprint.of(source, document), isRepair);
+  }
+
+  private @Nullable LimitReached exceededHeap(
+      SourceRef ref, SourceFootprint footprint, boolean isRepair) {
+    long allowed = StoredSourcesProperties.heapForSources(maxHeap);
+    long needed = directory.heapBytesWith(ref, footprint);
+    // A source can get no larger and still add to the total: by rewriting an expression that others
+    // share, or by becoming usable. That may pass the limit, but must not fill the heap either.
+    boolean isNoLarger =
+        isRepair || footprint.bytesAlone() <= directory.footprintOf(ref).bytesAlone();
+    if (needed <= directory.heapBytes() || needed <= allowed + (isNoLarger ? allowed / 4 : 0)) {
+      return null;
+    }
+    return new LimitReached(
+        ("sources with their sinks and expressions would take about %d MB of memory, and this"
+                + " node's heap of %d MB allows them %d MB; raise the heap (-Xmx), or delete"
+                + " sources, sinks or expressions")
+            .formatted(Math.ceilDiv(needed, 1 << 20), maxHeap >> 20, allowed >> 20));
   }
 
   /**

@@ -44,6 +44,11 @@ public record StoredSourcesProperties(
     return new StoredSourcesProperties(10_000, null, DataSize.ofMegabytes(64), 100_000);
   }
 
+  /** The heap that all sources may hold. The rest is for traffic and for the node itself. */
+  static long heapForSources(long heap) {
+    return Math.max(heap / 8, Math.min(heap / 2, heap - DataSize.ofMegabytes(48).toBytes()));
+  }
+
   int perTenant() {
     return maxSourcesPerTenant == null ? Math.max(1, maxSources / 2) : maxSourcesPerTenant;
   }

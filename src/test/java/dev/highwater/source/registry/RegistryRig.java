@@ -54,13 +54,16 @@ public final class RegistryRig implements AutoCloseable {
   final List<String> events = new CopyOnWriteArrayList<>();
 
   private final StoredSourcesProperties settings;
+  private final long heap;
   private final String[] configuration;
   private final RemovedSinkSweeper sweeper;
 
-  private RegistryRig(WritePathRig path, StoredSourcesProperties settings, String... configuration)
+  private RegistryRig(
+      WritePathRig path, StoredSourcesProperties settings, long heap, String... configuration)
       throws StoreException {
     this.path = path;
     this.settings = settings;
+    this.heap = heap;
     this.configuration = configuration;
     var environment = new MockEnvironment();
     for (int i = 0; i < configuration.length; i += 2) {
@@ -102,6 +105,7 @@ public final class RegistryRig implements AutoCloseable {
             table,
             removed,
             settings,
+            heap,
             clock);
     catchUrls = new CatchUrlService(directory, table, serializer, settings, clock);
     limits = new TenantRateLimitOverrides(documents, serializer);
@@ -118,17 +122,31 @@ public final class RegistryRig implements AutoCloseable {
   public static RegistryRig fresh(
       Path directory, StoredSourcesProperties settings, String... configuration)
       throws StoreException {
-    return new RegistryRig(WritePathRig.fresh(directory), settings, configuration);
+    return new RegistryRig(WritePathRig.fresh(directory), settings, 1L << 30, configuration);
+  }
+
+  static RegistryRig withHeap(Path directory, long heap, String... configuration)
+      throws StoreException {
+    return new RegistryRig(
+        WritePathRig.fresh(directory), StoredSourcesProperties.defaults(), heap, configuration);
   }
 
   /** Simulates a new process on the same disk, after this one has stopped. */
   public RegistryRig restart(String... otherConfiguration) throws StoreException {
+    return restart(settings, heap, otherConfiguration);
+  }
+
+  RegistryRig restart(StoredSourcesProperties settings, long heap, String... otherConfiguration)
+      throws StoreException {
     WritePathRig again = path.restart();
     RegistryRig next;
     try {
       next =
           new RegistryRig(
-              again, settings, otherConfiguration.length == 0 ? configuration : otherConfiguration);
+              again,
+              settings,
+              heap,
+              otherConfiguration.length == 0 ? configuration : otherConfiguration);
     } catch (RuntimeException e) {
       again.close();
       throw e;
