@@ -444,6 +444,10 @@ public final class Dispatcher implements DurableMarkListener {
     return stats;
   }
 
+  public DispatchProperties limits() {
+    return limits;
+  }
+
   /** Counts undelivered hooks across all current and former sinks. Reads the store. Thread-safe. */
   public BacklogCountsByCause undelivered() throws StoreException {
     return savedCounts.undelivered();

@@ -17,7 +17,7 @@ import java.util.Set;
  * @param total dead letters, quarantine entries or seqs to scan; seqs may belong to other sources
  * @param perSecond maximum deliveries per second
  * @param createdAt wall-clock time in Unix milliseconds
- * @param note why the job stopped, what a finished job could not replay, or empty
+ * @param note why the job stopped or waits, what a finished job could not replay, or empty
  */
 public record ReplayJob(
     HookId id,
@@ -35,6 +35,9 @@ public record ReplayJob(
     Cursor cursor,
     State state,
     String note) {
+  /** Begins the note of a job that waits for a sink. */
+  public static final String WAITING_FOR = "waiting for the sink ";
+
   /** What a job replays. */
   public enum Kind {
     DEAD_LETTERS((byte) 1),
@@ -213,7 +216,19 @@ public record ReplayJob(
             cursor.passed() + step.passed(),
             cursor.moved() + step.moved(),
             cursor.skipped() + step.skipped());
-    return with(perSecond, next, last ? State.DONE : state, note);
+    return with(perSecond, next, last ? State.DONE : state, last && hasWaitingNote() ? "" : note);
+  }
+
+  /** Whether the note is about a wait, which means nothing once the job has stopped running. */
+  public boolean hasWaitingNote() {
+    return note.startsWith(WAITING_FOR);
+  }
+
+  /** Returns a copy for some of its sinks at their own position, to scan with but not to store. */
+  public ReplayJob narrowed(List<String> some, Cursor position) {
+    return new ReplayJob(
+        id, key, kind, source, some, choice, from, to, lastSeq, total, perSecond, createdAt,
+        position, state, note);
   }
 
   /** Returns a copy in another state. */

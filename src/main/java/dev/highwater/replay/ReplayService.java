@@ -192,6 +192,11 @@ public abstract class ReplayService {
     change(id, pausing(reason));
   }
 
+  /** Sets the note of a job, if it is still running. */
+  public ReplayOperationResult annotate(HookId id, String note) throws StoreException {
+    return change(id, job -> job.state() == ReplayJob.State.RUNNING ? job.withNote(note) : null);
+  }
+
   /** Resumes a paused job. */
   public ReplayOperationResult resume(HookId id) throws StoreException {
     ReplayStatus found = find(id);

@@ -7,8 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
+import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.SinkStats;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.job.ReplayThrottle;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -17,6 +22,9 @@ public abstract class ReplayConformance extends OperatorConformance {
 
   /** With two sinks and a rate of one a second, a job runs for a minute. */
   private static final int HOOKS = 30;
+
+  /** More than a job may have outstanding at a sink. */
+  private static final int MANY = ReplayThrottle.MIN_OUTSTANDING + 16;
 
   protected ReplayConformance(ConformanceNode a, ConformanceNode b, TestConsumer consumer) {
     super(a, b, consumer);
@@ -68,6 +76,99 @@ public abstract class ReplayConformance extends OperatorConformance {
     assertThat(changeReplay(b, job, "{'state':'cancelled'}").path("state").asString())
         .isEqualTo("cancelled");
     a.call("PATCH", job, "{\"state\":\"running\"}").problem(409, "conflict");
+  }
+
+  @Test
+  protected void aPausedSinkHoldsUpOnlyItsOwnPartOfAStoredReplay() {
+    define(UNSIGNED, "one", "two");
+    List<String> sent = sendAndAwait(MANY, "delivered");
+    setPaused("one", true);
+
+    String job = replay("'kind':'stored','rate':64");
+
+    JsonNode waiting = awaitDelivered(job, MANY, "waiting for the sink one: it is paused");
+    assertThat(waiting.path("state").asString()).isEqualTo("running");
+    assertThat(waiting.path("due").asInt()).isEqualTo(MANY + ReplayThrottle.MIN_OUTSTANDING);
+
+    // This makes the job forget how far each sink has come.
+    changeReplay(b, job, "{'state':'paused'}");
+    setPaused("one", false);
+    await().until(() -> b.get(job).json().path("delivered").equals(waiting.path("due")));
+    changeReplay(b, job, "{'state':'running','rate':1000}");
+
+    JsonNode done = awaitReplay(b, job, "done");
+    assertThat(done.path("delivered").asInt()).isEqualTo(2 * MANY);
+    assertThat(done.path("skipped").asInt()).isZero();
+    assertThat(done.has("note")).isFalse();
+    assertThat(sent).allSatisfy(id -> assertThat(consumer.deliveriesOf(id)).hasSize(4));
+  }
+
+  @Test
+  protected void aPausedSinkHoldsUpOnlyItsOwnDeadLetters() {
+    deadLetters(MANY, "one", "two");
+    setPaused("one", true);
+
+    String job = replay("'rate':64");
+
+    awaitDelivered(job, MANY, "waiting for the sink one: it is paused");
+    setPaused("one", false);
+    assertThat(awaitReplay(b, job, "done").path("delivered").asInt()).isEqualTo(2 * MANY);
+    assertThat(ids(b, letters)).isEmpty();
+  }
+
+  @Test
+  protected void aJobPausesForASinkThatRefusesEverythingOnceItsNeighbourIsServed() {
+    deadLetters(MANY, "one", "two");
+    String sink = "{'name':'%s','type':'http','url':'%s','breaker':{'failures':0}}";
+    consumer.respondWith(source + "-gone", 410);
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        sink.formatted("one", consumer.url(source + "-gone"))
+            + ","
+            + sink.formatted("two", consumer.url(source)));
+
+    // At this rate the first sink's dead letters take five seconds, so it is stopped before the
+    // end.
+    JsonNode paused = awaitReplay(b, replay("'rate':16"), "paused");
+
+    assertThat(paused.path("delivered").asInt()).isEqualTo(MANY);
+    assertThat(paused.path("note").asString()).contains("dead again", "sink one");
+  }
+
+  @Test
+  protected void aPausedSinkDoesNotHoldUpAReleaseFromQuarantine() {
+    define(guardedBy("a-secret"), "one", "two");
+    IntStream.range(0, MANY).forEach(n -> send(n, "" + n));
+    setPaused("one", true);
+
+    String job = replay("'kind':'quarantine-unverified','rate':64");
+
+    await().until(() -> b.get(job).json().path("delivered").asInt() == MANY);
+    setPaused("one", false);
+    assertThat(awaitReplay(b, job, "done").path("delivered").asInt()).isEqualTo(2 * MANY);
+  }
+
+  private JsonNode awaitDelivered(String job, int deliveries, String note) {
+    return await()
+        .until(
+            () -> b.get(job).json(),
+            found ->
+                found.path("delivered").asInt() == deliveries
+                    && found.path("note").asString("").equals(note));
+  }
+
+  private void setPaused(String sink, boolean paused) {
+    a.post("/api/v1/sinks/default/" + source + "/" + sink + (paused ? "/pause" : "/resume"), null)
+        .is(200);
+    for (ConformanceNode node : nodes) {
+      DispatchStats stats = node.beans().getBean(Dispatcher.class).stats();
+      await()
+          .until(
+              () ->
+                  stats.sinksOf(SourceRef.of(source)).stream().anyMatch(SinkStats::isPaused)
+                      == paused);
+    }
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -194,6 +195,78 @@ class ReplayServiceTest {
       rig.runner.advance();
     }
     assertThat(view(job).outstanding()).isEqualTo(ReplayThrottle.MIN_OUTSTANDING);
+  }
+
+  @Test
+  void aSinkThatIsAheadGetsNothingTwiceAfterACrash() throws Exception {
+    rig.acceptForBoth(bodies(200));
+    rig.settle();
+    rig.attempts.clear();
+    rig.pauses.pause(SOURCE, "other");
+    HookId job = created(stored());
+    advanceUntil(() -> view(job).tally().delivered() == 200);
+    assertThat(rig.stats("other").pending()).isEqualTo(ReplayThrottle.MIN_OUTSTANDING);
+
+    // This write also syncs the outcomes.
+    rig.replays.setRate(job, 50);
+    rig = rig.crashAndRestart(0);
+    rig.pauses.resume(SOURCE, "other");
+    rig.runToTheEnd();
+
+    assertThat(rig.attempts).hasSize(400).doesNotHaveDuplicates();
+    assertThat(view(job).job().cursor().moved()).isEqualTo(400);
+    assertThat(view(job).job().cursor().skipped()).isZero();
+    assertThat(view(job).job().note()).isEmpty();
+  }
+
+  @Test
+  void aFailingSinkIsNamedAndDoesNotHoldUpItsNeighbour() throws Exception {
+    rig.acceptForBoth(bodies(200));
+    rig.settle();
+    rig.failsTransiently("main");
+
+    HookId job = created(stored());
+
+    advanceUntil(
+        () ->
+            view(job).tally().delivered() == 200
+                && view(job)
+                    .job()
+                    .note()
+                    .equals("waiting for the sink main: its deliveries are failing"));
+    assertThat(rig.stats("main").pending()).isEqualTo(ReplayThrottle.MIN_OUTSTANDING);
+  }
+
+  @Test
+  void anOpenBreakerPausesAJobOnlyOnceTheOtherSinksAreServed() throws Exception {
+    rig.acceptForBoth(bodies(200));
+    rig.settle();
+    rig.outcomes.put("other", new DeliveryOutcome.Transient("refused", null));
+
+    HookId job = created(stored());
+
+    advanceUntil(
+        () -> view(job).job().state() == State.PAUSED && view(job).tally().delivered() == 200);
+    assertThat(view(job).job().note()).contains("other", "breaker is open");
+    assertThat(rig.stats("other").pending()).isLessThanOrEqualTo(ReplayThrottle.MIN_OUTSTANDING);
+  }
+
+  private void advanceUntil(Callable<Boolean> condition) {
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(10))
+        .until(
+            () -> {
+              rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+              rig.runner.advance();
+              rig.path.advance(Duration.ofMillis(5));
+              rig.dispatcher.durable(List.of(), 0);
+              return condition.call();
+            });
+  }
+
+  private static ReplayRequest stored() {
+    return new ReplayRequest("", ReplayJob.Kind.STORED, SOURCE, List.of(), 0, Long.MAX_VALUE, 64);
   }
 
   @Test

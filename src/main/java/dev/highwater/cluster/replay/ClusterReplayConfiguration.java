@@ -92,7 +92,8 @@ class ClusterReplayConfiguration {
             database,
             session,
             replays,
-            new ClusterReplayStorage(database, replays, hooks, erasures, quarantine, remote),
+            new ClusterReplayStorage(
+                database, replays, hooks, erasures, quarantine, remote, dispatcher.limits()),
             new QuarantineReplayScanner(quarantine, queue),
             archive,
             dispatcher.stats())

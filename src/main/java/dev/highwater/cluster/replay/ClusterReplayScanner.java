@@ -14,6 +14,7 @@ import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.replay.job.ReplayCandidates;
+import dev.highwater.replay.job.ReplayThrottle;
 import dev.highwater.replay.job.ScannedEnvelope;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -43,8 +44,10 @@ final class ClusterReplayScanner {
 
   private record Letter(HookId hook, long diedAt, long seq) {}
 
-  /** A hook with the names of the sinks it was ever routed to. */
-  private record RoutedHook(HookId id, long seq, List<String> sinks) {}
+  /**
+   * A hook with the names of the sinks it was ever routed to, and of those the job has sent it to.
+   */
+  private record RoutedHook(HookId id, long seq, List<String> sinks, List<String> requeued) {}
 
   ClusterReplayScanner(HookTable hooks) {
     this.hooks = hooks;
@@ -123,6 +126,10 @@ final class ClusterReplayScanner {
         continue;
       }
       for (SinkDefinition sink : sinks) {
+        // The job has been here before, while the sink was ahead of the stored cursor.
+        if (!ReplayThrottle.retriesWaiting(job) && hook.requeued().contains(sink.name())) {
+          continue;
+        }
         boolean routed = hook.sinks().contains(sink.name());
         if (routed || (wantsUnrouted && input != null && sink.filter().matches(input))) {
           found.add(new Candidate(hook.id(), SinkPath.of(job.source(), sink.name()), !routed));
@@ -154,7 +161,8 @@ final class ClusterReplayScanner {
     return tx.query(
         """
         SELECT id, seq, sinks || ARRAY(
-          SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND state <> {DISCARDED}) AS sinks
+          SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND state <> {DISCARDED}) AS sinks,
+          ARRAY(SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND (replay = ?) IS TRUE) AS requeued
         FROM hw_hook h
         WHERE tenant = ? AND source = ? AND seq >= ? AND seq < ? AND received_at BETWEEN ? AND ?
         ORDER BY seq LIMIT ?""",
@@ -162,7 +170,9 @@ final class ClusterReplayScanner {
             new RoutedHook(
                 Transaction.hookId(row, "id"),
                 row.getLong("seq"),
-                List.of((String[]) row.getArray("sinks").getArray())),
+                List.of((String[]) row.getArray("sinks").getArray()),
+                List.of((String[]) row.getArray("requeued").getArray())),
+        job.id(),
         job.source().tenant(),
         job.source().name(),
         Math.max(job.cursor().seq(), end - WINDOW),

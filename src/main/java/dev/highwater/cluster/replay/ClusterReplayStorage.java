@@ -8,8 +8,8 @@ import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookRow;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
-import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.DeliveryRequest;
+import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.OutcomeObserver;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkBacklog;
@@ -28,6 +28,7 @@ import dev.highwater.replay.job.ReplayCandidates;
 import dev.highwater.replay.job.ReplayCandidates.Partition;
 import dev.highwater.replay.job.ReplayStorage;
 import dev.highwater.replay.job.ReplayThrottle;
+import dev.highwater.replay.job.SinkPositions;
 import dev.highwater.replay.job.StoredHookReplayScanner;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -41,6 +42,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,7 @@ final class ClusterReplayStorage implements ReplayStorage {
   private final ClusterQuarantineService quarantine;
   private final ClusterReplayScanner scanner;
   private final RemoteSinkBacklogs remote;
+  private final DispatchProperties limits;
 
   ClusterReplayStorage(
       Database database,
@@ -63,7 +66,8 @@ final class ClusterReplayStorage implements ReplayStorage {
       HookTable hooks,
       ErasureFilter erasures,
       ClusterQuarantineService quarantine,
-      RemoteSinkBacklogs remote) {
+      RemoteSinkBacklogs remote,
+      DispatchProperties limits) {
     this.database = database;
     this.owners = new DeliveryRequestSender(database, OutcomeObserver.NONE);
     this.replays = replays;
@@ -73,42 +77,64 @@ final class ClusterReplayStorage implements ReplayStorage {
     this.quarantine = quarantine;
     this.scanner = new ClusterReplayScanner(hooks);
     this.remote = remote;
+    this.limits = limits;
   }
 
   @Override
-  public BreakerStatus breaker(SinkStats sink) {
-    return SinkBacklog.of(sink).plus(remote.of(sink)).breaker();
+  public SinkBacklog state(SinkStats sink) {
+    return SinkBacklog.of(sink).plus(remote.of(sink));
   }
 
   @Override
-  public long capacity(ReplayStatus view, List<SinkDefinition> sinks) throws StoreException {
-    return database.transaction(tx -> capacity(tx, view.job(), sinks));
+  public DispatchProperties limits() {
+    return limits;
   }
 
   /** Counts pending deliveries at all nodes, only as far as the limits need. */
-  private static long capacity(Transaction tx, ReplayJob job, List<SinkDefinition> sinks)
-      throws SQLException {
+  @Override
+  public List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)
+      throws StoreException {
+    ReplayJob job = view.job();
     String[] paths =
         sinks.stream().map(sink -> SinkPath.of(job.source(), sink.name())).toArray(String[]::new);
-    return tx.query(
-            """
-            SELECT (SELECT count(*) FROM hw_delivery WHERE replay = ? AND state + 0 = {PENDING} AND sink <> ?),
-              count(*), coalesce(min(due), ?), hw_now()
-            FROM (
-              SELECT due FROM hw_delivery
-              WHERE owner = ANY ({NO_OWNER} || ARRAY(SELECT number FROM hw_member)) AND state = {PENDING}
-                AND sink = ANY (?::text[]) AND replay IS DISTINCT FROM ? LIMIT ?) d""",
-            row ->
-                ReplayThrottle.capacity(
-                    job,
-                    new ReplayThrottle.Backlog(row.getLong(1), row.getLong(2), row.getLong(3)),
-                    row.getLong(4)),
-            job.id(),
-            SinkPath.ARCHIVE,
-            Long.MAX_VALUE,
-            paths,
-            job.id(),
-            ReplayThrottle.MAX_LIVE_BACKLOG + 1)
+    return database.transaction(
+        tx ->
+            tx.query(
+                """
+            WITH own AS MATERIALIZED (
+              SELECT sink, count(*) FROM hw_delivery WHERE replay = ? AND state + 0 = {PENDING} GROUP BY sink)
+            SELECT coalesce(own.count, 0), others.count, coalesce(others.due, ?), hw_now()
+            FROM unnest(?::text[]) WITH ORDINALITY s (path, ordinal) LEFT JOIN own ON own.sink = s.path,
+              LATERAL (
+                SELECT count(*), min(due) AS due FROM (
+                  SELECT due FROM hw_delivery
+                  WHERE owner = ANY ({NO_OWNER} || ARRAY(SELECT number FROM hw_member)) AND state = {PENDING}
+                    AND sink = s.path AND replay IS DISTINCT FROM ? LIMIT ?) d) others
+            ORDER BY ordinal""",
+                row ->
+                    new ReplayThrottle.Backlog(
+                        row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)),
+                job.id(),
+                Long.MAX_VALUE,
+                paths,
+                job.id(),
+                ReplayThrottle.MAX_LIVE_BACKLOG + 1));
+  }
+
+  @Override
+  public long ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
+    return database
+        .transaction(
+            tx ->
+                tx.query(
+                    """
+                SELECT count(*) FILTER (WHERE replay = ?) FROM (
+                  SELECT replay FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = ?
+                  ORDER BY due DESC, seq DESC LIMIT ?) d""",
+                    row -> row.getLong(1),
+                    job.id(),
+                    SinkPath.of(job.source(), sink),
+                    newest))
         .getFirst();
   }
 
@@ -121,13 +147,16 @@ final class ClusterReplayStorage implements ReplayStorage {
   }
 
   @Override
-  public int requeueNext(ReplayJob job, Source source, List<SinkDefinition> sinks, int limit)
+  public int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException {
+    ReplayJob scanned = pass.scanned();
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
             ? ReadBudget.PROCESS.inBackground(
-                () -> database.transaction(tx -> scanner.stored(tx, job, source, sinks, limit)))
-            : database.transaction(tx -> scanner.deadLetters(tx, job, limit));
+                () ->
+                    database.transaction(
+                        tx -> scanner.stored(tx, scanned, source, pass.sinks(), limit)))
+            : database.transaction(tx -> scanner.deadLetters(tx, scanned, limit));
     Partition<Candidate> parts =
         ReplayThrottle.retriesWaiting(job)
             ? database.transaction(
@@ -140,9 +169,18 @@ final class ClusterReplayStorage implements ReplayStorage {
       return 0;
     }
     int retried = parts.retried() + Collections.frequency(outcomes, RequestOutcome.DONE);
+    ReplayCandidates<Candidate> whole = pass.ofWholeJob(found);
+    var moved = new AtomicLong();
     Database.Work<ReplayJob.Cursor> step =
-        tx -> found.step(retried + requeuer.requeue(tx, parts.others(), job.eligible(), job.id()));
-    return replays.commitStep(job, found.last(), step) ? found.candidates().size() : 0;
+        tx -> {
+          moved.set(retried + requeuer.requeue(tx, parts.others(), job.eligible(), job.id()));
+          return whole.step(moved.get());
+        };
+    if (!replays.commitStep(job, whole.last(), step)) {
+      return 0;
+    }
+    pass.committed(found, moved.get());
+    return found.candidates().size();
   }
 
   @Override
@@ -180,7 +218,7 @@ final class ClusterReplayStorage implements ReplayStorage {
           int moved = items.isEmpty() ? 0 : restore(tx, job, withEnvelopes(items));
           return found.reached().step(deliveriesOf(items), moved);
         };
-    return replays.commitStep(job, found.last(), found.note(), step)
+    return replays.commitStep(job, found.last(), found.last() ? found.note() : job.note(), step)
         ? deliveriesOf(found.items())
         : 0;
   }

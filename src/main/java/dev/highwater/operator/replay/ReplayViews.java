@@ -95,7 +95,7 @@ final class ReplayViews {
           job.perSecond(),
           Instant.ofEpochMilli(job.createdAt()),
           job.state(),
-          job.note().isEmpty() ? null : job.note(),
+          noteOf(job),
           events.readsBatches() && mayTestEvents(job) ? WHOLE_BATCH : null,
           view.progress(),
           view.remaining(),
@@ -103,6 +103,12 @@ final class ReplayViews {
           job.cursor().skipped(),
           view.tally().delivered(),
           view.tally().dead());
+    }
+
+    /** An older node that takes a waiting job over finishes it without clearing the note. */
+    private static @Nullable String noteOf(ReplayJob job) {
+      boolean isStale = job.hasWaitingNote() && job.state() != ReplayJob.State.RUNNING;
+      return isStale || job.note().isEmpty() ? null : job.note();
     }
 
     /** A header is the same for all events of a hook. */

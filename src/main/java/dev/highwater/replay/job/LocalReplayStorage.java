@@ -1,8 +1,9 @@
 package dev.highwater.replay.job;
 
-import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.DeliveryRequest;
+import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -41,19 +42,30 @@ public record LocalReplayStorage(
     implements ReplayStorage {
 
   @Override
-  public BreakerStatus breaker(SinkStats sink) {
-    return sink.breaker();
+  public SinkBacklog state(SinkStats sink) {
+    return SinkBacklog.of(sink);
   }
 
   @Override
-  public int requeueNext(ReplayJob job, Source source, List<SinkDefinition> sinks, int limit)
+  public DispatchProperties limits() {
+    return dispatcher.limits();
+  }
+
+  @Override
+  public long ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
+    return search.countOwnDeadLetters(job.id(), sinkIds.idOf(job.source(), sink), newest);
+  }
+
+  @Override
+  public int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException {
-    List<StoredHookReplayScanner.Target> targets = targets(job, sinks);
+    ReplayJob scanned = pass.scanned();
+    List<StoredHookReplayScanner.Target> targets = targets(job, pass.sinks());
     var detector = new StaleReadDetector(queue);
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
-            ? ReadBudget.PROCESS.inBackground(() -> search.stored(job, source, targets, limit))
-            : search.deadLetters(job, targets, limit);
+            ? ReadBudget.PROCESS.inBackground(() -> search.stored(scanned, source, targets, limit))
+            : search.deadLetters(scanned, targets, limit);
     var parts = search.partition(job, found.candidates());
     List<RequestOutcome> outcomes =
         DispatchRequests.apply(
@@ -69,10 +81,13 @@ public record LocalReplayStorage(
       return outcomes.size();
     }
     int retried = parts.retried() + Collections.frequency(outcomes, RequestOutcome.DONE);
-    var step = new StoredHookReplayStep(job, found, parts.others(), retried, detector, obligations);
+    var step =
+        new StoredHookReplayStep(
+            job, pass.ofWholeJob(found), parts.others(), retried, detector, obligations);
     for (Optional<ReplayStep.Progress> progress : replays.submitSteps(job, List.of(step))) {
       if (progress.isPresent()) {
         progress.get().removedDeadLetters().forEach(this::deadLettersRemoved);
+        pass.committed(found, progress.get().job().cursor().moved() - job.cursor().moved());
         return found.candidates().size();
       }
     }
@@ -93,23 +108,31 @@ public record LocalReplayStorage(
         .toList();
   }
 
+  /**
+   * Outcomes are counted per job, so a sink's own deliveries are an estimate: those outstanding,
+   * less the share that each stalled neighbour can hold.
+   */
   @Override
-  public long capacity(ReplayStatus view, List<SinkDefinition> sinks) {
+  public List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks) {
     ReplayJob job = view.job();
-    long waiting = 0;
-    long oldestDue = Long.MAX_VALUE;
-    for (SinkStats sink : dispatcher.stats().sinksOf(job.source())) {
-      if (job.targets(sink.sink())) {
-        waiting += sink.pending();
-        oldestDue = Math.min(oldestDue, sink.oldestDue().orElse(Long.MAX_VALUE));
-      }
+    List<ReplayThrottle.Target> targets =
+        ReplayThrottle.Target.of(job, sinks, dispatcher.stats(), this);
+    long share =
+        SinkPositions.canDiffer(job) ? ReplayThrottle.maxOutstanding(job) : ReplayThrottle.MAX_HELD;
+    long held =
+        targets.stream()
+            .filter(ReplayThrottle.Target::isStalled)
+            .mapToLong(sink -> Math.min(sink.state().pending(), share))
+            .sum();
+    List<ReplayThrottle.Backlog> backlogs = new ArrayList<>();
+    for (ReplayThrottle.Target sink : targets) {
+      long pending = sink.state().pending();
+      // Deliveries can end without being counted, for example through erasure.
+      long own = Math.clamp(view.outstanding() - (sink.isStalled() ? 0 : held), 0, pending);
+      long oldestDue = sink.state().oldestDue().orElse(Long.MAX_VALUE);
+      backlogs.add(new ReplayThrottle.Backlog(own, pending - own, oldestDue, queue.stamp()));
     }
-    // Deliveries can end without being counted, for example through erasure.
-    long outstanding = Math.min(view.outstanding(), waiting);
-    return ReplayThrottle.capacity(
-        job,
-        new ReplayThrottle.Backlog(outstanding, waiting - outstanding, oldestDue),
-        queue.stamp());
+    return backlogs;
   }
 
   @Override
@@ -150,7 +173,8 @@ public record LocalReplayStorage(
     List<ArchiveReplayStep> steps = new ArrayList<>();
     ArchiveReplayStep before = null;
     for (ArchiveReplayScanner.Item item : found.items()) {
-      before = new ArchiveReplayStep(job, before, item, item.cursor(), false, "", obligations);
+      before =
+          new ArchiveReplayStep(job, before, item, item.cursor(), false, job.note(), obligations);
       steps.add(before);
     }
     boolean isFurther =
@@ -160,7 +184,13 @@ public record LocalReplayStorage(
     if (isFurther) {
       steps.add(
           new ArchiveReplayStep(
-              job, before, null, found.reached(), found.last(), found.note(), obligations));
+              job,
+              before,
+              null,
+              found.reached(),
+              found.last(),
+              found.last() ? found.note() : job.note(),
+              obligations));
     }
     return steps;
   }

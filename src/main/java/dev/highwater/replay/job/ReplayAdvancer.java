@@ -3,6 +3,7 @@ package dev.highwater.replay.job;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.replay.ReplayOperationResult;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.retention.archive.ArchiveReader;
@@ -19,9 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Advances replays in bounded steps, by the same rules in both WAL modes. It limits each job's rate
- * and outstanding deliveries. A job yields while its sinks are behind on live traffic. It pauses if
- * its deliveries keep being dead-lettered or, unless it retries waiting deliveries, a sink's
- * breaker opens.
+ * and its outstanding deliveries at each sink. A job leaves a sink behind that is paused, failing
+ * or busy with live traffic, and names it in its note. It pauses once all that is left is for sinks
+ * that keep dead-lettering its deliveries or, unless it retries waiting ones, have an open breaker.
  *
  * <p>Owned by the thread {@code highwater-replay}.
  */
@@ -88,26 +89,52 @@ public final class ReplayAdvancer {
     ReplayJob job = view.job();
     ReplayThrottle throttle =
         throttles.computeIfAbsent(job.id(), id -> new ReplayThrottle(view, now));
-    String reason = throttle.pauseReason(view, stats, storage::breaker);
     List<SinkDefinition> sinks = replays.sinksOf(job);
     Source source = replays.sourceOf(job);
-    if (reason != null || sinks == null || source == null) {
-      return pause(job, reason == null ? ReplayThrottle.SINK_GONE : reason);
+    if (sinks == null || source == null) {
+      return pause(job, ReplayThrottle.SINK_GONE);
+    }
+    List<ReplayThrottle.Target> targets = ReplayThrottle.Target.of(job, sinks, stats, storage);
+    throttle.positions().follow(job, sinks.size());
+    String reason = throttle.pauseReason(view, targets, storage);
+    if (reason != null) {
+      return pause(job, reason);
     }
     int allowed = throttle.available(job, now);
-    long capacity = allowed < 1 ? 0 : storage.capacity(view, sinks);
-    if (capacity < 1) {
+    if (allowed < 1) {
       return Turn.HELD;
     }
-    int limit = (int) Math.min(allowed, capacity);
+    List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
+    long[] room = throttle.room(job, targets, backlogs, storage.limits());
+    String note = throttle.note(targets, backlogs, room, now);
+    if (!note.equals(job.note())) {
+      if (!(replays.annotate(job.id(), note) instanceof ReplayOperationResult.Done)) {
+        return Turn.HELD;
+      }
+      job = job.withNote(note);
+    }
+    SinkPositions.Pass pass = throttle.positions().next(job, sinks, sink -> room[sink] > 0);
+    if (pass == null) {
+      return Turn.HELD;
+    }
+    int limit =
+        (int) pass.served().stream().mapToLong(sink -> room[sink]).reduce(allowed, Math::min);
+    int unfinished = throttle.positions().unfinished().size();
     try {
       int processed =
           switch (job.kind()) {
-            case DEAD_LETTERS, STORED -> storage.requeueNext(job, source, sinks, limit);
+            case DEAD_LETTERS, STORED -> storage.requeueNext(job, source, pass, limit);
             case PEN, PEN_UNVERIFIED -> quarantine.advance(job, limit, now);
             case ARCHIVED -> archive.advance(job, source, storage.targets(job, sinks), limit, now);
           };
       throttle.consume(processed);
+      if (processed == 0 && throttle.positions().unfinished().size() < unfinished) {
+        // A sink that had nothing left must not cost the next one a turn.
+        ReplayStatus next = replays.find(job.id());
+        if (next != null && next.job().state() == ReplayJob.State.RUNNING) {
+          return advance(next, now);
+        }
+      }
       return processed + sinks.size() > ReplayThrottle.MAX_PER_STEP ? Turn.FULL : Turn.STEPPED;
     } catch (IOException e) {
       return pause(job, String.valueOf(e.getMessage()));

@@ -1,6 +1,7 @@
 package dev.highwater.replay.job;
 
-import dev.highwater.dispatch.BreakerStatus;
+import dev.highwater.dispatch.DispatchProperties;
+import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -21,17 +22,23 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ReplayStorage {
 
-  /** The state of the sink's breaker, over all nodes. */
-  BreakerStatus breaker(SinkStats sink);
+  /** The state of the sink, over all nodes. */
+  SinkBacklog state(SinkStats sink);
 
-  /** How many more deliveries the job may have outstanding, by {@link ReplayThrottle#capacity}. */
-  long capacity(ReplayStatus view, List<SinkDefinition> sinks) throws StoreException;
+  DispatchProperties limits();
+
+  /** The pending deliveries of each of the sinks, in their order. */
+  List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)
+      throws StoreException;
+
+  /** Counts the job's own among that many of the sink's newest dead letters. */
+  long ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException;
 
   /** Numbers the job's sinks as {@link #requeueArchived} expects. */
   List<StoredHookReplayScanner.Target> targets(ReplayJob job, List<SinkDefinition> sinks);
 
   /** Scans and requeues the next dead letters or stored hooks. */
-  int requeueNext(ReplayJob job, Source source, List<SinkDefinition> sinks, int limit)
+  int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException;
 
   /** A stored envelope, or null if it is gone or corrupt. */

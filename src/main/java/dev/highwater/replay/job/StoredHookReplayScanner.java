@@ -139,13 +139,44 @@ public final class StoredHookReplayScanner {
         var input = new ExpressionInput(source, hook.content()).with(envelope);
         if (filter.matchesWithoutFailure(input)) {
           for (Target target : targets) {
-            addIfEligible(handle, found, hook, input, target, job.choice());
+            if (!isRequeued(handle, job, seq, target)) {
+              addIfEligible(handle, found, hook, input, target, job.choice());
+            }
           }
         }
       }
     }
     long end = job.lastSeq() + 1;
     return new ReplayCandidates<>(found, 0, 0, end, end - first, true);
+  }
+
+  /** Whether the job has been here before, while the sink was ahead of the stored cursor. */
+  private static boolean isRequeued(StoreHandle handle, ReplayJob job, long seq, Target target)
+      throws StoreException {
+    return !ReplayThrottle.retriesWaiting(job) && isOwn(handle, job.id(), seq, target.sinkId());
+  }
+
+  private static boolean isOwn(StoreHandle handle, HookId job, long seq, int sinkId)
+      throws StoreException {
+    Delivery delivery = RedeliveryBatch.read(handle, new Candidate(seq, sinkId, 0, null));
+    return delivery != null && job.equals(delivery.replay());
+  }
+
+  /** Counts the job's own among that many of the sink's newest dead letters. */
+  long countOwnDeadLetters(HookId job, int sinkId, int newest) throws StoreException {
+    long own = 0;
+    try (StoreHandle handle = store.acquire();
+        Cursor cursor =
+            handle.scan(
+                RowKind.DEAD,
+                HookKeyCodec.dead(sinkId, 0, 0),
+                HookKeyCodec.dead(sinkId, Long.MAX_VALUE, 0),
+                Direction.BACKWARD)) {
+      for (int read = 0; read < newest && cursor.next(); read++) {
+        own += isOwn(handle, job, HookKeyCodec.positionOf(cursor.key()).seq(), sinkId) ? 1 : 0;
+      }
+    }
+    return own;
   }
 
   /** Null if the hook is gone or corrupt. */

@@ -1,0 +1,72 @@
+package dev.highwater.replay.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.dispatch.DispatchProperties;
+import dev.highwater.dispatch.SinkBacklog;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayOutcomeCounts;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.replay.ReplayStatus;
+import dev.highwater.replay.job.ReplayThrottle.Backlog;
+import dev.highwater.replay.job.ReplayThrottle.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+/** The bounds on what a job queues at a paused sink that it cannot leave behind. */
+@Tag("fast")
+class ReplayThrottleTest {
+  @ParameterizedTest
+  @CsvSource({
+    "10000000, 9990, 0, false, 10",
+    "1000, 490, 0, false, 10",
+    "10000000, 100, 1073741824, false, 0",
+    "10000000, 100, 0, true, 0"
+  })
+  void anArchiveReplayQueuesALimitedBacklogAndOnlyForTheSakeOfAWorkingSink(
+      long maxBacklog, long pending, long bytes, boolean isNeighbourPaused, long expected) {
+    var job =
+        new ReplayJob(
+            HookId.of(1, 1, 1),
+            "",
+            ReplayJob.Kind.ARCHIVED,
+            SourceRef.of("shop"),
+            List.of("paused", "neighbour"),
+            ReplayJob.HookSelection.DEFAULT,
+            0,
+            1,
+            1,
+            1,
+            100,
+            1,
+            ReplayJob.Cursor.from(0),
+            ReplayJob.State.RUNNING,
+            "");
+    DispatchProperties limits =
+        new Binder(new MapConfigurationPropertySource(Map.of("dispatch.max-backlog", maxBacklog)))
+            .bindOrCreate("dispatch", DispatchProperties.class);
+
+    long[] room =
+        new ReplayThrottle(new ReplayStatus(job, ReplayOutcomeCounts.NONE), 0)
+            .room(
+                job,
+                List.of(
+                    new Target(
+                        "paused",
+                        true,
+                        0,
+                        SinkBacklog.waiting(pending, bytes, OptionalLong.empty())),
+                    new Target("neighbour", isNeighbourPaused, 0, SinkBacklog.EMPTY)),
+                List.of(new Backlog(pending, 0, 0, 0), new Backlog(0, 0, 0, 0)),
+                limits);
+
+    assertThat(room).containsExactly(expected, 100);
+  }
+}
