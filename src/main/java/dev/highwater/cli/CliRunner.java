@@ -9,17 +9,29 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.hc.core5.http.Header;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Parses and runs the commands, and prints the help and version. */
 public final class CliRunner {
   private static final String JSON = "--json";
+
+  /** The labels of parameters whose values can begin with a dash. */
+  private static final Set<String> FREE_TEXT = Set.of("ID", "TEXT", "MEMBER");
 
   private final Clock clock;
 
@@ -140,7 +152,42 @@ public final class CliRunner {
     if (all.stream().anyMatch(argument -> argument.matches("(--[\\w-]+=)?-[hV].+"))) {
       line.setAllowOptionsAsOptionParameters(true).setPosixClusteredShortOptionsAllowed(false);
     }
+    IParameterExceptionHandler standard = line.getParameterExceptionHandler();
+    line.setParameterExceptionHandler(
+        (failure, given) -> {
+          int status = standard.handleParseException(failure, given);
+          // Last, because the usage may have pushed the error off the screen.
+          valueTakenForOption(failure, all)
+              .map("If %1$s is not an option, put it last, after two dashes: -- %1$s"::formatted)
+              .ifPresent(hint -> err.println(TerminalText.escape(hint)));
+          return status;
+        });
     return line.setOut(out).setErr(err).execute(all.toArray(String[]::new));
+  }
+
+  /** Finds the argument that failed as an unknown option, but may be an id or a search text. */
+  private static Optional<String> valueTakenForOption(
+      ParameterException failure, List<String> arguments) {
+    CommandSpec command = failure.getCommandLine().getCommandSpec();
+    boolean isMissing =
+        failure instanceof MissingParameterException missing
+            && missing.getMissing().stream().anyMatch(ArgSpec::isPositional);
+    if (!(isMissing || failure instanceof UnmatchedArgumentException)
+        || command.positionalParameters().stream()
+            .noneMatch(one -> FREE_TEXT.contains(one.paramLabel()))) {
+      return Optional.empty();
+    }
+    for (int i = 1; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
+      String argument = arguments.get(i);
+      OptionSpec option = command.optionsMap().get(argument.replaceFirst("=.*", ""));
+      if (option != null) {
+        i += argument.contains("=") ? 0 : option.arity().min();
+      } else if (argument.startsWith("-")) {
+        // Unless a value is missing, a word after two dashes is a mistyped option.
+        return Optional.of(argument).filter(text -> isMissing || !text.matches("--[a-z-]+(=.*)?"));
+      }
+    }
+    return Optional.empty();
   }
 
   /** The options that all commands have may come before the command's name. */

@@ -34,6 +34,13 @@ final class ProgressBar {
     }
   }
 
+  /** Ends the terminal's line, so that other output does not run into it. */
+  void interrupt() {
+    if (terminal) {
+      out.println();
+    }
+  }
+
   /** Prints the final state. */
   void end(double fraction, String text) {
     if (terminal) {

@@ -3,9 +3,12 @@ package dev.highwater.cli;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -109,13 +112,19 @@ final class ReplayCommand implements Callable<Integer> {
 
     var bar = new ProgressBar(out);
     int pollsSinceQueued = 0;
+    Set<String> told = new HashSet<>();
     while (isUnderway(replay)) {
       if (state(replay).equals("done") && ++pollsSinceQueued == POLLS_UNTIL_REMARK) {
         out.note(
             "Everything is queued. A delivery that fails again follows its retry schedule, which"
-                + " can take days; `status` shows why.");
+                + " can take days, and one to a paused sink waits for it; `status` shows why.");
       }
+      String waits = state(replay).equals("running") ? replay.path("note").asString("") : "";
       bar.show(replay.path("share").asDouble(), line(replay));
+      if (!waits.isEmpty() && told.add(waits)) {
+        bar.interrupt();
+        out.note("The replay is " + waits + ".");
+      }
       LockSupport.parkNanos(POLL_INTERVAL_NANOS);
       replay = node.get(path);
     }
@@ -134,7 +143,48 @@ final class ReplayCommand implements Callable<Integer> {
     if (!note.isEmpty()) {
       out.println("The replay is " + state(replay) + ": " + note);
     }
-    return state(replay).equals("done") && replay.path("dead").asLong() == 0 ? 0 : 1;
+    boolean leftSome =
+        sinks.isEmpty()
+            && replay.path("kind").asString("").equals("dead-letters")
+            && tellOfRemovedSinks(replay);
+    return state(replay).equals("done") && replay.path("dead").asLong() == 0 && !leftSome ? 0 : 1;
+  }
+
+  /** A job covers the sinks that are configured. Returns whether others have dead letters. */
+  private boolean tellOfRemovedSinks(JsonNode replay) {
+    var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
+    JsonNode causes;
+    try {
+      causes =
+          node.get(
+              new ApiQuery("/api/v1/dead-letters/causes")
+                  .with(name)
+                  .with("since", since == null ? null : replay.path("since").asString())
+                  .with("until", until == null ? null : replay.path("until").asString()));
+    } catch (ApiClientException e) {
+      // An older node lacks the route, which takes nothing from the replay's result.
+      out.note("Could not check for dead letters of removed sinks: " + e.getMessage());
+      return false;
+    }
+    Map<String, Long> left = new TreeMap<>();
+    for (JsonNode cause : causes.path("items")) {
+      left.merge(cause.path("sink").asString(), cause.path("count").asLong(), Long::sum);
+    }
+    replay.path("sinks").forEach(sink -> left.remove(sink.asString()));
+    String atLeast = causes.path("complete").asBoolean(true) ? "" : "at least ";
+    left.forEach(
+        (sink, count) -> {
+          out.note(
+              "The removed sink %s has %s%d dead letter%s, which this replay did not send."
+                  .formatted(sink, atLeast, count, count == 1 ? "" : "s"));
+          out.note(
+              "  To send them, configure a sink named %s again and repeat this command."
+                  .formatted(sink));
+          out.note(
+              "  To discard them, use the console or DELETE "
+                  + new ApiQuery("/api/v1/dead-letters").with(name).with("sink", sink).target());
+        });
+    return !left.isEmpty();
   }
 
   /** Shows the range as the node read it, since a wrong time zone or clock is the usual cause. */

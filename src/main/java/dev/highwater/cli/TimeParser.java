@@ -1,11 +1,11 @@
 package dev.highwater.cli;
 
+import dev.highwater.config.PastedTime;
 import dev.highwater.config.SettingValueParser;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DurationFormat;
@@ -23,14 +23,8 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
 
   /** Reads the end of a range. Ends are inclusive, so a date stands for its last millisecond. */
   Instant end(String typed) {
-    Instant start = convert(typed);
-    return isDate(typed)
-        ? LocalDate.ofInstant(start, clock.getZone())
-            .plusDays(1)
-            .atStartOfDay(clock.getZone())
-            .toInstant()
-            .minusMillis(1)
-        : start;
+    PastedTime time = PastedTime.parse(typed);
+    return time == null ? convert(typed) : time.last(clock.getZone());
   }
 
   /** Refuses a range without length. The node refuses a reversed one. */
@@ -43,7 +37,8 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
   }
 
   private static boolean isDate(String typed) {
-    return typed.strip().matches("\\d{4}-\\d\\d-\\d\\d");
+    PastedTime read = PastedTime.parse(typed);
+    return read != null && read.time() == null;
   }
 
   /** Reads a duration as the settings do, but refuses an ambiguous one. Null if it is none. */
@@ -61,6 +56,10 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
       if (text.equalsIgnoreCase("now")) {
         return clock.instant();
       }
+      PastedTime pasted = PastedTime.parse(text);
+      if (pasted != null) {
+        return pasted.first(clock.getZone());
+      }
       // Unlike a setting, an age may be centuries.
       if (text.matches("\\d+d(\\d+[hms])*")) {
         return clock
@@ -71,12 +70,15 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
       if (age != null && !age.isNegative()) {
         return clock.instant().minus(age);
       }
-      // The date command writes an offset without a colon, and people put a space before it.
-      text = text.replaceFirst("(:[\\d.]+) ?([+-]\\d\\d):?(\\d\\d)$", "$1$2:$3");
+      // The rest of ISO 8601, such as a time with its region.
       String time = text.contains(":") ? text.replace(' ', 'T') : text + "T00:00";
       return DateTimeFormatter.ISO_DATE_TIME.withZone(clock.getZone()).parse(time, Instant::from);
     } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-      throw new TypeConversionException("expected " + EXAMPLES);
+      boolean namesZone = text.matches("(?i).*:[\\d.]+ (?!UTC|GMT)[a-z]{3,5}( \\d{4})?");
+      throw new TypeConversionException(
+          namesZone
+              ? "give the zone as UTC or as an offset such as +01:00"
+              : "expected " + EXAMPLES);
     }
   }
 }

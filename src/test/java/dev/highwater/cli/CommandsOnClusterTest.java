@@ -446,6 +446,93 @@ class CommandsOnClusterTest {
   }
 
   @Test
+  void replayTellsOfTheDeadLettersOfARemovedSink() {
+    String sink =
+        "{\"name\":\"%s\",\"type\":\"http\",\"url\":\"" + cluster.consumer().url(name) + "\"}";
+    String settings = "{\"type\":\"none\",\"sinks\":[" + sink + "]}";
+    String tag = a.api().post(SOURCES + name, settings.formatted("old")).is(201).tag();
+    cluster.consumer().respondWith(name, 410);
+    awaitState(a.send(source, "one"), "dead");
+    a.api().call("PUT", SOURCES + name, settings.formatted("new"), "If-Match", tag).is(200);
+    String replay = "replay " + source;
+
+    assertThat(run(a.operatorPort(), replay)).isOne();
+    String discard = "/api/v1/dead-letters?tenant=cli&source=" + name + "&sink=old";
+    assertThat(err.toString()).contains("removed sink old has 1 dead letter,", "DELETE " + discard);
+    assertThat(run(a.operatorPort(), replay + " --sink new")).isZero();
+    assertThat(run(a.operatorPort(), replay + " --until 2020-01-01")).isZero();
+
+    a.api().delete(discard).is(200);
+    assertThat(run(a.operatorPort(), replay)).isZero();
+    a.api().call("DELETE", SOURCES + name, null, "If-Match", a.api().get(SOURCES + name).tag());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "retry, -Nx12abc",
+    "retry, -hx12abc",
+    "retry, --x12abc",
+    "search, -Nx12abc",
+    "export, -Vx12abc",
+    "problems mute, -Nx12abc",
+    "forget-member, -Nx12abc"
+  })
+  void anIdThatLooksLikeAnOptionGetsAHint(String command, String id) {
+    assertThat(run(a.operatorPort(), command + " " + id)).isEqualTo(2);
+    assertThat(err.toString()).contains("put it last, after two dashes: -- " + id);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-Nx12abc", "-hx12abc", "--x12abc"})
+  void anEventIdMayBeginWithADash(String id) {
+    createSource("\"type\":\"none\",\"event-id\":{\"header\":\"Event\"}");
+    String hook = a.send(source, "one", "Event", id);
+    awaitState(hook, "delivered");
+    String retry =
+        "retry --url=http://127.0.0.1:%d --source %s -- %s".formatted(a.operatorPort(), source, id);
+
+    new CliRunner(Clock.systemUTC())
+        .run(retry.split(" ", -1), new PrintWriter(out, true), new PrintWriter(err, true));
+
+    assertThat(out.toString()).contains(hook + " to app: already delivered");
+    assertThat(outputOf("search --source " + source + " --event-id " + id)).contains(hook);
+    assertThat(outputOf("erase " + source + " --event-id " + id)).contains("Hooks erased: 1.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2020-12-28 01:00:00 UTC",
+    "2020-12-28 01:00:00+00",
+    "2020-12-28T02:00:00+0100",
+    "2020-12-28 01:00:00 +0000 UTC",
+    "2020-12-28T02:00:00+01:00"
+  })
+  void theApiReadsPastedTimes(String time) {
+    createSource("\"type\":\"none\"");
+    String request = "{\"tenant\":\"cli\",\"source\":\"%s\",\"kind\":\"stored\",\"since\":\"%s\"}";
+
+    assertThat(
+            a.api()
+                .post("/api/v1/replays", request.formatted(name, time))
+                .is(201)
+                .json()
+                .path("since")
+                .asString())
+        .isEqualTo("2020-12-28T01:00:00Z");
+    for (String plus : List.of("%2B", "+")) {
+      String since = time.replace(" ", "%20").replace("+", plus);
+      assertThat(
+              a.api()
+                  .get("/api/v1/hooks?until=2020-12-28T01:00:00Z&since=" + since)
+                  .problem(400, "invalid_request"))
+          .contains("the same moment");
+    }
+    a.api()
+        .post("/api/v1/replays", request.formatted(name, "2020-12-28 01:00:00"))
+        .problem(400, "invalid_request");
+  }
+
+  @Test
   void reloadAndNotificationsReportTheirState() {
     assertThat(outputOf("reload")).contains("a: current", "b: current");
     assertThat(outputOf("notifications")).contains("No notification target");

@@ -1,6 +1,7 @@
 package dev.highwater.operator.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.highwater.config.PastedTime;
 import dev.highwater.hook.HookId;
 import java.text.ParseException;
 import java.time.Instant;
@@ -16,11 +17,17 @@ import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.EnumNamingStrategies;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ext.javatime.deser.InstantDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Configures JSON and parameter conversion. Unknown fields and parameters are rejected, because the
@@ -50,6 +57,7 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
 
   public static JsonMapper.Builder mapper() {
     return JsonMapper.builder()
+        .addModule(new SimpleModule().addDeserializer(Instant.class, new BodyInstantDeserializer()))
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -84,7 +92,25 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
       if (text.matches("[1-9]\\d{3,10}")) {
         throw new ParseException("not a time", 0);
       }
-      return super.parse(text.replaceFirst(" (?=\\d\\d:\\d\\d$)", "+"), locale);
+      Instant pasted = PastedTime.instant(text);
+      if (pasted == null) {
+        pasted =
+            PastedTime.instant(
+                text.replaceFirst("(:\\d\\d(?:[.,]\\d+)?| UTC| GMT) +(?=\\d)", "$1+"));
+      }
+      return pasted != null
+          ? pasted
+          : super.parse(text.replaceFirst(" (?=\\d\\d:\\d\\d$)", "+"), locale);
+    }
+  }
+
+  /** Reads the same times as a query does, besides Jackson's own forms. */
+  private static final class BodyInstantDeserializer extends ValueDeserializer<Instant> {
+    @Override
+    public Instant deserialize(JsonParser parser, DeserializationContext context) {
+      Instant pasted =
+          parser.hasToken(JsonToken.VALUE_STRING) ? PastedTime.instant(parser.getString()) : null;
+      return pasted != null ? pasted : InstantDeserializer.INSTANT.deserialize(parser, context);
     }
   }
 

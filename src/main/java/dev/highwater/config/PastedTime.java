@@ -1,0 +1,110 @@
+package dev.highwater.config;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A date, with or without a time and an offset, as people type it or copy it from logs, Go, psql,
+ * an HTTP header or {@code date}. Of the zone abbreviations only UTC and GMT count, because others,
+ * such as CST, stand for several zones.
+ *
+ * @param time null for a date alone
+ * @param offset null if none is given
+ */
+public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable ZoneOffset offset) {
+
+  /** After an offset, Go writes the zone's name and may add its monotonic clock. */
+  private static final Pattern FORMAT =
+      Pattern.compile(
+          """
+          (?<date>\\d{4}-\\d\\d-\\d\\d|\\d\\d?\\ [A-Z]{3}\\ \\d{4})
+          (?:[T\\ ](?<time>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?))?
+          \\ ?(?<utc>Z|UTC|GMT)?
+          (?:\\ ?(?<sign>[+-])(?<hours>\\d\\d?)(?::?(?<minutes>\\d\\d))?
+            (?:\\ (?:[A-Z]{3,5}|[+-]\\d{2,4}))?(?:\\ M=[+-][\\d.]+)?)?""",
+          Pattern.COMMENTS);
+
+  private static final DateTimeFormatter NAMED_MONTH =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .appendPattern("d MMM uuuu")
+          .toFormatter(Locale.ENGLISH)
+          .withResolverStyle(ResolverStyle.STRICT);
+
+  /** Returns null if the text is no such time. */
+  public static @Nullable PastedTime parse(String typed) {
+    String text =
+        typed
+            .replaceAll("[\\h\\v]+", " ")
+            .strip()
+            .toUpperCase(Locale.ROOT)
+            .replaceFirst("^(MON|TUE|WED|THU|FRI|SAT|SUN),? ", "")
+            // The date command writes the year last.
+            .replaceFirst("^([A-Z]{3}) (\\d\\d?) (.+) (\\d{4})$", "$2 $1 $4 $3");
+    Matcher parts = FORMAT.matcher(text);
+    if (!parts.matches()) {
+      return null;
+    }
+    String date = parts.group("date");
+    String time = parts.group("time");
+    if (time == null && parts.group("utc") == null && parts.group("sign") != null) {
+      // In 2026-01-02-10:00, the end is more likely a time than an offset.
+      return null;
+    }
+    try {
+      return new PastedTime(
+          date.contains("-") ? LocalDate.parse(date) : LocalDate.parse(date, NAMED_MONTH),
+          time == null
+              ? null
+              : LocalTime.parse(time.replace(',', '.').replaceFirst("^\\d:", "0$0")),
+          offsetOf(parts));
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+
+  private static @Nullable ZoneOffset offsetOf(Matcher parts) {
+    if (parts.group("sign") == null) {
+      return parts.group("utc") == null ? null : ZoneOffset.UTC;
+    }
+    String sign = parts.group("sign");
+    return ZoneOffset.ofHoursMinutes(
+        Integer.parseInt(sign + parts.group("hours")),
+        Integer.parseInt(sign + Objects.requireNonNullElse(parts.group("minutes"), "0")));
+  }
+
+  /** Reads a time that means the same in every zone, or returns null. */
+  public static @Nullable Instant instant(String typed) {
+    PastedTime read = parse(typed);
+    return read == null || read.time == null || read.offset == null
+        ? null
+        : read.first(read.offset);
+  }
+
+  /** The time, or the start of the day. {@code local} applies if there is no offset. */
+  public Instant first(ZoneId local) {
+    return at(date.atTime(time == null ? LocalTime.MIDNIGHT : time), local);
+  }
+
+  /** The time, or the last millisecond of the day. */
+  public Instant last(ZoneId local) {
+    return time == null ? at(date.plusDays(1).atStartOfDay(), local).minusMillis(1) : first(local);
+  }
+
+  private Instant at(LocalDateTime moment, ZoneId local) {
+    return moment.atZone(offset == null ? local : offset).toInstant();
+  }
+}
