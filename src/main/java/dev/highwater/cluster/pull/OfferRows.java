@@ -136,7 +136,8 @@ final class OfferRows {
 
   /**
    * Ends the leases that have expired, and returns the changes since the last call. A lease that
-   * begins in the future has expired too: the database's clock was set back.
+   * begins in the future begins again now: the database's clock was set back, and the consumer may
+   * still be at work.
    */
   static List<Change> collect(Transaction transaction, UUID collector, int limit)
       throws SQLException {
@@ -144,11 +145,14 @@ final class OfferRows {
         """
         UPDATE hw_pull_offer o SET changed = false,
           state = CASE WHEN due.expired THEN 'retry' ELSE o.state END,
-          detail = CASE WHEN due.expired THEN ? ELSE o.detail END
+          detail = CASE WHEN due.expired THEN ? ELSE o.detail END,
+          leased_at = o.leased_at - due.ahead, lifetime_ends_at = o.lifetime_ends_at - due.ahead,
+          expires_at = o.expires_at - CASE WHEN o.expires_at > o.leased_at THEN due.ahead ELSE 0 END
         FROM (
-          SELECT sink, hook_id, expired FROM hw_pull_offer,
-            LATERAL (SELECT state = 'leased' AND (expires_at <= hw_now() OR leased_at > hw_now() + 60000) AS expired) e
-          WHERE collector = ? AND (changed OR state = 'leased') AND (changed OR expired)
+          SELECT sink, hook_id, expired, ahead FROM hw_pull_offer,
+            LATERAL (SELECT state = 'leased' AND expires_at <= hw_now() AS expired,
+              CASE WHEN leased_at > hw_now() + 60000 THEN leased_at - hw_now() ELSE 0 END AS ahead) e
+          WHERE collector = ? AND (changed OR state = 'leased') AND (changed OR expired OR ahead > 0)
           LIMIT ? FOR UPDATE OF hw_pull_offer SKIP LOCKED) due
         WHERE o.sink = due.sink AND o.hook_id = due.hook_id
         RETURNING o.sink, o.hook_id, o.attempt, o.state, o.detail, o.delay, o.reason, o.reason_truncated,

@@ -452,6 +452,24 @@ class ClusterRedeliveryTest extends OperatorConformance {
     }
 
     @Test
+    void aLeaseFromBeforeTheClockWasSetBackLastsItsTime() {
+      definePull("");
+      send(0, "1");
+      List<JsonNode> held = lease(1, ",'lease':'2m'");
+
+      cluster
+          .database()
+          .execute(
+              """
+              UPDATE hw_pull_offer SET leased_at = leased_at + 3600000, expires_at = expires_at + 3600000,
+                lifetime_ends_at = lifetime_ends_at + 3600000 WHERE sink LIKE ?""",
+              "%" + this.source + "%");
+
+      await().until(() -> rows("expires_at - hw_now() BETWEEN 60000 AND 121000") == 1);
+      assertThat(applied("/ack", held, "")).isOne();
+    }
+
+    @Test
     void slowDownloadsOfLargeHooksLeaveAConnectionToAcknowledgements() throws Exception {
       definePull("");
       HookId id = HookId.parse(send(0, "1"));
