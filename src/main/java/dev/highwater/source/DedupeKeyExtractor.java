@@ -36,6 +36,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
   private final DedupeKeySpec configured;
   private final boolean scopedEventIds;
   private final boolean onlyFirstEventIsSigned;
+  private final boolean takesAnyBody;
   private final List<List<String>> eventLists;
 
   /** Creates the rule of a provider's own keys. */
@@ -47,6 +48,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
         provider.variants().stream()
             .anyMatch(variant -> isScoped(variant.key()) || isFirstOfBatch(variant.key()));
     this.onlyFirstEventIsSigned = false;
+    this.takesAnyBody = provider.hasOnlyTokens();
     this.eventLists = List.of();
   }
 
@@ -78,6 +80,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     this.window = window;
     this.configured = configured;
     this.scopedEventIds = isFirstOfBatch(configured);
+    this.takesAnyBody = false;
     this.onlyFirstEventIsSigned =
         paths(configured).findAny().isPresent()
             && paths(configured)
@@ -170,8 +173,10 @@ public final class DedupeKeyExtractor implements DedupeRule {
             && parts.contains(new DedupeKeySpec.BodyHash()))) {
       return id;
     }
-    // No built-in provider sends NDJSON, so their keys are spared a pass over the body.
-    if (key.equals(configured) && paths(key).findAny().isPresent() && request.view().hasLines()) {
+    // No provider that signs sends NDJSON, so their keys are spared a pass over the body.
+    if ((takesAnyBody || key.equals(configured))
+        && paths(key).findAny().isPresent()
+        && request.view().hasLines()) {
       return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
     }
     List<BodyPath> paths = paths(key).filter(path -> Batch.isListPath(path.steps())).toList();

@@ -314,6 +314,18 @@ class BatchTest {
     assertThat(dedupeKey(paddle, "{\"event_id\":\"a\"}~{}")).asString(UTF_8).isEqualTo("a");
   }
 
+  @Test
+  void cloudEventsWithTheSameFirstLineAreNoDuplicates() {
+    Source sender = sourceOf("cloudevents", Map.of());
+    String first = "{\"source\":\"s\",\"id\":\"5\"}~";
+    String both = first + first.replace('5', '6');
+
+    assertThat(dedupeKey(sender, both))
+        .isEqualTo(dedupeKey(sender, both))
+        .isNotEqualTo(dedupeKey(sender, first))
+        .isNotEqualTo(dedupeKey(sender, first + first.replace('5', '7')));
+  }
+
   private Source sourceOf(String type, Map<String, String> settings) {
     Map<String, String> all = new HashMap<>(settings);
     all.putAll(Map.of("type", type, "secrets[0]", "a-long-enough-secret"));
@@ -326,7 +338,9 @@ class BatchTest {
   }
 
   private static byte[] dedupeKey(Source sender, String text) {
-    var headers = Headers.of("X-Signature", "00", "Paddle-Signature", "ts=1;h1=00");
+    var headers =
+        Headers.of(
+            "X-Signature", "00", "Paddle-Signature", "ts=1;h1=00", "Authorization", "Bearer t");
     byte[] body = text.replace('~', '\n').getBytes(UTF_8);
     var request = new UnverifiedRequest("POST", "/", headers, body, 1, null);
     return requireNonNull(

@@ -4,6 +4,7 @@ import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.signature.scheme.SchemeCondition;
 import dev.highwater.source.signature.scheme.SchemeRenewer;
 import dev.highwater.source.signature.scheme.SchemeVerifier;
+import dev.highwater.source.signature.scheme.SignatureAlgorithm;
 import dev.highwater.source.signature.scheme.SignatureLocation;
 import dev.highwater.source.signature.scheme.SignatureScheme;
 import dev.highwater.source.signature.scheme.SignatureSyntax;
@@ -73,6 +74,14 @@ public record ProviderSignatureSchemes(
   /** Whether requests carry a signature or token. If not, secrets are not allowed. */
   public boolean verifies() {
     return !variants.isEmpty() || certificateScheme != null || standardScheme != null;
+  }
+
+  /** Whether requests carry the secret itself, so that any program can be the sender. */
+  public boolean hasOnlyTokens() {
+    return !variants.isEmpty()
+        && variants.stream()
+            .flatMap(variant -> variant.scheme().checks().stream())
+            .allMatch(check -> check.algorithm() == SignatureAlgorithm.TOKEN);
   }
 
   /** Whether a {@code tolerance} applies. */
