@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.Batch;
 import java.util.Collections;
 import java.util.List;
@@ -129,6 +130,19 @@ public abstract class BatchActionConformance extends OperatorConformance {
     assertThat(b.delete(erase + "e3").is(200).json().path("hooks").asInt()).isOne();
     assertThat(b.delete(erase + "e1&whole-batch=true").is(200).json().path("hooks").asInt())
         .isOne();
+  }
+
+  @Test
+  protected void aTransformSeesTheEventThatPassedABodyRule() {
+    store(
+        SourceRef.of(source),
+        BATCHES,
+        "{'name':'one','type':'http','url':'%s','filter':[{'body':'0.type','in':['bounce']}],'transform':{'body':'[event.id]'}}"
+            .formatted(consumer.url(source)));
+
+    String id = delivered(0, batch("e1:open", "e2:bounce"));
+
+    assertThat(consumer.deliveriesOf(id).getFirst().body()).isEqualTo("[\"e2\"]");
   }
 
   private JsonNode replayed(String rule) {

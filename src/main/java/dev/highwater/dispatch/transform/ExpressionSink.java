@@ -56,7 +56,7 @@ public final class ExpressionSink implements Sink {
     this.envelopes = envelopes;
     this.sink = sink;
     this.source = source;
-    this.filter = filter.hasExpressions() ? filter : HookFilter.ALL;
+    this.filter = filter.hasExpressions() || transform.readsEvent() ? filter : HookFilter.ALL;
     this.transform = transform;
     this.secretHeaders = transform.headersWithFixedText();
     this.memory = budget.join(source.ref().tenant());
@@ -75,7 +75,7 @@ public final class ExpressionSink implements Sink {
     try {
       var input =
           new ExpressionInput(source, hook.content()).with(id -> envelopes.loadWithoutWaiting(id));
-      return filter.judge(input).mismatch() == null;
+      return !filter.hasExpressions() || filter.judge(input).mismatch() == null;
     } catch (ExpressionException _) {
       return false;
     }
@@ -109,7 +109,8 @@ public final class ExpressionSink implements Sink {
     try {
       HookFilter.Verdict verdict = filter.judge(input);
       String mismatch = verdict.mismatch();
-      if (mismatch != null) {
+      // Without expressions, intake has decided, and the filter only picks the transform's event.
+      if (mismatch != null && filter.hasExpressions()) {
         return new Withhold(new DeliveryOutcome.NotSent(Delivery.SKIPPED + mismatch, false));
       }
       if (transform.isEmpty()) {

@@ -37,6 +37,12 @@ public record Transform(@Nullable Expression body, Map<String, Expression> heade
     return body == null && headers.isEmpty();
   }
 
+  /** Whether its result depends on which event of a batch it sees. */
+  public boolean readsEvent() {
+    return (body != null && body.readsEvent())
+        || headers.values().stream().anyMatch(Expression::readsEvent);
+  }
+
   /** The names of the computed headers that may hold a credential from the settings. */
   public List<String> headersWithFixedText() {
     return headers.entrySet().stream()

@@ -259,9 +259,7 @@ final class SentRequestController {
       Hook.Content sent) {
     try {
       ExpressionInput input = new ExpressionInput(source, hook).with(envelopes).masked();
-      Transform.Result result =
-          transform.apply(
-              source, sink.filter().hasExpressions() ? sink.filter().judge(input).event() : input);
+      Transform.Result result = transform.apply(source, sink.filter().judge(input).event());
       Headers headers = result.headers();
       for (String name : transform.headersWithFixedText()) {
         headers = headers.first(name) == null ? headers : headers.with(name, RequestSecrets.HIDDEN);
