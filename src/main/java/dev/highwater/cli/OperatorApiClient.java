@@ -40,7 +40,7 @@ final class OperatorApiClient {
       names = "--url",
       paramLabel = "URL",
       defaultValue = "${env:HIGHWATER_URL:-http://localhost:8081}",
-      description = "Operator port URL (HIGHWATER_URL). Default: ${DEFAULT-VALUE}.")
+      description = "Operator port URL (HIGHWATER_URL). Default: http://localhost:8081.")
   private String url = "";
 
   @Option(
@@ -115,7 +115,8 @@ final class OperatorApiClient {
         throw errorFor(
             response.statusCode(), new String(body.readAllBytes(), StandardCharsets.UTF_8));
       } catch (IOException e) {
-        throw new ApiClientException(url + " returned HTTP " + response.statusCode() + ".", e);
+        throw new ApiClientException(
+            shownUrl() + " returned HTTP " + response.statusCode() + ".", e);
       }
     }
     return response.body();
@@ -132,8 +133,13 @@ final class OperatorApiClient {
     } catch (IllegalArgumentException e) {
       throw new ApiClientException("--url must be a URL such as http://localhost:8081.", e);
     } catch (IOException e) {
-      throw new ApiClientException("Cannot reach " + url + ": " + e.getMessage() + ".", e);
+      throw new ApiClientException("Cannot reach " + shownUrl() + ": " + e.getMessage() + ".", e);
     }
+  }
+
+  /** User info is not sent, but may hold a password. */
+  private String shownUrl() {
+    return url.replaceFirst("^(\\w+://)?.*@", "$1");
   }
 
   /** Assumes http only for this machine: elsewhere a guess could send the token in clear text. */
@@ -148,7 +154,7 @@ final class OperatorApiClient {
     } catch (SSLException e) {
       throw new ApiClientException(
           "TLS connection to "
-              + url
+              + shownUrl()
               + " failed: "
               + e.getMessage()
               + ". To trust a private certificate, run java -Djavax.net.ssl.trustStore=FILE "
@@ -156,7 +162,7 @@ final class OperatorApiClient {
           e);
     } catch (IOException e) {
       throw new ApiClientException(
-          "No node is reachable at " + url + "; set its address with --url.", e);
+          "No node is reachable at " + shownUrl() + "; set its address with --url.", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ApiClientException("Interrupted.", e);
@@ -207,7 +213,7 @@ final class OperatorApiClient {
     }
     // Without a problem document, it came from a proxy.
     return detail.isEmpty()
-        ? new ApiClientException(url + " returned HTTP " + status + ".")
+        ? new ApiClientException(shownUrl() + " returned HTTP " + status + ".")
         : new ApiClientException(detail, status);
   }
 
@@ -215,7 +221,8 @@ final class OperatorApiClient {
     try {
       return JSON.readTree(body);
     } catch (JacksonException e) {
-      throw new ApiClientException(url + " responded, but is not a Highwater operator port.", e);
+      throw new ApiClientException(
+          shownUrl() + " responded, but is not a Highwater operator port.", e);
     }
   }
 }

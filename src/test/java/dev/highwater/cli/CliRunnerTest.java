@@ -317,6 +317,15 @@ class CliRunnerTest {
   }
 
   @Test
+  void aPasswordInTheUrlIsNotPrinted() throws Exception {
+    var identity = TestPki.issue(TestPki.authority("Own"), "localhost", "localhost");
+    try (var server = new FakeProviderServer(identity)) {
+      assertThat(runAt("https://bob:canary@localhost:" + server.port(), "status")).isEqualTo(1);
+    }
+    assertThat(err.toString()).contains("https://localhost:").doesNotContain("canary");
+  }
+
+  @Test
   void anUntrustedCertificateIsReportedAsATlsFailure() throws Exception {
     var identity = TestPki.issue(TestPki.authority("Own"), "localhost", "localhost");
     try (var server = new FakeProviderServer(identity)) {
