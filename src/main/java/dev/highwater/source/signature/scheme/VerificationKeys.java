@@ -1,17 +1,21 @@
 package dev.highwater.source.signature.scheme;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.highwater.source.signature.ProviderSignatureSchemes;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A source's prepared keys for one kind of signature.
  *
- * @param keys one per secret of the right format; may be empty
+ * @param keys one per secret of the right format and per encoding; may be empty
  * @param padded whether one of those secrets starts or ends with whitespace
  */
 public record VerificationKeys(
@@ -44,6 +48,7 @@ public record VerificationKeys(
           usable[i] = true;
         } else if (key != null) {
           keys.add(key);
+          latin1KeyOf(check, secrets.get(i)).ifPresent(keys::add);
           usable[i] = true;
           padded |= !secrets.get(i).equals(secrets.get(i).strip());
         }
@@ -51,6 +56,15 @@ public record VerificationKeys(
       all.add(new VerificationKeys(check, List.copyOf(keys), padded));
     }
     return List.copyOf(all);
+  }
+
+  /** Python's requests and other clients ignore the challenge's charset and send ISO-8859-1. */
+  private static Optional<VerificationKey> latin1KeyOf(AcceptedSignatureType check, String secret) {
+    return check.secret() == SecretFormat.USER_AND_PASSWORD
+            && !US_ASCII.newEncoder().canEncode(secret)
+            && ISO_8859_1.newEncoder().canEncode(secret)
+        ? Optional.ofNullable(prepare(check.algorithm(), secret.getBytes(ISO_8859_1)))
+        : Optional.empty();
   }
 
   /**

@@ -345,6 +345,17 @@ class ProviderRulesTest {
   }
 
   @Test
+  void aBasicPasswordMayBeInUtf8OrLatin1() {
+    RequestVerifier verifier = verifier("basic", "bob:päss", null);
+
+    verified(verifier.verify(request("/a", "", "Authorization", "Basic Ym9iOnDDpHNz")));
+    verified(verifier.verify(request("/a", "", "Authorization", "Basic Ym9iOnDkc3M=")));
+    // What an encoder makes of a character that ISO-8859-1 lacks.
+    var replaced = request("/a", "", "Authorization", "Basic Ym9iOnA/c3M=");
+    assertThat(verifier("basic", "bob:p€ss", null).verify(replaced)).isEqualTo(NO_MATCH);
+  }
+
+  @Test
   void wrappedVerifiersReportTheirSecretHeaders() {
     RequestVerifier gitlab = verifier("gitlab", "t0ken", null);
     for (RequestVerifier each : List.of(gitlab, gitlab.flagging(), gitlab.quarantining())) {
