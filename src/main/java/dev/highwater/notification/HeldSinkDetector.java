@@ -9,7 +9,9 @@ import dev.highwater.dispatch.SinkStats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -19,24 +21,45 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects sinks whose deliveries wait for something other than their own retry or a breaker: those
- * that are paused, stalled, not pulled or behind. A sink has at most one of these.
+ * that are paused, stalled, not pulled or behind. A sink has at most one of these. Confined to the
+ * notification thread.
  */
-public record HeldSinkDetector(
-    Supplier<List<SinkStats>> sinks,
-    Function<SinkStats, @Nullable SinkHold> holds,
-    LongSupplier stamp,
-    LongFunction<Instant> timeOfStamp)
-    implements TroubleDetector {
+public final class HeldSinkDetector implements TroubleDetector {
 
   static final Duration LATE = Duration.ofMinutes(1);
 
   /** Long enough for a deployment of the consumer. */
   static final Duration UNPULLED = Duration.ofMinutes(5);
 
+  private final Supplier<List<SinkStats>> sinks;
+  private final Function<SinkStats, @Nullable SinkHold> holds;
+  private final LongSupplier stamp;
+  private final LongFunction<Instant> timeOfStamp;
+
+  /** Timed by moments, because a cluster's timestamps jump with the database's clock. */
+  private Map<SinkStats, ObservedRun> waitsForConsumer = Map.of();
+
+  public HeldSinkDetector(
+      Supplier<List<SinkStats>> sinks,
+      Function<SinkStats, @Nullable SinkHold> holds,
+      LongSupplier stamp,
+      LongFunction<Instant> timeOfStamp) {
+    this.sinks = sinks;
+    this.holds = holds;
+    this.stamp = stamp;
+    this.timeOfStamp = timeOfStamp;
+  }
+
   @Override
   public List<Trouble> detect(Moment now) {
     List<Trouble> found = new ArrayList<>();
+    Map<SinkStats, ObservedRun> waits = new HashMap<>();
     for (SinkStats sink : sinks.get()) {
+      ObservedRun wait =
+          ObservedRun.of(sink.pull().unpulledSince(), waitsForConsumer.get(sink), now);
+      if (wait != null) {
+        waits.put(sink, wait);
+      }
       SinkHold hold = holds.apply(sink);
       String readFailure = sink.readFailure();
       OptionalLong oldest = sink.oldestDue();
@@ -50,8 +73,8 @@ public record HeldSinkDetector(
             && stamp.getAsLong() - held.getAsLong() > LATE.toMillis()) {
           found.add(awaitsLeases(sink, timeOfStamp.apply(held.getAsLong())));
         }
-      } else if (isUnpulled(sink)) {
-        found.add(unpulled(sink, timeOfStamp.apply(sink.pull().unpulledSince().orElse(0))));
+      } else if (wait != null && wait.hasLasted(UNPULLED, now)) {
+        found.add(unpulled(sink, timeOfStamp.apply(wait.stamp())));
       } else if (hold instanceof SinkHold.Blocked blocked) {
         // Alone, it is a failing delivery like any other, although its row looks overdue.
         if (blocked.waiting() > 0) {
@@ -66,12 +89,8 @@ public record HeldSinkDetector(
         }
       }
     }
+    waitsForConsumer = waits;
     return found;
-  }
-
-  private boolean isUnpulled(SinkStats sink) {
-    OptionalLong since = sink.pull().unpulledSince();
-    return since.isPresent() && stamp.getAsLong() - since.getAsLong() > UNPULLED.toMillis();
   }
 
   /** Whether a pull sink's consumer is away, or has leased all that it can have. */

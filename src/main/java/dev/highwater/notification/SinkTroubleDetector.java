@@ -31,13 +31,10 @@ public final class SinkTroubleDetector implements TroubleDetector {
   private final LongFunction<Instant> timeOfStamp;
   private Map<SinkStats, Seen> seen = new HashMap<>();
 
-  /** A run of failures: the timestamp that identifies it, and when it was first seen. */
-  private record Run(long stamp, Moment seenAt) {}
-
   private record Seen(
       boolean open,
       boolean failing,
-      @Nullable Run run,
+      @Nullable ObservedRun run,
       long breakerSince,
       long dead,
       Moment failingUntil) {
@@ -100,7 +97,7 @@ public final class SinkTroubleDetector implements TroubleDetector {
           openBreaker(sink, "The circuit breaker of sink " + nameOf(sink) + " is no longer open.")
               .listed(isDown ? down(sink, breaker) : null));
     }
-    Run run = runOf(sink, before.run(), now);
+    ObservedRun run = ObservedRun.of(sink.failingSince(), before.run(), now);
     // Once reported, it must not seem to recover because its breaker opens or it is paused.
     boolean failing =
         keepsFailing(sink, run, now) && (before.failing() || (!open && !sink.isPaused()));
@@ -133,18 +130,8 @@ public final class SinkTroubleDetector implements TroubleDetector {
     return new Seen(open, failing, run, breaker.since(), dead, failingUntil);
   }
 
-  private static @Nullable Run runOf(SinkStats sink, @Nullable Run known, Moment now) {
-    OptionalLong since = sink.failingSince();
-    if (since.isEmpty()) {
-      return null;
-    }
-    return known != null && known.stamp() == since.getAsLong()
-        ? known
-        : new Run(since.getAsLong(), now);
-  }
-
-  private static boolean keepsFailing(SinkStats sink, @Nullable Run run, Moment now) {
-    return run != null && sink.pending() > 0 && !now.isBefore(run.seenAt().plus(FAILING_PERIOD));
+  private static boolean keepsFailing(SinkStats sink, @Nullable ObservedRun run, Moment now) {
+    return run != null && sink.pending() > 0 && run.hasLasted(FAILING_PERIOD, now);
   }
 
   private static Trouble openBreaker(SinkStats sink, String endMessage) {

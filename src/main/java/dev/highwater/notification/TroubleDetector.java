@@ -12,8 +12,8 @@ public interface TroubleDetector {
    * Returns what is wrong now, or was since the previous call. It is called every second and does
    * no I/O, so that it works during an outage; what needs a read is prepared by a task of its own.
    *
-   * <p>Measure a duration between two moments, or between two of the writer's timestamps. Times of
-   * the wall clock are only for display.
+   * <p>Measure a duration between two moments, or else between two of the writer's timestamps,
+   * which in a cluster follow the database's clock. Times of the wall clock are only for display.
    */
   List<Trouble> detect(Moment now);
 }

@@ -55,6 +55,7 @@ public enum TroubleKind {
   RESTART_REQUIRED("restart_required", WARNING, null, null),
   FAILING_TARGET("notification_target", WARNING, null, null),
   CLOCK_SKEW("clock_skew", WARNING, "clock.skewed", "clock.recovered"),
+  CLOCK_SET_BACK("clock_set_back", WARNING, null, null),
   STANDBY("standby", CRITICAL, null, null),
   SILENT_MEMBER("member_silent", WARNING, null, null),
   MISSING_SINKS("sinks_missing", WARNING, null, null),

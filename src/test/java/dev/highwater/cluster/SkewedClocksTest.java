@@ -319,6 +319,7 @@ class SkewedClocksTest extends TwoNodeFixture {
     stepDatabase(HOUR, a);
     a.send("replayed", "{}");
     stepDatabase(Duration.ZERO, a);
+    await().until(() -> a.api().get("/api/v1/problems").body().contains("clock_set_back"));
 
     String id = failOnce(a);
 

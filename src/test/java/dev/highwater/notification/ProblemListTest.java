@@ -206,7 +206,8 @@ class ProblemListTest {
             null,
             new HeldSinkDetector(
                 () -> List.of(sink), _ -> null, () -> now.toEpochMilli(), Instant::ofEpochMilli));
-    assertThat(after(HeldSinkDetector.UNPULLED, node)).isEmpty();
+    assertThat(after(SECOND, node)).isEmpty();
+    assertThat(after(HeldSinkDetector.UNPULLED.minus(SECOND), node)).isEmpty();
     assertThat(after(SECOND, node))
         .extracting(Problem::kind, Problem::since, Problem::count)
         .containsExactly(tuple("not_pulled", Instant.EPOCH, 7L));
@@ -217,6 +218,24 @@ class ProblemListTest {
 
     sink.pull().update(0, 7, now.toEpochMilli());
     assertThat(after(SECOND, node)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 7_200_000})
+  void aStepOfTheTimestampsDoesNotChangeWhenNobodyPulls(long stamp) {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.pull().pull(true);
+    sink.pull().update(7, 0, 0);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink), _ -> null, () -> stamp, Instant::ofEpochMilli));
+
+    assertThat(after(SECOND, node)).isEmpty();
+    assertThat(after(HeldSinkDetector.UNPULLED, node))
+        .extracting(Problem::kind)
+        .containsExactly("not_pulled");
   }
 
   @Test

@@ -98,6 +98,11 @@ class ClusterStatusConfiguration {
   }
 
   @Bean
+  TroubleDetector clockSetBackDetector(WriteQueueStatusReader queue) {
+    return new ClockSetBackDetector(queue::clockOffsetSeconds);
+  }
+
+  @Bean
   TroubleLedger troubleLedger(Database database, MemberSession session) {
     return new DatabaseTroubleLedger(database, session);
   }
