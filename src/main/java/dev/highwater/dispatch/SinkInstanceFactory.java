@@ -7,6 +7,7 @@ import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.EventReader;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
+import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import java.util.ArrayList;
@@ -80,7 +81,9 @@ final class SinkInstanceFactory {
   }
 
   private void warnOfLargeBodies(Source source) {
-    if (source.maxBody() > maxBytes.toBytes()) {
+    if (HeapBodyLimit.PROCESS.isTightFor(source.maxBody())) {
+      log.warn(HeapBodyLimit.PROCESS.warningFor(source));
+    } else if (source.maxBody() > maxBytes.toBytes()) {
       log.warn(
           "Source {} accepts bodies of up to {} bytes but highwater.dispatch.max-bytes is"
               + " {}; larger bodies are delivered one at a time",

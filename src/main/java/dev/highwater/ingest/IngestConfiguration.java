@@ -11,6 +11,7 @@ import dev.highwater.queue.HookSubmitter;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.CatchUrlDirectory;
+import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.TenantLimitResolver;
 import java.time.Duration;
@@ -84,6 +85,7 @@ class IngestConfiguration {
         sinkIds,
         new BodyReader(
             properties.bodyTimeout(), properties.effectiveReadTimeout(), stalls::stalledNanos),
+        HeapBodyLimit.PROCESS,
         new ClientAddressResolver(properties.trustedRanges()),
         limiter,
         observer,

@@ -15,6 +15,7 @@ import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.BodyPathMissCounters;
+import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.IpAddressRange;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -65,6 +66,7 @@ final class IngestPipeline {
   private final HookSubmitter intake;
   private final SinkIds sinkIds;
   private final BodyReader bodies;
+  private final HeapBodyLimit heapLimit;
   private final ClientAddressResolver clients;
   private final RateLimiter limiter;
 
@@ -83,6 +85,7 @@ final class IngestPipeline {
       HookSubmitter intake,
       SinkIds sinkIds,
       BodyReader bodies,
+      HeapBodyLimit heapLimit,
       ClientAddressResolver clients,
       RateLimiter limiter,
       IngestObserver observer,
@@ -91,6 +94,7 @@ final class IngestPipeline {
     this.intake = intake;
     this.sinkIds = sinkIds;
     this.bodies = bodies;
+    this.heapLimit = heapLimit;
     this.clients = clients;
     this.limiter = limiter;
     this.flaggedLimiter = limiter.independentCopy();
@@ -204,7 +208,7 @@ final class IngestPipeline {
     }
     long limit = limitOf(source);
     if (request.getContentLengthLong() > limit) {
-      return new Result(ProblemResponse.tooLarge(limit));
+      return new Result(tooLarge(source));
     }
     Headers headers = RawRequestHeaders.headers(request);
     if (headers == null) {
@@ -331,7 +335,7 @@ final class IngestPipeline {
           incoming.request().getContentLengthLong(),
           limit,
           incoming.mayBeHandshake() ? new HandshakeBodyPermit() : permit)) {
-        case BodyReadResult.TooLarge() -> new Result(ProblemResponse.tooLarge(limit));
+        case BodyReadResult.TooLarge() -> new Result(tooLarge(incoming.source()));
         case BodyReadResult.NoCapacity() ->
             new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD));
         case BodyReadResult.Failed() ->
@@ -510,8 +514,14 @@ final class IngestPipeline {
     return needed ? clients.clientOf(request.getRemoteAddr(), headers) : null;
   }
 
-  private static long limitOf(Source source) {
-    return Math.min(source.maxBody(), MAX_BODY_BYTES);
+  private long limitOf(Source source) {
+    return Math.min(Math.min(source.maxBody(), heapLimit.bytes()), MAX_BODY_BYTES);
+  }
+
+  private ProblemResponse tooLarge(Source source) {
+    return heapLimit.lowers(source.maxBody())
+        ? ProblemResponse.tooLargeForHeap(limitOf(source))
+        : ProblemResponse.tooLarge(limitOf(source));
   }
 
   private static Hook.Content contentOf(

@@ -23,6 +23,7 @@ public record ProblemResponse(
     implements IngestResponse {
 
   private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(1);
+  private static final String HEAP_CAUSE = "The node's heap limits bodies to ";
 
   public static ProblemResponse of(IngestErrorCode code) {
     return switch (code.status()) {
@@ -62,6 +63,15 @@ public record ProblemResponse(
         ",\"limit\":" + limitBytes,
         null,
         "");
+  }
+
+  static ProblemResponse tooLargeForHeap(long limitBytes) {
+    return tooLarge(limitBytes)
+        .withDetail(HEAP_CAUSE + limitBytes + " bytes, which is less than the source's max-body.");
+  }
+
+  boolean isCausedByHeap() {
+    return detail.startsWith(HEAP_CAUSE);
   }
 
   /**

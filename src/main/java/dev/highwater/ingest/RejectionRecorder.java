@@ -119,7 +119,8 @@ final class RejectionRecorder {
               ? hintForUnnamedSource(request)
               : "There is no source " + source + ". Check the URL at the provider.";
       case NOT_FOUND, METHOD_NOT_ALLOWED -> problem.detail();
-      case PAYLOAD_TOO_LARGE -> problem.detail() + " Raise max-body.";
+      case PAYLOAD_TOO_LARGE ->
+          problem.detail() + (problem.isCausedByHeap() ? " Raise -Xmx." : " Raise max-body.");
       case CLIENT_REFUSED ->
           isFromUntrustedProxy(request)
               ? "X-Forwarded-For was ignored. If this address is your proxy, add it to trusted-proxies."

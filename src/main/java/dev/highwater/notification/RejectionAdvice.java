@@ -91,7 +91,8 @@ final class RejectionAdvice {
       case HANDSHAKE_REFUSED, INVALID_HANDSHAKE ->
           "Check the source's type and verify-token against the provider's settings.";
       case CLIENT_REFUSED -> "Correct the source's allow-from, or the node's trusted-proxies.";
-      case PAYLOAD_TOO_LARGE -> "Raise the source's max-body.";
+      case PAYLOAD_TOO_LARGE ->
+          "Raise the source's max-body, or the heap if the rejection names it.";
       case RATE_LIMITED -> "Raise the rate limit, unless it is holding back unwanted requests.";
       case BACKLOG_FULL -> "Get the source's sinks delivering again, or raise the backlog limit.";
       case DEAD_LETTERS_FULL -> "Replay or discard the source's dead letters.";

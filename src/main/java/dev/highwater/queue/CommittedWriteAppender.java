@@ -72,7 +72,7 @@ final class CommittedWriteAppender implements CommittedWrite.Group {
             content.with(EventKey.NONE),
             deliveries.stream().limit(sinks).mapToInt(Delivery::sinkId).toArray());
     var footprint = HookRows.Footprint.of(hook, null);
-    HookRows.putWithoutDeliveries(batch, hook, HookCodec.encode(hook), footprint);
+    HookRows.putWithoutDeliveries(batch, hook, HookCodec.encodeSplit(hook), footprint);
     footprints.add(footprint);
     byte[] bodyBytes = HookKeyCodec.number(content.body().length);
     for (int i = 0; i < deliveries.size(); i++) {

@@ -82,7 +82,6 @@ final class GroupCommitter {
    */
   void commit(List<PendingWrite> writes, WatermarkSnapshot now, long began) {
     rollback.durableUpTo(now.durableSeq());
-    batch.clear(retainedBatchBytes);
     try (StoreHandle handle = store.acquire()) {
       var group = new WriteGroup(handle, clock.now(), nextSeq, batch);
       if (writes.getFirst() instanceof PendingCommand<?> command) {
@@ -106,6 +105,8 @@ final class GroupCommitter {
           e.getMessage());
       refuse(writes);
     } finally {
+      // Not at the next group: no budget covers these bytes while the next body is received.
+      batch.clear(retainedBatchBytes);
       if (writes.getFirst() instanceof PendingCommand<?> command) {
         command.command().finished();
       } else if (writes.getFirst() instanceof PendingWrite.PendingCommitted committed) {

@@ -20,6 +20,7 @@ import dev.highwater.queue.rows.DedupeLookup;
 import dev.highwater.queue.rows.HookRows;
 import dev.highwater.queue.rows.QuarantineRows;
 import dev.highwater.store.RowKind;
+import dev.highwater.store.SplitValue;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreFailureKind;
@@ -103,8 +104,7 @@ final class WriteGroup {
     }
     List<byte @Nullable []> stored =
         keys.isEmpty() ? List.of() : handle.multiGet(RowKind.DEDUPE, keys);
-    batch.reserve(
-        pending.stream().mapToLong(write -> write.bytes() + TYPICAL_OVERHEAD_BYTES).sum());
+    batch.reserve(pending.stream().mapToLong(WriteGroup::bufferBytesFor).sum());
     var lookups = new Lookups(keys.iterator(), stored.iterator(), new HashMap<>());
     for (PendingWrite write : pending) {
       switch (write) {
@@ -115,6 +115,13 @@ final class WriteGroup {
             throw new IllegalStateException("a command cannot share a group");
       }
     }
+  }
+
+  private static long bufferBytesFor(PendingWrite write) {
+    if (write instanceof PendingParts parts) {
+      return parts.hooks().stream().mapToLong(WriteGroup::bufferBytesFor).sum();
+    }
+    return (StoreBatch.isLarge(write.bytes()) ? 0 : write.bytes()) + TYPICAL_OVERHEAD_BYTES;
   }
 
   /** The group's dedupe keys and their stored rows, in order, and the keys that it has added. */
@@ -196,10 +203,10 @@ final class WriteGroup {
     Hook.Content content = incoming.content();
     var hook = new Hook(nextSeq, at, content, incoming.sinkIds());
     HookRows.Footprint footprint;
-    byte[] encoded;
+    SplitValue encoded;
     try {
       footprint = HookRows.Footprint.of(hook, replaced);
-      encoded = HookCodec.encode(hook);
+      encoded = HookCodec.encodeSplit(hook);
     } catch (RuntimeException e) {
       log.error("Rejected {}: cannot encode it for storage", content, e);
       write.fail(new IntakeResult.Refused(IngestErrorCode.INTERNAL));

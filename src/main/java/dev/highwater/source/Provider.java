@@ -32,7 +32,7 @@ public record Provider(
     DataSize maxBody,
     boolean alwaysRejectsForgeries,
     Documentation documentation) {
-  private static final DataSize DEFAULT_MAX_BODY = DataSize.ofMegabytes(8);
+  static final DataSize DEFAULT_MAX_BODY = DataSize.ofMegabytes(8);
 
   /**
    * Markdown cells of docs/reference/providers.md; they do not affect behaviour. Empty means

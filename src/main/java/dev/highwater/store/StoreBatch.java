@@ -1,6 +1,8 @@
 package dev.highwater.store;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Changes that are applied atomically. Encoded in RocksDB's write batch format, so a whole group
@@ -8,6 +10,8 @@ import java.util.Arrays;
  *
  * <p>Layout: sequence(8, zero), count(4, little-endian), then per change a tag, the family unless
  * it is the default, and the length-prefixed key and value.
+ *
+ * <p>A large value is not copied into that buffer, so the caller must not change it afterwards.
  */
 public final class StoreBatch {
   public static final int HEADER = 12;
@@ -18,6 +22,16 @@ public final class StoreBatch {
   static final byte FAMILY_DELETE_RANGE = 0xE;
   static final byte DELETE_RANGE = 0xF;
 
+  /** Set on the tag of a put whose value is in {@link #largeValues}. Never stored. */
+  static final byte LARGE = 0x40;
+
+  /** A change's tag, family and two lengths. */
+  private static final int MAX_FRAMING_BYTES = 16;
+
+  private static final int LARGE_VALUE_BYTES = 1 << 20;
+
+  private final List<SplitValue> largeValues = new ArrayList<>();
+  private int largeBytes;
   private byte[] bytes;
   private int size = HEADER;
   private int count;
@@ -35,9 +49,43 @@ public final class StoreBatch {
   }
 
   public void put(ColumnFamily family, byte[] key, byte[] value) {
+    if (isLarge(value.length)) {
+      put(family, key, SplitValue.whole(value));
+    } else {
+      putCopy(family, key, value);
+    }
+  }
+
+  public void put(RowKind kind, byte[] key, SplitValue value) {
+    put(kind.familyOf(key), key, value);
+  }
+
+  public void put(ColumnFamily family, byte[] key, SplitValue value) {
+    if (!isLarge(value.length())) {
+      putCopy(family, key, value.joined());
+      return;
+    }
+    tag(family, (byte) (PUT | LARGE), (byte) (FAMILY_PUT | LARGE), key.length);
+    slice(key);
+    varint(value.length());
+    largeValues.add(value);
+    largeBytes = Math.addExact(largeBytes, value.length());
+  }
+
+  private void putCopy(ColumnFamily family, byte[] key, byte[] value) {
     tag(family, PUT, FAMILY_PUT, key.length + value.length);
     slice(key);
     slice(value);
+  }
+
+  /** Whether a value of that size takes no room in the buffer. */
+  public static boolean isLarge(long valueBytes) {
+    return valueBytes >= LARGE_VALUE_BYTES;
+  }
+
+  /** Whether {@link #encoded} would copy large values. */
+  public boolean hasLargeValues() {
+    return !largeValues.isEmpty();
   }
 
   public void delete(RowKind kind, byte[] key) {
@@ -72,6 +120,11 @@ public final class StoreBatch {
 
   /** The encoded size in bytes. */
   public int size() {
+    return size + largeBytes;
+  }
+
+  /** The encoded size without the large values. */
+  public int bufferedSize() {
     return size;
   }
 
@@ -91,11 +144,13 @@ public final class StoreBatch {
   public void clear() {
     size = HEADER;
     count = 0;
+    largeValues.clear();
+    largeBytes = 0;
   }
 
   /** Calls the visitor with each change, in order. */
   public void forEach(Visitor visitor) {
-    var reader = new StoreBatchDecoder(bytes, HEADER, size);
+    var reader = new StoreBatchDecoder(bytes, HEADER, size, largeValues);
     reader.forEach(visitor);
   }
 
@@ -111,6 +166,13 @@ public final class StoreBatch {
               }
             }
           }
+
+          @Override
+          public void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
+            if (Arrays.stream(kinds).anyMatch(kind -> kind.matches(family, key))) {
+              put(family, key, value.joined());
+            }
+          }
         });
   }
 
@@ -123,12 +185,20 @@ public final class StoreBatch {
   public interface Visitor {
     void put(ColumnFamily family, byte[] key, byte[] value);
 
+    /** Override this to avoid a copy of the value. */
+    default void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
+      put(family, key, value.joined());
+    }
+
     default void delete(ColumnFamily family, byte[] key) {}
 
     default void deleteRange(ColumnFamily family, byte[] from, byte[] to) {}
   }
 
   public byte[] encoded() {
+    if (hasLargeValues()) {
+      return copyOfAll().encoded();
+    }
     bytes[8] = (byte) count;
     bytes[9] = (byte) (count >>> 8);
     bytes[10] = (byte) (count >>> 16);
@@ -136,8 +206,30 @@ public final class StoreBatch {
     return Arrays.copyOf(bytes, size);
   }
 
+  private StoreBatch copyOfAll() {
+    var copy = new StoreBatch(size() + MAX_FRAMING_BYTES);
+    forEach(
+        new Visitor() {
+          @Override
+          public void put(ColumnFamily family, byte[] key, byte[] value) {
+            copy.putCopy(family, key, value);
+          }
+
+          @Override
+          public void delete(ColumnFamily family, byte[] key) {
+            copy.delete(family, key);
+          }
+
+          @Override
+          public void deleteRange(ColumnFamily family, byte[] from, byte[] to) {
+            copy.deleteRange(family, from, to);
+          }
+        });
+    return copy;
+  }
+
   private void tag(ColumnFamily family, byte plain, byte withFamily, int payload) {
-    ensureCapacity(Math.addExact(payload, 16));
+    ensureCapacity(Math.addExact(payload, MAX_FRAMING_BYTES));
     if (family == ColumnFamily.DEFAULT) {
       bytes[size++] = plain;
     } else {

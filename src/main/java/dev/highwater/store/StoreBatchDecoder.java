@@ -1,14 +1,22 @@
 package dev.highwater.store;
 
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 
 /** Decodes the changes of a {@link StoreBatch}. */
 public final class StoreBatchDecoder {
   private final byte[] bytes;
   private final int end;
+  private final Iterator<SplitValue> largeValues;
   private int at;
 
   public StoreBatchDecoder(byte[] bytes, int from, int end) {
+    this(bytes, from, end, List.of());
+  }
+
+  StoreBatchDecoder(byte[] bytes, int from, int end, List<SplitValue> largeValues) {
+    this.largeValues = largeValues.iterator();
     this.bytes = bytes;
     this.at = from;
     this.end = end;
@@ -20,6 +28,10 @@ public final class StoreBatchDecoder {
       switch (tag) {
         case StoreBatch.PUT -> visitor.put(ColumnFamily.DEFAULT, slice(), slice());
         case StoreBatch.FAMILY_PUT -> visitor.put(family(), slice(), slice());
+        case StoreBatch.PUT | StoreBatch.LARGE ->
+            visitor.putLarge(ColumnFamily.DEFAULT, slice(), largeValue());
+        case StoreBatch.FAMILY_PUT | StoreBatch.LARGE ->
+            visitor.putLarge(family(), slice(), largeValue());
         case StoreBatch.DELETE -> visitor.delete(ColumnFamily.DEFAULT, slice());
         case StoreBatch.FAMILY_DELETE -> visitor.delete(family(), slice());
         case StoreBatch.DELETE_RANGE -> visitor.deleteRange(ColumnFamily.DEFAULT, slice(), slice());
@@ -37,6 +49,14 @@ public final class StoreBatchDecoder {
     int length = varint();
     at += length;
     return Arrays.copyOfRange(bytes, at - length, at);
+  }
+
+  private SplitValue largeValue() {
+    if (!largeValues.hasNext()) {
+      throw new IllegalStateException("write batch refers to a value that it does not have");
+    }
+    varint();
+    return largeValues.next();
   }
 
   private int varint() {

@@ -2,6 +2,7 @@ package dev.highwater.cluster.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.store.SplitValue;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.encryption.EncryptionKey;
 import dev.highwater.store.encryption.Keyring;
@@ -42,6 +43,11 @@ public final class DatabaseCipher {
   /** Encrypts an encoded hook, except for its body. */
   public byte[] encryptHook(byte[] row) throws StoreUnavailableException {
     return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row);
+  }
+
+  /** The same for a row in pieces, whose body is copied only into the result. */
+  public byte[] encryptHook(SplitValue row) throws StoreUnavailableException {
+    return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row).joined();
   }
 
   /** Whether a result of {@link #encryptHook} has the key that the database uses now. */

@@ -84,7 +84,7 @@ final class LocalStoreRewriter {
     at = Math.clamp(content.arrivedAt(), at, now);
     var hook = new Hook(nextSeq++, at, content.withDedupeWindowFrom(at), sinkIds);
     HookRows.putWithoutDeliveries(
-        batch, hook, HookCodec.encode(hook), HookRows.Footprint.of(hook, null));
+        batch, hook, HookCodec.encodeSplit(hook), HookRows.Footprint.of(hook, null));
     deliveries.forEach(delivery -> add(hook, delivery));
     if (deliveries.isEmpty()) {
       startRetention(hook, at);

@@ -80,7 +80,7 @@ public final class HookTable {
    */
   public byte[] encode(Hook.Content content) throws StoreUnavailableException {
     return cipher.encryptHook(
-        HookCodec.encode(new Hook(0, content.receivedAt(), content, NO_SINKS)));
+        HookCodec.encodeSplit(new Hook(0, content.receivedAt(), content, NO_SINKS)));
   }
 
   /** The same, reusing an earlier result unless the database's key has changed since. */

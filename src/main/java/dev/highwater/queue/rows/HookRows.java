@@ -8,6 +8,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.command.WriteCommand.Change;
 import dev.highwater.store.RowKind;
+import dev.highwater.store.SplitValue;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DedupeValue;
@@ -69,7 +70,11 @@ public final class HookRows {
    * @param replay the originating replay job, or null
    */
   public static void put(
-      StoreBatch batch, Hook hook, byte[] encoded, Footprint footprint, @Nullable HookId replay) {
+      StoreBatch batch,
+      Hook hook,
+      SplitValue encoded,
+      Footprint footprint,
+      @Nullable HookId replay) {
     putWithoutDeliveries(batch, hook, encoded, footprint);
     long seq = hook.seq();
     byte[] bodyBytes = HookKeyCodec.number(hook.content().body().length);
@@ -84,7 +89,7 @@ public final class HookRows {
 
   /** Adds all rows of a hook but its delivery and due rows. */
   public static void putWithoutDeliveries(
-      StoreBatch batch, Hook hook, byte[] encoded, Footprint footprint) {
+      StoreBatch batch, Hook hook, SplitValue encoded, Footprint footprint) {
     long seq = hook.seq();
     byte[] hookKey = HookKeyCodec.hook(seq);
     batch.put(RowKind.HOOK, hookKey, encoded);

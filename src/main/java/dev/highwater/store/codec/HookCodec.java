@@ -7,8 +7,12 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.store.SplitValue;
+import dev.highwater.store.StoreBatch;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +41,29 @@ public final class HookCodec {
     return writer.toBytesWithChecksum();
   }
 
+  /** Like {@link #encode}, but a large body is not copied: it is the result's middle piece. */
+  public static SplitValue encodeSplit(Hook hook) {
+    byte[] body = hook.content().body();
+    if (!StoreBatch.isLarge(body.length)) {
+      return SplitValue.whole(encode(hook));
+    }
+    var writer = new ByteWriter(1 + asciiSizeOf(hook) - body.length).u8(VERSION);
+    writeUpToBody(writer, hook);
+    byte[] head = writer.toBytes();
+    var crc = new CRC32C();
+    crc.update(head);
+    crc.update(body);
+    return new SplitValue(
+        head, body, ByteBuffer.allocate(CHECKSUM_BYTES).putInt((int) crc.getValue()).array());
+  }
+
   /** Writes all fields of a hook but its seq. Only the checksum may follow. */
   static void write(ByteWriter writer, Hook hook) {
+    writeUpToBody(writer, hook);
+    writer.last(hook.content().body());
+  }
+
+  private static void writeUpToBody(ByteWriter writer, Hook hook) {
     var content = hook.content();
     writer
         .i64(hook.at())
@@ -66,7 +91,7 @@ public final class HookCodec {
     for (int i = 0; i < headers.size(); i++) {
       writer.text(headers.name(i)).text(headers.value(i));
     }
-    writer.i32(content.body().length).last(content.body());
+    writer.i32(content.body().length);
   }
 
   /** The size of the fields and the checksum if all text is ASCII, which saves copying the body. */

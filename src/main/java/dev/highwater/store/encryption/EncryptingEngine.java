@@ -2,6 +2,7 @@ package dev.highwater.store.encryption;
 
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.EngineStats;
+import dev.highwater.store.SplitValue;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
@@ -80,12 +81,21 @@ final class EncryptingEngine implements StorageEngine {
 
   @Override
   public void write(StoreBatch batch, boolean sync) throws StoreException {
-    var encrypted = new StoreBatch(batch.size() + ROW_OVERHEAD * (batch.count() + 1));
+    var encrypted = new StoreBatch(batch.bufferedSize() + ROW_OVERHEAD * (batch.count() + 1));
     batch.forEach(
         new StoreBatch.Visitor() {
           @Override
           public void put(ColumnFamily family, byte[] key, byte[] value) {
             encrypted.put(family, key, encrypt(family, key, value));
+          }
+
+          @Override
+          public void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
+            if (family == ColumnFamily.HOOKS && StoreEncryption.isEncrypted(family, key)) {
+              encrypted.put(family, key, RowCipher.encryptHook(keyring.newest(), key, value));
+            } else {
+              put(family, key, value.joined());
+            }
           }
 
           @Override

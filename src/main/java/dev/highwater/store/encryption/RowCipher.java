@@ -1,5 +1,6 @@
 package dev.highwater.store.encryption;
 
+import dev.highwater.store.SplitValue;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.QuarantineCodec;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -26,6 +27,15 @@ public final class RowCipher {
   /** Encrypts a value of {@link HookCodec}, except for the body. */
   public static byte[] encryptHook(EncryptionKey key, byte[] context, byte[] row) {
     return encryptRequest(key, context, row, HookCodec::bodyOffset);
+  }
+
+  /** The same for a result of {@link HookCodec#encodeSplit}, without copying a separate body. */
+  public static SplitValue encryptHook(EncryptionKey key, byte[] context, SplitValue row) {
+    if (row.isWhole()) {
+      return SplitValue.whole(encryptHook(key, context, row.head()));
+    }
+    byte[] secret = new SplitValue(row.head(), row.tail()).joined();
+    return new SplitValue(frame(key.encrypt(context, secret), 0).array(), row.body());
   }
 
   /** Encrypts a value of {@link QuarantineCodec}, except for the body. */

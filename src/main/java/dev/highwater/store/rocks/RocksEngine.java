@@ -120,7 +120,10 @@ public final class RocksEngine implements StorageEngine {
   @Override
   public void write(StoreBatch batch, boolean sync) throws StoreException {
     checkOpen();
-    try (var rows = new WriteBatch(batch.encoded())) {
+    try (var rows = batch.hasLargeValues() ? new WriteBatch() : new WriteBatch(batch.encoded())) {
+      if (batch.hasLargeValues()) {
+        new RocksBatchFiller(rows, this::handle).addAll(batch);
+      }
       database.write(sync ? synced : unsynced, rows);
     } catch (RocksDBException e) {
       throw failure(sync ? "a synced write failed" : "a write failed", e);

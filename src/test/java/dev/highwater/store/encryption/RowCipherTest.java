@@ -66,6 +66,18 @@ class RowCipherTest {
   }
 
   @Test
+  void aLargeBodyIsEncodedAndEncryptedInTheSameFormatWithoutACopy() {
+    Hook hook = hook("x".repeat(1 << 20), null);
+
+    var row = HookCodec.encodeSplit(hook);
+    var stored = RowCipher.encryptHook(KEY, CONTEXT, row);
+
+    assertThat(stored.body()).isSameAs(hook.content().body());
+    assertThat(row.joined()).isEqualTo(HookCodec.encode(hook));
+    assertThat(RowCipher.decrypt(KEYS, CONTEXT, stored.joined())).isEqualTo(row.joined());
+  }
+
+  @Test
   void detectsEveryDamagedByteAndAnotherContext() {
     byte[] stored = RowCipher.encryptHook(KEY, CONTEXT, HookCodec.encode(hook("body", null)));
     for (int i = 0; i < stored.length; i++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.SplitValue;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
@@ -48,6 +49,27 @@ class RocksEngineTest {
 
   private StorageEngine open() throws StoreException {
     return RocksEngine.factory(settings()).open();
+  }
+
+  @Test
+  void largeValuesAreAppliedInOrderWithTheOtherChanges() throws Exception {
+    var engine = open();
+    var value = new SplitValue(new byte[] {1}, new byte[1 << 20], new byte[] {2});
+    var batch = new StoreBatch();
+    for (var family : ColumnFamily.values()) {
+      batch.put(family, TestStores.bytes("a"), value);
+      batch.put(family, TestStores.bytes("b"), value);
+      batch.deleteRange(family, TestStores.bytes("a"), TestStores.bytes("c"));
+      batch.put(family, TestStores.bytes("b"), value);
+    }
+
+    engine.write(batch, true);
+
+    for (var family : ColumnFamily.values()) {
+      assertThat(engine.get(family, TestStores.bytes("a"))).isNull();
+      assertThat(engine.get(family, TestStores.bytes("b"))).isEqualTo(value.joined());
+    }
+    engine.close();
   }
 
   @Test

@@ -1,0 +1,37 @@
+package dev.highwater.store;
+
+import java.nio.ByteBuffer;
+
+/**
+ * A row's value in three pieces, so that a large body reaches the store without a copy on the heap.
+ * The pieces must not be changed.
+ */
+public record SplitValue(byte[] head, byte[] body, byte[] tail) {
+  private static final byte[] EMPTY = new byte[0];
+
+  public SplitValue(byte[] head, byte[] body) {
+    this(head, body, EMPTY);
+  }
+
+  public static SplitValue whole(byte[] value) {
+    return new SplitValue(value, EMPTY, EMPTY);
+  }
+
+  /** Whether the head is all of it. */
+  public boolean isWhole() {
+    return body.length == 0 && tail.length == 0;
+  }
+
+  public int length() {
+    return Math.addExact(head.length + tail.length, body.length);
+  }
+
+  /** The value in one array, which is a copy unless it {@link #isWhole}. */
+  public byte[] joined() {
+    return isWhole() ? head : putInto(ByteBuffer.allocate(length())).array();
+  }
+
+  public ByteBuffer putInto(ByteBuffer buffer) {
+    return buffer.put(head).put(body).put(tail);
+  }
+}
