@@ -246,7 +246,7 @@ class ArchitectureRulesTest {
         noClasses()
             .that(
                 areNot(
-                    "TraceConfiguration|OperatorApiConfiguration|OperatorSecurityConfiguration|OperatorServerCustomizer"))
+                    "TraceConfiguration|ScrapeConfiguration|OperatorApiConfiguration|OperatorSecurityConfiguration|OperatorServerCustomizer"))
             .should()
             .dependOnClassesThat(
                 describe(

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.micrometer.metrics.test.autoconfigure.AutoConfigureMetrics;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -169,6 +171,27 @@ class RunningTelemetryTest {
               assertThat(types).containsExactlyInAnyOrderEntriesOf(expected());
             });
     assertThat(scrape().lines().filter(line -> !hasItsLabels(line))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "*/*, text/plain",
+    "application/openmetrics-text;version=1.0.0, application/openmetrics-text",
+    "application/vnd.google.protobuf, application/vnd.google.protobuf"
+  })
+  void streamsTheIncludedMetricsInTheAcceptedFormat(String accept, String type) throws Exception {
+    String path =
+        "/actuator/prometheus?includedNames=highwater_queue_fenced,jvm_threads_live_threads";
+    var uri = URI.create("http://localhost:" + operatorPort + path);
+    var request = HttpRequest.newBuilder(uri).header("Accept", accept).build();
+
+    var response = client.send(request, BodyHandlers.ofString(ISO_8859_1));
+
+    assertThat(response.headers().firstValue("Content-Type").orElseThrow()).startsWith(type);
+    assertThat(response.headers().firstValue("Content-Length")).isEmpty();
+    assertThat(response.body())
+        .contains("highwater_queue_fenced", "jvm_threads_live_threads")
+        .doesNotContain("highwater_store");
   }
 
   @Test

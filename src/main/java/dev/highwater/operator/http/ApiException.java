@@ -84,6 +84,10 @@ public final class ApiException extends RuntimeException {
         HttpStatus.SERVICE_UNAVAILABLE, "store_unavailable", detail, Duration.ofSeconds(1));
   }
 
+  public static ApiException busy(String detail) {
+    return new ApiException(HttpStatus.SERVICE_UNAVAILABLE, "busy", detail, Duration.ofSeconds(1));
+  }
+
   HttpStatus status() {
     return status;
   }
