@@ -143,15 +143,14 @@ final class ReplayCommand implements Callable<Integer> {
     if (!note.isEmpty()) {
       out.println("The replay is " + state(replay) + ": " + note);
     }
-    boolean leftSome =
-        sinks.isEmpty()
-            && replay.path("kind").asString("").equals("dead-letters")
-            && tellOfRemovedSinks(replay);
-    return state(replay).equals("done") && replay.path("dead").asLong() == 0 && !leftSome ? 0 : 1;
+    if (sinks.isEmpty() && replay.path("kind").asString("").equals("dead-letters")) {
+      tellOfRemovedSinks(replay);
+    }
+    return state(replay).equals("done") && replay.path("dead").asLong() == 0 ? 0 : 1;
   }
 
-  /** A job covers the sinks that are configured. Returns whether others have dead letters. */
-  private boolean tellOfRemovedSinks(JsonNode replay) {
+  /** A job covers the sinks that are configured, but others may have dead letters too. */
+  private void tellOfRemovedSinks(JsonNode replay) {
     var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
     JsonNode causes;
     try {
@@ -164,7 +163,7 @@ final class ReplayCommand implements Callable<Integer> {
     } catch (ApiClientException e) {
       // An older node lacks the route, which takes nothing from the replay's result.
       out.note("Could not check for dead letters of removed sinks: " + e.getMessage());
-      return false;
+      return;
     }
     Map<String, Long> left = new TreeMap<>();
     for (JsonNode cause : causes.path("items")) {
@@ -184,7 +183,6 @@ final class ReplayCommand implements Callable<Integer> {
               "  To discard them, use the console or DELETE "
                   + new ApiQuery("/api/v1/dead-letters").with(name).with("sink", sink).target());
         });
-    return !left.isEmpty();
   }
 
   /** Shows the range as the node read it, since a wrong time zone or clock is the usual cause. */

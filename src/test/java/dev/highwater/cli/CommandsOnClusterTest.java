@@ -456,14 +456,18 @@ class CommandsOnClusterTest {
     a.api().call("PUT", SOURCES + name, settings.formatted("new"), "If-Match", tag).is(200);
     String replay = "replay " + source;
 
-    assertThat(run(a.operatorPort(), replay)).isOne();
+    assertThat(run(a.operatorPort(), replay)).isZero();
     String discard = "/api/v1/dead-letters?tenant=cli&source=" + name + "&sink=old";
     assertThat(err.toString()).contains("removed sink old has 1 dead letter,", "DELETE " + discard);
+    err.getBuffer().setLength(0);
     assertThat(run(a.operatorPort(), replay + " --sink new")).isZero();
+    assertThat(err.toString()).doesNotContain("removed sink");
     assertThat(run(a.operatorPort(), replay + " --until 2020-01-01")).isZero();
+    assertThat(err.toString()).doesNotContain("removed sink");
 
     a.api().delete(discard).is(200);
     assertThat(run(a.operatorPort(), replay)).isZero();
+    assertThat(err.toString()).doesNotContain("removed sink");
     a.api().call("DELETE", SOURCES + name, null, "If-Match", a.api().get(SOURCES + name).tag());
   }
 
