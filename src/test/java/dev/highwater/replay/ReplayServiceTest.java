@@ -43,6 +43,39 @@ class ReplayServiceTest {
   }
 
   @Test
+  void aSinkIsNotStoppedForDeadLettersThatItHasRecoveredFrom() throws Exception {
+    rig.acceptForBoth(bodies(600));
+    rig.settle();
+    rig.failsPermanently("other");
+    HookId job =
+        created(
+            new ReplayRequest("", ReplayJob.Kind.STORED, SOURCE, List.of(), 0, Long.MAX_VALUE, 2));
+    while (view(job).tally().dead() < 5) {
+      advanceOneSecond();
+    }
+    rig.delivers("other");
+    for (int i = 0; i < 40; i++) {
+      advanceOneSecond();
+    }
+
+    rig.failsPermanently("main");
+    rig.pauses.pause(SOURCE, "other");
+    advanceUntil(
+        () -> view(job).job().state() != State.RUNNING || view(job).job().note().contains("dead"));
+
+    assertThat(view(job).job().state()).isEqualTo(State.RUNNING);
+    assertThat(view(job).job().note())
+        .contains("main: its deliveries become dead letters", "pause and resume")
+        .doesNotContain("other: its deliveries become");
+  }
+
+  private void advanceOneSecond() {
+    rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    rig.runner.advance();
+    rig.settle();
+  }
+
+  @Test
   void replaysDeadLettersWithHookAndReplayIds() throws Exception {
     rig.failsPermanently("main");
     rig.accept("a", "b", "c");

@@ -122,20 +122,18 @@ final class ClusterReplayStorage implements ReplayStorage {
   }
 
   @Override
-  public long ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
-    return database
-        .transaction(
-            tx ->
-                tx.query(
-                    """
-                SELECT count(*) FILTER (WHERE replay = ?) FROM (
-                  SELECT replay FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = ?
-                  ORDER BY due DESC, seq DESC LIMIT ?) d""",
-                    row -> row.getLong(1),
-                    job.id(),
-                    SinkPath.of(job.source(), sink),
-                    newest))
-        .getFirst();
+  public List<Long> ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
+    return database.transaction(
+        tx ->
+            tx.query(
+                """
+                SELECT due FROM (
+                  SELECT due, replay FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = ?
+                  ORDER BY due DESC, seq DESC LIMIT ?) d WHERE replay = ?""",
+                row -> row.getLong(1),
+                SinkPath.of(job.source(), sink),
+                newest,
+                job.id()));
   }
 
   /** Numbers the sinks by their position in the job, which is the same at every node. */

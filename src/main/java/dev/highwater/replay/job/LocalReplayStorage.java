@@ -52,8 +52,8 @@ public record LocalReplayStorage(
   }
 
   @Override
-  public long ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
-    return search.countOwnDeadLetters(job.id(), sinkIds.idOf(job.source(), sink), newest);
+  public List<Long> ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
+    return search.ownDeadLetters(job.id(), sinkIds.idOf(job.source(), sink), newest);
   }
 
   @Override

@@ -31,8 +31,8 @@ public interface ReplayStorage {
   List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)
       throws StoreException;
 
-  /** Counts the job's own among that many of the sink's newest dead letters. */
-  long ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException;
+  /** The times of the job's own among that many of the sink's newest dead letters. */
+  List<Long> ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException;
 
   /** Numbers the job's sinks as {@link #requeueArchived} expects. */
   List<StoredHookReplayScanner.Target> targets(ReplayJob job, List<SinkDefinition> sinks);

@@ -11,6 +11,7 @@ import dev.highwater.source.SinkDefinition;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -146,13 +147,7 @@ public final class ReplayThrottle {
     ReplayJob job = view.job();
     deadBaseline = Math.min(deadBaseline, view.tally().deadInARow());
     if (view.tally().deadInARow() - deadBaseline >= MAX_CONSECUTIVE_DEAD) {
-      List<String> causes = new ArrayList<>();
-      for (Target sink : sinks) {
-        if (2 * storage.ownDeadLetters(job, sink.name(), MAX_CONSECUTIVE_DEAD)
-            >= MAX_CONSECUTIVE_DEAD) {
-          causes.add(sink.name());
-        }
-      }
+      List<String> causes = sinksOfLatestDeadLetters(job, sinks, storage);
       if (causes.isEmpty() || !SinkPositions.canDiffer(job)) {
         return causes.isEmpty() || sinks.size() == 1 ? DEAD_AGAIN : deadAgainAt(causes.getFirst());
       }
@@ -173,6 +168,27 @@ public final class ReplayThrottle {
         : stopped.stream()
             .map(sink -> refusing.contains(sink) ? deadAgainAt(sink) : notReached(sink))
             .collect(Collectors.joining("; "));
+  }
+
+  /** The sinks that have at least half of them. Earlier ones say nothing about a sink now. */
+  private static List<String> sinksOfLatestDeadLetters(
+      ReplayJob job, List<Target> sinks, ReplayStorage storage) throws StoreException {
+    List<Map.Entry<Long, String>> letters = new ArrayList<>();
+    for (Target sink : sinks) {
+      storage
+          .ownDeadLetters(job, sink.name(), MAX_CONSECUTIVE_DEAD)
+          .forEach(at -> letters.add(Map.entry(at, sink.name())));
+    }
+    List<String> latest =
+        letters.stream()
+            .sorted(Map.Entry.<Long, String>comparingByKey().reversed())
+            .limit(MAX_CONSECUTIVE_DEAD)
+            .map(Map.Entry::getValue)
+            .toList();
+    return sinks.stream()
+        .map(Target::name)
+        .filter(sink -> 2 * Collections.frequency(latest, sink) >= MAX_CONSECUTIVE_DEAD)
+        .toList();
   }
 
   private static String deadAgainAt(String sink) {
@@ -275,7 +291,7 @@ public final class ReplayThrottle {
 
   private String cause(Target sink, Backlog backlog) {
     if (refusing.contains(sink.name())) {
-      return "its deliveries become dead letters again";
+      return "its deliveries become dead letters again (pause and resume the replay to try it again)";
     }
     if (sink.isPaused()) {
       return "it is paused";

@@ -162,9 +162,9 @@ public final class StoredHookReplayScanner {
     return delivery != null && job.equals(delivery.replay());
   }
 
-  /** Counts the job's own among that many of the sink's newest dead letters. */
-  long countOwnDeadLetters(HookId job, int sinkId, int newest) throws StoreException {
-    long own = 0;
+  /** See {@link ReplayStorage#ownDeadLetters}. */
+  List<Long> ownDeadLetters(HookId job, int sinkId, int newest) throws StoreException {
+    List<Long> own = new ArrayList<>();
     try (StoreHandle handle = store.acquire();
         Cursor cursor =
             handle.scan(
@@ -173,7 +173,10 @@ public final class StoredHookReplayScanner {
                 HookKeyCodec.dead(sinkId, Long.MAX_VALUE, 0),
                 Direction.BACKWARD)) {
       for (int read = 0; read < newest && cursor.next(); read++) {
-        own += isOwn(handle, job, HookKeyCodec.positionOf(cursor.key()).seq(), sinkId) ? 1 : 0;
+        HookKeyCodec.Position letter = HookKeyCodec.positionOf(cursor.key());
+        if (isOwn(handle, job, letter.seq(), sinkId)) {
+          own.add(letter.at());
+        }
       }
     }
     return own;
