@@ -48,8 +48,12 @@ final class Http1Connection extends Connection {
   /** The JDK copies all that it is offered, whatever the socket then takes. */
   private static final int MAX_WRITE_BYTES = 64 * 1024;
 
+  /** Every connection starts with three buffers, which HttpCore would give 32 KiB each. */
+  private static final int INITIAL_BUFFER_BYTES = 8 * 1024;
+
   private static final Http1Config LIMITS =
       Http1Config.custom()
+          .setBufferSize(INITIAL_BUFFER_BYTES)
           .setMaxLineLength(16 * 1024)
           .setMaxHeaderCount(128)
           .setChunkSizeHint(MAX_BUFFERED_BYTES)

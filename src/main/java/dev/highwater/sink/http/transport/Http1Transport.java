@@ -20,13 +20,17 @@ final class Http1Transport implements HttpTransport {
   private final Dialer dialer;
   private final Semaphore permits;
 
+  /** Shared by all transports. Each connection in {@link #idle} holds one. */
+  private final Semaphore idlePermits;
+
   /** Guarded by this. A connection is opened only while this is empty, which bounds it. */
   private final ArrayDeque<Http1Connection> idle = new ArrayDeque<>(0);
 
   /** Guarded by this. */
   private boolean closed;
 
-  Http1Transport(Destination to, Dialer dialer) {
+  Http1Transport(Destination to, Dialer dialer, Semaphore idlePermits) {
+    this.idlePermits = idlePermits;
     this.threadName = "highwater-http-connect-" + to.label();
     this.dialer = dialer;
     this.permits = new Semaphore(to.maxRequests(), true);
@@ -65,7 +69,11 @@ final class Http1Transport implements HttpTransport {
       synchronized (this) {
         connection = idle.pollFirst();
       }
-      if (connection == null || connection.isOpen()) {
+      if (connection == null) {
+        return null;
+      }
+      idlePermits.release();
+      if (connection.isOpen()) {
         return connection;
       }
       connection.close();
@@ -102,11 +110,17 @@ final class Http1Transport implements HttpTransport {
   }
 
   private synchronized boolean keep(Http1Connection connection) {
-    return !closed && idle.offerFirst(connection);
+    // One that has closed already would never be forgotten.
+    return !closed
+        && !connection.closed.isDone()
+        && idlePermits.tryAcquire()
+        && idle.offerFirst(connection);
   }
 
   private synchronized void forget(Http1Connection connection) {
-    idle.removeLastOccurrence(connection);
+    if (idle.removeLastOccurrence(connection)) {
+      idlePermits.release();
+    }
   }
 
   @Override
@@ -117,6 +131,7 @@ final class Http1Transport implements HttpTransport {
       open = List.copyOf(idle);
       idle.clear();
     }
+    idlePermits.release(open.size());
     open.forEach(Connection::close);
     dialer.close();
   }

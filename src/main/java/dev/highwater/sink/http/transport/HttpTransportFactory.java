@@ -4,10 +4,18 @@ import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.egress.EgressResolver;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import org.apache.hc.core5.reactor.DefaultConnectingIOReactor;
 
 /** Creates transports, which share I/O threads. Thread-safe. */
 public final class HttpTransportFactory {
+  /** As many as one sink may open, so that a sink alone never loses one to the limit. */
+  private static final int MIN_IDLE_CONNECTIONS = 256;
+
+  /** With TLS, a connection's buffers take about a tenth of that. */
+  private static final long HEAP_PER_IDLE_CONNECTION = 1 << 20;
+
+  private final Semaphore idlePermits;
   private final EgressResolver.Lookup lookup;
   private final OutboundProxy proxy;
   private final Duration idleTimeout;
@@ -17,6 +25,20 @@ public final class HttpTransportFactory {
   /** Takes the time after which an unused connection closes, and then an unused I/O thread. */
   public HttpTransportFactory(
       EgressResolver.Lookup lookup, OutboundProxy proxy, Duration idleTimeout) {
+    this(
+        lookup,
+        proxy,
+        idleTimeout,
+        Math.clamp(
+            Runtime.getRuntime().maxMemory() / HEAP_PER_IDLE_CONNECTION,
+            MIN_IDLE_CONNECTIONS,
+            Integer.MAX_VALUE));
+  }
+
+  /** Also takes how many unused HTTP/1.1 connections all transports together may keep. */
+  public HttpTransportFactory(
+      EgressResolver.Lookup lookup, OutboundProxy proxy, Duration idleTimeout, int maxIdle) {
+    this.idlePermits = new Semaphore(maxIdle);
     this.lookup = lookup;
     this.proxy = proxy;
     this.idleTimeout = idleTimeout;
@@ -30,7 +52,8 @@ public final class HttpTransportFactory {
     var http1 =
         new Http1Transport(
             to,
-            new Dialer(to, false, resolver, proxy, reactors.join(IoThreads.SHARED), idleTimeout));
+            new Dialer(to, false, resolver, proxy, reactors.join(IoThreads.SHARED), idleTimeout),
+            idlePermits);
     if (!to.http2()) {
       return http1;
     }
