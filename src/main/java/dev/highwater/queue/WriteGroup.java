@@ -20,7 +20,6 @@ import dev.highwater.queue.rows.DedupeLookup;
 import dev.highwater.queue.rows.HookRows;
 import dev.highwater.queue.rows.QuarantineRows;
 import dev.highwater.store.RowKind;
-import dev.highwater.store.SplitValue;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreFailureKind;
@@ -31,6 +30,7 @@ import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.QuarantineCodec;
 import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import dev.highwater.store.codec.SplitValue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +121,7 @@ final class WriteGroup {
     if (write instanceof PendingParts parts) {
       return parts.hooks().stream().mapToLong(WriteGroup::bufferBytesFor).sum();
     }
-    return (StoreBatch.isLarge(write.bytes()) ? 0 : write.bytes()) + TYPICAL_OVERHEAD_BYTES;
+    return (SplitValue.isLarge(write.bytes()) ? 0 : write.bytes()) + TYPICAL_OVERHEAD_BYTES;
   }
 
   /** The group's dedupe keys and their stored rows, in order, and the keys that it has added. */

@@ -1,5 +1,6 @@
 package dev.highwater.store;
 
+import dev.highwater.store.codec.SplitValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,8 +29,6 @@ public final class StoreBatch {
   /** A change's tag, family and two lengths. */
   private static final int MAX_FRAMING_BYTES = 16;
 
-  private static final int LARGE_VALUE_BYTES = 1 << 20;
-
   private final List<SplitValue> largeValues = new ArrayList<>();
   private int largeBytes;
   private byte[] bytes;
@@ -49,7 +48,7 @@ public final class StoreBatch {
   }
 
   public void put(ColumnFamily family, byte[] key, byte[] value) {
-    if (isLarge(value.length)) {
+    if (SplitValue.isLarge(value.length)) {
       put(family, key, SplitValue.whole(value));
     } else {
       putCopy(family, key, value);
@@ -61,7 +60,7 @@ public final class StoreBatch {
   }
 
   public void put(ColumnFamily family, byte[] key, SplitValue value) {
-    if (!isLarge(value.length())) {
+    if (!SplitValue.isLarge(value.length())) {
       putCopy(family, key, value.joined());
       return;
     }
@@ -76,11 +75,6 @@ public final class StoreBatch {
     tag(family, PUT, FAMILY_PUT, key.length + value.length);
     slice(key);
     slice(value);
-  }
-
-  /** Whether a value of that size takes no room in the buffer. */
-  public static boolean isLarge(long valueBytes) {
-    return valueBytes >= LARGE_VALUE_BYTES;
   }
 
   /** Whether {@link #encoded} would copy large values. */

@@ -1,5 +1,6 @@
 package dev.highwater.store;
 
+import dev.highwater.store.codec.SplitValue;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.highwater.cluster.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.highwater.store.SplitValue;
 import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.encryption.EncryptionKey;
 import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.RowCipher;

@@ -7,8 +7,6 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
-import dev.highwater.store.SplitValue;
-import dev.highwater.store.StoreBatch;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -44,7 +42,7 @@ public final class HookCodec {
   /** Like {@link #encode}, but a large body is not copied: it is the result's middle piece. */
   public static SplitValue encodeSplit(Hook hook) {
     byte[] body = hook.content().body();
-    if (!StoreBatch.isLarge(body.length)) {
+    if (!SplitValue.isLarge(body.length)) {
       return SplitValue.whole(encode(hook));
     }
     var writer = new ByteWriter(1 + asciiSizeOf(hook) - body.length).u8(VERSION);

@@ -2,11 +2,11 @@ package dev.highwater.store.encryption;
 
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.EngineStats;
-import dev.highwater.store.SplitValue;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.ValuePrefix;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.rocks.RocksDeletedDataCompaction;
 import java.nio.file.Path;

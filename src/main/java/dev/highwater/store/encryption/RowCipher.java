@@ -1,8 +1,8 @@
 package dev.highwater.store.encryption;
 
-import dev.highwater.store.SplitValue;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.QuarantineCodec;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.highwater.store.rocks;
 
 import dev.highwater.store.ColumnFamily;
-import dev.highwater.store.SplitValue;
 import dev.highwater.store.StoreBatch;
+import dev.highwater.store.codec.SplitValue;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.function.Function;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.store.ColumnFamily;
-import dev.highwater.store.SplitValue;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
@@ -17,6 +16,7 @@ import dev.highwater.store.TestStoreSettings;
 import dev.highwater.store.TestStores;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.SplitValue;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.highwater.store;
+package dev.highwater.store.codec;
 
 import java.nio.ByteBuffer;
 
@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
  */
 public record SplitValue(byte[] head, byte[] body, byte[] tail) {
   private static final byte[] EMPTY = new byte[0];
+  private static final int LARGE_BYTES = 1 << 20;
 
   public SplitValue(byte[] head, byte[] body) {
     this(head, body, EMPTY);
@@ -15,6 +16,11 @@ public record SplitValue(byte[] head, byte[] body, byte[] tail) {
 
   public static SplitValue whole(byte[] value) {
     return new SplitValue(value, EMPTY, EMPTY);
+  }
+
+  /** Whether a value of that size is passed by reference instead of being copied. */
+  public static boolean isLarge(long bytes) {
+    return bytes >= LARGE_BYTES;
   }
 
   /** Whether the head is all of it. */
