@@ -22,6 +22,7 @@
       "ingest",
       "dispatch",
       "pull",
+      "operator::http",
       "operator::peers",
       "cluster::status",
       "retention",

@@ -3,6 +3,8 @@
  * validation.
  */
 @NullMarked
+@NamedInterface("http")
 package dev.highwater.operator.http;
 
 import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;
