@@ -107,12 +107,9 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
 
   @ExceptionHandler
   ResponseEntity<Object> outOfBudget(ReadBudgetExceededException e) {
-    return response(
-        HttpStatus.SERVICE_UNAVAILABLE,
-        "busy",
-        "Other calls are using this node's memory for reading bodies. Try again, or make fewer calls at once.",
-        new HttpHeaders(),
-        Duration.ofSeconds(1));
+    return problem(
+        ApiException.busy(
+            "Other calls are using this node's memory for reading bodies. Try again, or make fewer calls at once."));
   }
 
   @ExceptionHandler

@@ -27,7 +27,7 @@ public interface ReplayStorage {
 
   DispatchProperties limits();
 
-  /** The pending deliveries of each of the sinks, in their order. */
+  /** Returns the backlog of each sink, in the same order as {@code sinks}. */
   List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)
       throws StoreException;
 

@@ -87,7 +87,7 @@ public final class ReplayThrottle {
   private final SinkPositions positions = new SinkPositions();
 
   /**
-   * The pending deliveries of one of a job's sinks.
+   * The number of pending deliveries at one sink.
    *
    * @param own those that the job requeued
    * @param oldestDue {@link Long#MAX_VALUE} if there are none

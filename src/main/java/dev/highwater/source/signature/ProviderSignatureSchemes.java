@@ -4,7 +4,6 @@ import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.signature.scheme.SchemeCondition;
 import dev.highwater.source.signature.scheme.SchemeRenewer;
 import dev.highwater.source.signature.scheme.SchemeVerifier;
-import dev.highwater.source.signature.scheme.SignatureAlgorithm;
 import dev.highwater.source.signature.scheme.SignatureLocation;
 import dev.highwater.source.signature.scheme.SignatureScheme;
 import dev.highwater.source.signature.scheme.SignatureSyntax;
@@ -79,9 +78,7 @@ public record ProviderSignatureSchemes(
   /** Whether requests carry the secret itself, so that any program can be the sender. */
   public boolean hasOnlyTokens() {
     return !variants.isEmpty()
-        && variants.stream()
-            .flatMap(variant -> variant.scheme().checks().stream())
-            .allMatch(check -> check.algorithm() == SignatureAlgorithm.TOKEN);
+        && variants.stream().allMatch(variant -> variant.scheme().sendsSecret());
   }
 
   /** Whether a {@code tolerance} applies. */

@@ -116,7 +116,8 @@ public record SignatureScheme(
         .toList();
   }
 
-  private boolean sendsSecret() {
+  /** Whether a request carries the secret itself instead of a signature. */
+  public boolean sendsSecret() {
     return checks.stream().anyMatch(check -> check.algorithm() == SignatureAlgorithm.TOKEN);
   }
 
