@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -31,7 +32,7 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
       Pattern.compile(
           """
           (?<date>\\d{4}-\\d\\d-\\d\\d|\\d\\d?\\ [A-Z]{3}\\ \\d{4})
-          (?:[T\\ ](?<time>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?))?
+          (?:[T\\ ](?<time>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)(?:\\ ?(?<half>[AP]M))?)?
           \\ ?(?<utc>Z|UTC|GMT)?
           (?:\\ ?(?<sign>[+-])(?<hours>\\d\\d?)(?::?(?<minutes>\\d\\d))?
             (?:\\ (?:[A-Z]{3,5}|[+-]\\d{2,4}))?(?:\\ M=[+-][\\d.]+)?)?""",
@@ -67,13 +68,21 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
     try {
       return new PastedTime(
           date.contains("-") ? LocalDate.parse(date) : LocalDate.parse(date, NAMED_MONTH),
-          time == null
-              ? null
-              : LocalTime.parse(time.replace(',', '.').replaceFirst("^\\d:", "0$0")),
+          time == null ? null : timeOf(time, parts.group("half")),
           offsetOf(parts));
     } catch (DateTimeException e) {
       return null;
     }
+  }
+
+  /** In some locales, the date command writes AM or PM. */
+  private static LocalTime timeOf(String text, @Nullable String half) {
+    LocalTime time = LocalTime.parse(text.replace(',', '.').replaceFirst("^\\d:", "0$0"));
+    if (half == null) {
+      return time;
+    }
+    int hour = ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(time.getHour());
+    return time.withHour(hour % 12 + (half.equals("PM") ? 12 : 0));
   }
 
   private static @Nullable ZoneOffset offsetOf(Matcher parts) {
