@@ -57,7 +57,12 @@ public final class DatabaseException extends StoreException {
 
   /** Like {@link #isUnreachable}, except for a server that only lacks disk space or memory. */
   public boolean isSessionLost() {
-    return isServerLost() || sqlState.equals("25P03");
+    return isServerLost() || isIdleTimeout();
+  }
+
+  /** Whether the server ended the session because this node paused within the transaction. */
+  public boolean isIdleTimeout() {
+    return sqlState.equals("25P03");
   }
 
   /** Whether no connection could be opened. */

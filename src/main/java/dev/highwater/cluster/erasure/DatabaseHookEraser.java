@@ -48,7 +48,10 @@ final class DatabaseHookEraser {
     this.hooks = hooks;
   }
 
-  /** Runs a transaction that no upload overlaps. Retries, since it can deadlock with outcomes. */
+  /**
+   * Runs a transaction that no upload overlaps. Retries, since it can deadlock with outcomes, and
+   * the server takes the lock away from a node that pauses, as for a long garbage collection.
+   */
   <T> T exclusively(Database.Work<T> work) throws StoreException {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -58,7 +61,8 @@ final class DatabaseHookEraser {
               return work.run(transaction);
             });
       } catch (DatabaseException e) {
-        if (!e.isContention() || e.isOutcomeUnknown() || attempt == MAX_ATTEMPTS) {
+        boolean temporary = e.isContention() || e.isIdleTimeout();
+        if (!temporary || e.isOutcomeUnknown() || attempt == MAX_ATTEMPTS) {
           throw e;
         }
       }

@@ -35,6 +35,7 @@ import dev.highwater.store.codec.TombstoneCodec;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -130,6 +131,25 @@ class DeletionAndQuarantineTest {
   void connect() {
     reconnect(a);
     reconnect(b);
+  }
+
+  @Test
+  void anErasureOutlastsAPauseThatEndsItsSession() throws Exception {
+    List<Integer> sessions = new ArrayList<>();
+    a.bean(DatabaseHookEraser.class)
+        .exclusively(
+            transaction -> {
+              int pid =
+                  transaction.first("SELECT pg_backend_pid()", row -> row.getInt(1)).orElseThrow();
+              sessions.add(pid);
+              if (sessions.size() == 1) {
+                transaction.update("SET LOCAL idle_in_transaction_session_timeout = 50");
+                String alive = "SELECT count(*) FROM pg_stat_activity WHERE pid = ?";
+                await().until(() -> cluster.database().number(alive, pid) == 0);
+              }
+              return transaction.query("SELECT 1", row -> row.getInt(1));
+            });
+    assertThat(sessions).hasSize(2).doesNotHaveDuplicates();
   }
 
   @Test
