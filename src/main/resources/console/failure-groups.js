@@ -10,11 +10,13 @@ import { visible } from './visible.js';
 
 /**
  * @typedef {{ tenant: string, source: string, sink: string, state: 'failing' | 'dead' }} Scope
- * @typedef {{ id: string, status?: number, error: string, eventType?: string, message?: string, count: number,
- *   since: string, lastAt: string, example: string }} Group
+ * @typedef {{ id: string, status?: number, error: string, eventType?: string, mixed?: boolean, message?: string,
+ *   count: number, since: string, lastAt: string, example: string }} Group
  * @typedef {{ deliveries: number, unchanged: number, notes: string[], next?: string }} Progress
  * @typedef {{ route: string, label: string, done: string, warning?: string, danger?: boolean }} Action
  */
+
+const MIXED = 'batches that may have several event types';
 
 /** @type {Record<Scope['state'], { one: string, many: string, actions: Action[] }>} */
 const STATES = {
@@ -145,7 +147,7 @@ export function failureGroups(scope, signal, onChange) {
    */
   function actionButton(group, complete, action) {
     const size = `${complete ? '' : 'at least '}${count(group.count, words.one, words.many)}`;
-    const cause = visible([group.error, group.eventType].filter(Boolean).join(', '));
+    const cause = visible([group.error, group.mixed ? MIXED : group.eventType].filter(Boolean).join(', '));
     const question = {
       title: `${action.label} ${size}?`,
       text: [`${cause}${group.message ? `: ${visible(group.message)}` : ''}`, action.warning],
@@ -254,6 +256,7 @@ function groupRow({ tenant, source, sink, state }, group, complete, buttons) {
         {},
         h('strong', {}, visible(group.error)),
         group.eventType && [' ', h('span', { class: 'failure-type mono' }, visible(group.eventType))],
+        group.mixed && [' ', h('span', { class: 'failure-type' }, MIXED)],
       ),
       group.message && h('p', { class: 'failure-message mono' }, visible(group.message)),
       h(

@@ -121,8 +121,23 @@ final class RetryCommand implements Callable<Integer> {
           "Hook %s has no delivery%s; `attempts %s` says why."
               .formatted(hook, sink == null ? "" : " to " + sink, hook));
     }
+    int before = queued;
     for (JsonNode delivery : deliveries) {
       retry(hook, delivery.path("sink").asString(), delivery.path("state").asString());
+    }
+    if (queued > before && !hook.equalsIgnoreCase(id)) {
+      noteIfBatch(hook);
+    }
+  }
+
+  private void noteIfBatch(String hook) {
+    try {
+      int events = node.get("/api/v1/hooks/" + hook + "/events").path("count").asInt();
+      if (events > 1) {
+        out.note("Hook %s is a batch, so all its %d events are sent.".formatted(hook, events));
+      }
+    } catch (ApiClientException _) {
+      // The retry stands, also if the node is busy or of release 1.0.0.
     }
   }
 

@@ -141,6 +141,21 @@ public final class EventRule {
     return found ? last.get() : null;
   }
 
+  /** Whether the hook is a batch whose events differ in type, or may beyond what can be read. */
+  public boolean mayMixTypes(Headers headers, HookHead head) {
+    if (!type.readsList()) {
+      return false;
+    }
+    if (!head.isWhole()) {
+      var start = new LazyDecodedBody(headers, head.bodyStart());
+      return new Batch(start, values -> typeOf(headers, values), lists).hasLists();
+    }
+    LazyDecodedBody body = shownBodyOf(head);
+    String first = typeOf(headers, body);
+    return visit(headers, body, lists, values -> !Objects.equals(first, typeOf(headers, values)))
+        != Batch.End.ALL_VISITED;
+  }
+
   public Events eventsOf(Headers headers, LazyDecodedBody body) {
     return eventsOf(headers, body, lists);
   }

@@ -438,6 +438,17 @@ class CliRunnerTest {
   }
 
   @Test
+  void retryingOneEventOfABatchSaysThatTheOthersGoToo() {
+    responses.put("GET /api/v1/hooks", "{\"items\":[{\"id\":\"h\"}]}");
+    responses.put("GET /api/v1/hooks/h", "{\"deliveries\":[{\"sink\":\"a\",\"state\":\"dead\"}]}");
+    responses.put("POST /api/v1/hooks/h/redeliver", "{\"deliveries\":1}");
+    responses.put("GET /api/v1/hooks/h/events", "{\"count\":3}");
+
+    assertThat(run("retry", "e2")).isZero();
+    assertThat(err.toString()).contains("all its 3 events");
+  }
+
+  @Test
   void anArgumentThatStartsWithAnAtSignStaysText(@TempDir Path directory) throws IOException {
     responses.put("GET /api/v1/hooks", "{\"items\":[]}");
     Path file = Files.writeString(directory.resolve("ada"), "content");

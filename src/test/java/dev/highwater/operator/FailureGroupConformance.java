@@ -83,6 +83,40 @@ public abstract class FailureGroupConformance extends OperatorConformance {
   }
 
   @Test
+  protected void givingUpAnEventTypeLeavesBatchesThatHaveOtherTypesToo() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + ",'event-type':{'body':'events.0.type'}",
+        "{'name':'out','type':'http','url':'%s'}".formatted(consumer.url(source)));
+    consumer.respondWith(source, 410);
+    String opened = "{\"type\":\"opened\"},";
+    String paid = "{\"type\":\"paid\"}";
+    List<String> mixed = List.of(batch(0, opened + paid), batch(1, opened.repeat(5_000) + paid));
+    batch(2, paid + "," + paid);
+
+    assertThat(groups(a, "dead"))
+        .map(group -> group.path("eventType").asString() + " " + group.path("mixed"))
+        .containsExactly(" true", "paid false");
+    assertThat(awaitProblem(b, "dead_letters", 3).path("cause").asString())
+        .doesNotContain("opened");
+    assertThat(actToTheEnd(groups(b, "dead").getLast(), "give-up")).isOne();
+    assertThat(ids(a, letters)).containsExactlyInAnyOrderElementsOf(mixed);
+  }
+
+  @Test
+  protected void aLargeHookHasItsTypeUnlessItHasSeveralLines() {
+    defineSink("'retry':{'attempts':1}");
+    consumer.respondWith(source, 410);
+    String large = "{\"id\":\"a\",\"type\":\"paid\",\"text\":\"" + "x".repeat(100_000) + "\"}";
+    awaitState(a, send(0, large), "dead");
+    awaitState(a, send(1, "{\"id\":\"b\",\"type\":\"opened\"}\n" + large), "dead");
+
+    assertThat(groups(b, "dead"))
+        .map(group -> group.path("eventType").asString() + " " + group.path("mixed"))
+        .containsExactlyInAnyOrder(" true", "paid false");
+  }
+
+  @Test
   protected void retryingAGroupFreesItsOrderKey() {
     defineSink("'retry':{'delays':['1h']},'order-by':'source'");
     consumer.respondWith(source, 500);
@@ -181,6 +215,12 @@ public abstract class FailureGroupConformance extends OperatorConformance {
 
   private String event(int number, String type) {
     return send(number, "{\"id\":\"evt_%d\",\"type\":\"%s\"}".formatted(number, type));
+  }
+
+  private String batch(int number, String events) {
+    String id = send(number, "{\"events\":[" + events + "]}");
+    awaitState(a, id, "dead");
+    return id;
   }
 
   private boolean isOurs(TestConsumer.Received attempt) {

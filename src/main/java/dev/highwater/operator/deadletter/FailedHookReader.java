@@ -28,10 +28,16 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
   /**
    * A hook's id and first event.
    *
+   * @param isMixed see {@link EventRule#mayMixTypes}
    * @param message the consumer's, with secrets masked; empty if there is none or none was asked
    *     for
    */
-  record FailedHook(HookId id, EventRule.Event event, String message) {
+  record FailedHook(HookId id, EventRule.Event event, boolean isMixed, String message) {
+    /** The type that all its events have. */
+    @Nullable String sharedType() {
+      return isMixed ? null : event.type();
+    }
+
     /** Omits the message. */
     @Override
     public String toString() {
@@ -70,6 +76,7 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
     return new FailedHook(
         head.content().id(),
         new EventRule.Event(rule.idOf(headers, body), rule.typeOf(headers, body)),
+        rule.mayMixTypes(headers, head),
         response == null || !response.isText() ? "" : messageOf(head, response));
   }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Deliveries to one sink with the same status, error, event type and pattern of message.
  *
  * @param latest the failure of the example
+ * @param isMixed whether they are batches of several event types, which then have none
  * @param message the consumer's; its pattern if the deliveries' messages differ
  * @param since see {@link Failure#since}
  */
@@ -19,6 +20,7 @@ record FailureGroup(
     Failure latest,
     HookId example,
     @Nullable String eventType,
+    boolean isMixed,
     String message,
     String pattern,
     int count,
@@ -30,18 +32,20 @@ record FailureGroup(
   private static final int MESSAGE_DIGITS = 5;
 
   static FailureGroup of(FailureState state, Failure failure, FailedHook hook) {
-    String type = hook.event().type();
+    String type = hook.sharedType();
     String pattern = ConsumerMessage.patternOf(hook.message());
     String id =
         state.text()
             + "-"
-            + digest(failure.status() + "\n" + failure.error() + "\n" + type, 12)
+            + digest(
+                hook.isMixed() + "\n" + failure.status() + "\n" + failure.error() + "\n" + type, 12)
             + digest(pattern, MESSAGE_DIGITS);
     return new FailureGroup(
         id,
         failure,
         hook.id(),
         type,
+        hook.isMixed(),
         ConsumerMessage.cut(hook.message()),
         pattern,
         1,
@@ -70,6 +74,7 @@ record FailureGroup(
         later.latest,
         later.example,
         eventType,
+        isMixed,
         message.equals(other.message) ? message : pattern,
         pattern,
         count + other.count,

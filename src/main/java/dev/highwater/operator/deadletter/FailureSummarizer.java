@@ -78,7 +78,7 @@ record FailureSummarizer(FailedDeliveryReader deliveries, FailedHookReader hooks
     Map<Cause, Integer> causes = new HashMap<>();
     for (Failure failure : sample) {
       FailedHook hook = found.get(failure.seq());
-      String type = hook == null ? null : hook.event().type();
+      String type = hook == null ? null : hook.sharedType();
       causes.merge(new Cause(failure.status(), failure.error(), type), 1, Integer::sum);
     }
     return causes;

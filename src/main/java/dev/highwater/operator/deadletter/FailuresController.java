@@ -46,6 +46,8 @@ final class FailuresController {
    *
    * @param id the same on every node
    * @param status the consumer's HTTP status, if there was one
+   * @param mixed true for batches that have several event types, or are too large to tell. They
+   *     have no eventType
    * @param message the consumer's, with credentials masked. If it differs within the group, its
    *     ids, numbers and times are replaced by an ellipsis
    * @param since the first failed attempt, or the first dead letter
@@ -58,6 +60,7 @@ final class FailuresController {
       @Nullable Integer status,
       String error,
       @Nullable String eventType,
+      boolean mixed,
       @Nullable String message,
       int count,
       Instant since,
@@ -73,6 +76,7 @@ final class FailuresController {
           group.latest().status(),
           group.latest().error(),
           group.eventType(),
+          group.isMixed(),
           group.message().isEmpty() ? null : group.message(),
           group.count(),
           time.apply(group.since()),
