@@ -6,6 +6,7 @@ import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.FullBrokerClassifier;
 import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
@@ -34,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * looks the same as a dead one.
  */
 final class NatsSink implements Sink {
+  private static final String FULL = "the stream is full, or cannot write";
 
+  private final FullBrokerClassifier room = new FullBrokerClassifier(FULL, System::nanoTime);
   private final SinkFactoryInput spec;
   private final NatsSinkSettings settings;
   private final SharedConnections<NatsConnectionKey, NatsConnection>.Membership endpoint;
@@ -61,7 +64,7 @@ final class NatsSink implements Sink {
           > loan.connection().maxMessageBytes()) {
         return DeliveryOutcome.Permanent.tooLarge("larger than the server's max_payload");
       }
-      return publish(loan, headers, event.body(), deadline);
+      return room.classify(publish(loan, headers, event.body(), deadline), event.body().length);
     } catch (TimeoutException e) {
       return failed(ConnectionErrors.timedOut(timeout));
     } catch (ExecutionException e) {
@@ -107,7 +110,7 @@ final class NatsSink implements Sink {
       case 10054 ->
           DeliveryOutcome.Permanent.tooLarge("larger than the stream's maximum message size");
       case 10060 -> failed("the subject belongs to another stream");
-      case 10077 -> failed("the stream is full, or cannot write");
+      case 10077 -> failed(FULL);
       case 10097 -> new DeliveryOutcome.Permanent("the headers exceed the stream's limit");
       default ->
           failed(code > 0 ? "refused by the stream (error " + code + ")" : "not a JetStream ack");

@@ -17,6 +17,9 @@ final class RedisRefusedException extends IOException {
   static final String READ_ONLY = "READONLY";
   static final String CLUSTER_DOWN = "CLUSTERDOWN";
 
+  /** The message for the code {@code OOM}. A command's own size counts toward that memory. */
+  static final String OUT_OF_MEMORY = "the server is out of memory";
+
   private static final Set<String> DURING_FAILOVER =
       Set.of(READ_ONLY, CLUSTER_DOWN, "MOVED", "ASK", "TRYAGAIN", "LOADING", "MASTERDOWN");
 
@@ -46,7 +49,7 @@ final class RedisRefusedException extends IOException {
       case "NOPERM" -> "the user may not append to the stream";
       case NO_DATABASE -> "the database does not exist, or the user may not select it";
       case "WRONGTYPE" -> "the stream's key holds another data type";
-      case "OOM" -> "the server is out of memory";
+      case "OOM" -> OUT_OF_MEMORY;
       case READ_ONLY -> "the server is a replica";
       case "MOVED", "ASK", CLUSTER_DOWN, "TRYAGAIN" ->
           "this cluster node does not serve the stream's key";

@@ -8,6 +8,7 @@ import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.FullBrokerClassifier;
 import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
@@ -42,6 +43,8 @@ final class RedisSink implements Sink {
 
   private static final Duration FAILOVER_POLL = Duration.ofMillis(500);
 
+  private final FullBrokerClassifier room =
+      new FullBrokerClassifier(RedisRefusedException.OUT_OF_MEMORY, System::nanoTime);
   private final SinkFactoryInput spec;
   private final boolean hasFailover;
   private final RedisSinkSettings settings;
@@ -61,6 +64,10 @@ final class RedisSink implements Sink {
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     CloudEvent event = CloudEvent.of(spec, attempt);
+    return room.classify(appendDespiteFailover(event), event.body().length);
+  }
+
+  private DeliveryOutcome appendDespiteFailover(CloudEvent event) throws InterruptedException {
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
     long deadline = System.nanoTime() + timeout.toNanos();
     String detail = ConnectionErrors.timedOut(timeout);

@@ -93,6 +93,21 @@ class NatsSinkTest {
   }
 
   @Test
+  void aStreamWithRoomOnlyForSmallHooksIsNoOutage() throws Exception {
+    String stream = NatsTestClient.newName();
+    try (NatsTestClient server = new NatsTestClient();
+        Sink sink = sink(settings(server, "subject", stream))) {
+      server.addStream(stream, stream);
+      server.setMaxBytes(stream, 50_000);
+
+      assertThat(deliver(sink)).isInstanceOf(DeliveryOutcome.Delivered.class);
+      assertThat(sink.deliver(TestAttempts.of(2, new byte[60_000])))
+          .isInstanceOfSatisfying(
+              DeliveryOutcome.Transient.class, full -> assertThat(full.isRefusal()).isTrue());
+    }
+  }
+
+  @Test
   void everyDeliveryOfAHookIsStoredOnceAndOneKeepsTheBareId() throws Exception {
     String stream = NatsTestClient.newName();
     try (NatsTestClient server = new NatsTestClient();

@@ -8,6 +8,7 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.Nats;
 import io.nats.client.Options;
+import io.nats.client.api.DiscardPolicy;
 import io.nats.client.api.MessageInfo;
 import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
@@ -82,6 +83,15 @@ final class NatsTestClient implements AutoCloseable {
             .duplicateWindow(Duration.ofMinutes(2))
             .build());
     streams.add(name);
+  }
+
+  /** The stream then refuses what does not fit, as a work queue does. */
+  void setMaxBytes(String name, long bytes) throws IOException, JetStreamApiException {
+    management.updateStream(
+        StreamConfiguration.builder(management.getStreamInfo(name).getConfiguration())
+            .maxBytes(bytes)
+            .discardPolicy(DiscardPolicy.New)
+            .build());
   }
 
   void setSubject(String name, String subject) throws IOException, JetStreamApiException {

@@ -1,6 +1,7 @@
 package dev.highwater.sink.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
@@ -69,6 +70,38 @@ class RedisSizeLimitTest {
       assertThat(outcomes).hasOnlyElementsOfType(DeliveryOutcome.Delivered.class);
       admin.execute("SELECT", "2");
       assertThat(admin.execute("XLEN", "hooks")).isEqualTo(39L);
+    }
+  }
+
+  @Test
+  void aServerWithMemoryOnlyForSmallHooksIsNoOutage() throws Exception {
+    try (var server =
+            new ServerProcess(
+                directory,
+                "redis-server",
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                "PORT",
+                "--maxmemory",
+                "4mb");
+        var admin =
+            new RedisTestClient(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+        Sink sink = sink(server.port())) {
+      admin.execute("ACL", "SETUSER", "hooks", "on", ">right", "~*", "+@all");
+
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[10])))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
+      assertThat(sink.deliver(TestAttempts.of(2, new byte[5_000_000])))
+          .isInstanceOfSatisfying(
+              DeliveryOutcome.Transient.class, full -> assertThat(full.isRefusal()).isTrue());
+      // The server frees the large command a moment later.
+      await()
+          .until(
+              () ->
+                  sink.deliver(TestAttempts.of(3, new byte[10]))
+                      instanceof DeliveryOutcome.Delivered);
     }
   }
 
