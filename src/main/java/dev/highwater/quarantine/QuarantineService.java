@@ -41,6 +41,7 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -256,7 +257,7 @@ public final class QuarantineService implements QuarantineOperations {
           case VERIFIED -> strict;
           case NONE -> strict.flagging();
         };
-    return switch (verifyAgain(verifier, entry.request().content())) {
+    return switch (verifyAgain(verifier, entry.request())) {
       case RequestVerifier.Failed(var reason) -> stillFails(reason);
       case RequestVerifier.Quarantined(var request, var reason) -> stillFails(reason);
       case RequestVerifier.Flagged(var flagged, var reason) when requirement == Requirement.NONE ->
@@ -393,15 +394,22 @@ public final class QuarantineService implements QuarantineOperations {
     return null;
   }
 
-  /** A member's own clock may have been wrong, so the cluster's time of arrival counts too. */
-  private static RequestVerifier.Verdict verifyAgain(RequestVerifier verifier, Hook.Content held) {
+  /**
+   * The node's clock may have been wrong. So the cluster's time of arrival counts too, as does the
+   * arrival by a single node's present clock.
+   */
+  private RequestVerifier.Verdict verifyAgain(RequestVerifier verifier, Hook request) {
+    Hook.Content held = request.content();
     RequestVerifier.Verdict first = verifier.verify(requestOf(held, held.receivedAt()));
-    if (first instanceof RequestVerifier.Verified
-        || Math.abs(held.arrivedAt() - held.receivedAt()) < 1_000) {
+    if (first instanceof RequestVerifier.Verified) {
       return first;
     }
-    RequestVerifier.Verdict second = verifier.verify(requestOf(held, held.arrivedAt()));
-    return second instanceof RequestVerifier.Verified ? second : first;
+    return LongStream.of(held.arrivedAt(), request.at() - queue.clockHistory().offset())
+        .filter(time -> Math.abs(time - held.receivedAt()) >= 1_000)
+        .mapToObj(time -> verifier.verify(requestOf(held, time)))
+        .filter(RequestVerifier.Verified.class::isInstance)
+        .findFirst()
+        .orElse(first);
   }
 
   private static UnverifiedRequest requestOf(Hook.Content content, long receivedAt) {

@@ -29,7 +29,7 @@ public record ClockHistory(long highestTime, List<Step> steps) {
   private static final long END = Long.MAX_VALUE / 2;
 
   /** How far timestamps are now ahead of the wall clock; negative if behind. */
-  long offset() {
+  public long offset() {
     return offsetBefore(steps.size());
   }
 

@@ -5,6 +5,7 @@ import static dev.highwater.queue.WritePathRig.get;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -35,6 +36,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.unit.DataSize;
 
 /** Tests quarantine storage, release and purge, including disk failures. */
@@ -165,6 +168,29 @@ class QuarantineServiceTest {
       quarantine.isUnavailable = false;
       assertThat(resultOf(quarantine.release(id)))
           .isEqualTo(new QuarantineReleaseOutcome.Released(id));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void releaseAcceptsTheArrivalByTheCorrectedClock(boolean wasRightBefore) throws Exception {
+    try (var rig = WritePathRig.fresh(directory)) {
+      if (wasRightBefore) {
+        rig.clock.stepWall(Duration.ofDays(-2));
+      }
+      HookId id = addEntry(rig, "genuine");
+      var quarantine = new QuarantineRig(rig);
+      quarantine.validFrom = rig.clock.millis() + Duration.ofDays(2).toMillis();
+      assertThat(resultOf(quarantine.release(id)))
+          .isNotInstanceOf(QuarantineReleaseOutcome.Released.class);
+
+      rig.clock.stepWall(Duration.ofDays(2));
+      rig.clock.passTime(Duration.ofHours(1));
+
+      assertThat(resultOf(quarantine.release(id)))
+          .isEqualTo(new QuarantineReleaseOutcome.Released(id));
+      assertThat(rig.hooks().getFirst().content().receivedAt())
+          .isCloseTo(quarantine.validFrom, within(1L));
     }
   }
 
