@@ -7,6 +7,11 @@ package dev.highwater.sink;
  * @param sha256 the body's digest in lower-case hex
  */
 public record ClaimCheckReference(String url, String sha256) {
+  /** The URL's last segment, which opens the exact body to anyone. */
+  public String token() {
+    return url.substring(url.lastIndexOf('/') + 1);
+  }
+
   /** Omits the URL, which is a secret. */
   @Override
   public String toString() {

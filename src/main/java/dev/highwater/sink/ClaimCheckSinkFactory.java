@@ -4,6 +4,7 @@ import dev.highwater.hook.HookId;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.unit.DataSize;
@@ -66,10 +67,11 @@ public final class ClaimCheckSinkFactory implements SinkFactory {
 
     private DeliveryOutcome deliverClaim(DeliveryAttempt attempt) throws InterruptedException {
       String url = urls.apply(attempt.hook().content().id());
-      return url == null
-          ? new DeliveryOutcome.Transient("claim URL temporarily unavailable", null)
-          : sink.deliver(
-              attempt.with(new ClaimCheckReference(url, digest(attempt.hook().content().body()))));
+      if (url == null) {
+        return new DeliveryOutcome.Transient("claim URL temporarily unavailable", null);
+      }
+      var claim = new ClaimCheckReference(url, digest(attempt.hook().content().body()));
+      return sink.deliver(attempt.with(claim)).without(List.of(claim.token()));
     }
 
     private static String digest(byte[] body) {

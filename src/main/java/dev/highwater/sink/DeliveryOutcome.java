@@ -1,7 +1,9 @@
 package dev.highwater.sink;
 
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.ResponseExcerpt;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,14 @@ public sealed interface DeliveryOutcome {
           new Transient(detail(), failure.retryAfter(), response, failure.isRefusal());
       case Permanent failure -> new Permanent(detail(), failure.isTooLarge(), response);
     };
+  }
+
+  /** Hides these credentials in the body of the response. */
+  default DeliveryOutcome without(List<String> credentials) {
+    ResponseExcerpt response = response();
+    return response == null
+        ? this
+        : withResponse(response.masked(new CredentialMasker(credentials)));
   }
 
   /** The destination confirmed the delivery. */

@@ -125,6 +125,23 @@ class SinkExpressionsTest {
   }
 
   @Test
+  void aKeyInANewHeaderIsHiddenInTheResponseThatQuotesIt() throws Exception {
+    transport.respondWith(
+        attempt -> {
+          String quoted = "bad row " + attempt.hook().content().headers().first("x-key");
+          return DeliveryOutcome.Transient.refusal("row refused")
+              .withResponse(
+                  new ResponseExcerpt(Headers.none(), quoted.getBytes(UTF_8), true, false));
+        });
+
+    DeliveryOutcome outcome = deliver("transform: {headers: {x-key: '\"opensesame\"'}}", "{}");
+
+    assertThat(requireNonNull(outcome.response()).body())
+        .asString(UTF_8)
+        .isEqualTo("bad row (hidden)");
+  }
+
+  @Test
   void aNewBodyGoesWithoutTheHeadersOfTheOld() throws Exception {
     var headers =
         Headers.of(

@@ -591,7 +591,7 @@ public abstract class SinkConformance {
     return sink(factory, receiver.settings(timeout));
   }
 
-  static Sink sink(SinkFactory factory, Map<String, String> settings) {
+  public static Sink sink(SinkFactory factory, Map<String, String> settings) {
     Map<String, String> own = new HashMap<>(settings);
     var common = CommonSinkSettings.takeFrom(own);
     return factory.create(

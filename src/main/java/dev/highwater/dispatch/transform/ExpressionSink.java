@@ -1,11 +1,8 @@
 package dev.highwater.dispatch.transform;
 
-import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.expression.EnvelopeSource;
-import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.HookFilter;
@@ -89,19 +86,15 @@ public final class ExpressionSink implements Sink {
   private DeliveryOutcome deliver(DeliveryAttempt attempt, int allowedBytes)
       throws InterruptedException {
     return switch (plan(attempt, allowedBytes)) {
-      case Send(var transformed) -> withoutBodyCredentials(sink.deliver(transformed));
+      case Send(var transformed) -> withoutCredentials(sink.deliver(transformed));
       case Withhold(var outcome) -> outcome;
       case Reserve(int bytes) -> memory.holding(bytes, () -> deliver(attempt, bytes));
     };
   }
 
-  /** A consumer may quote the body that it refuses, with a key from the expression in it. */
-  private DeliveryOutcome withoutBodyCredentials(DeliveryOutcome outcome) {
-    ResponseExcerpt response = outcome.response();
-    Expression body = transform.body();
-    return response == null || body == null
-        ? outcome
-        : outcome.withResponse(response.masked(new CredentialMasker(body.credentials())));
+  /** A consumer or a trigger may quote what it refuses, with a key from an expression in it. */
+  private DeliveryOutcome withoutCredentials(DeliveryOutcome outcome) {
+    return outcome.response() == null ? outcome : outcome.without(transform.credentials());
   }
 
   private Plan plan(DeliveryAttempt attempt, int allowedBytes) {

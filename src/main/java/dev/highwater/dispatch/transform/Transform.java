@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,17 @@ public record Transform(@Nullable Expression body, Map<String, Expression> heade
     return headers.entrySet().stream()
         .filter(header -> header.getValue().hasFixedText())
         .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** The text of its expressions that may be a credential. */
+  public List<String> credentials() {
+    return Stream.concat(
+            Stream.ofNullable(body),
+            headers.entrySet().stream()
+                .filter(header -> !header.getKey().equalsIgnoreCase("content-type"))
+                .map(Map.Entry::getValue))
+        .flatMap(expression -> expression.credentials().stream())
         .toList();
   }
 

@@ -49,9 +49,7 @@ final class SinkCredentials {
     found.addSettings(settings);
     found.addUrl(settings.target());
     if (attempt.claim() != null) {
-      // Its last segment opens the exact body to anyone.
-      String url = attempt.claim().url();
-      found.add(url.substring(url.lastIndexOf('/') + 1));
+      found.add(attempt.claim().token());
     }
     for (Header header : request.getHeaders()) {
       if (isCredentialName(header.getName())) {

@@ -2,6 +2,7 @@ package dev.highwater.sink.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.sink.ConnectionErrors;
@@ -23,6 +24,9 @@ final class PostgresErrors {
 
   private static final String NO_UNIQUE_KEY = "42P10";
   private static final Pattern STATE = Pattern.compile("[0-9A-Z]{5}");
+
+  /** A quoted body, in which no secret would be recognised. */
+  private static final Pattern BYTEA = Pattern.compile("\\\\x\\p{XDigit}{16,}+");
 
   /** At three bytes each they fit into an excerpt. */
   private static final int MAX_MESSAGE_CHARS = 1000;
@@ -82,10 +86,11 @@ final class PostgresErrors {
 
   private static DeliveryOutcome withMessage(DeliveryOutcome outcome, SQLException e) {
     ServerErrorMessage server = serverMessage(e);
-    String text = server == null ? null : server.getMessage();
-    if (text == null) {
+    String message = server == null ? null : server.getMessage();
+    if (message == null) {
       return outcome;
     }
+    String text = BYTEA.matcher(message).replaceAll(CredentialMasker.HIDDEN);
     boolean isCut = text.length() > MAX_MESSAGE_CHARS;
     byte[] start = (isCut ? text.substring(0, MAX_MESSAGE_CHARS) : text).getBytes(UTF_8);
     return outcome.withResponse(new ResponseExcerpt(Headers.none(), start, true, isCut));

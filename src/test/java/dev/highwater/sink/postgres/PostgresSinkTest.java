@@ -14,6 +14,7 @@ import dev.highwater.cluster.TestPostgres;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
 import dev.highwater.sink.BrokerProxy;
+import dev.highwater.sink.ClaimCheckSinkFactory;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.DeliveryOutcome.Delivered;
@@ -21,6 +22,7 @@ import dev.highwater.sink.DeliveryOutcome.Transient;
 import dev.highwater.sink.EventReader;
 import dev.highwater.sink.ProductionLogLevels;
 import dev.highwater.sink.Sink;
+import dev.highwater.sink.SinkConformance;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TestAttempts;
@@ -35,6 +37,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -217,6 +220,26 @@ class PostgresSinkTest {
     assertThat(refused.isRefusal()).isTrue();
     assertThat(refused.toString() + output.getAll()).contains(state).doesNotContain("canary");
     assertThat(Objects.requireNonNull(refused.response()).body()).asString().contains("canary");
+  }
+
+  @Test
+  void aTriggerThatQuotesItsRowShowsNeitherTheBodyInHexNorAClaimUrl() throws Exception {
+    createTableWithTrigger("RAISE 'bad % %', NEW.body, NEW.headers");
+    var claims =
+        new ClaimCheckSinkFactory(
+            PostgresSinks.factory(), _ -> "https://hooks.example.com/claims/canary0123456789");
+    var settings = new HashMap<>(settings(database, table));
+    settings.put("inline-max", "1KB");
+
+    try (Sink sink = SinkConformance.sink(claims, settings)) {
+      assertThat(Objects.requireNonNull(sink.deliver(attempt(1, "\"a secret\"")).response()).body())
+          .asString()
+          .startsWith("bad (hidden) {");
+      assertThat(
+              Objects.requireNonNull(sink.deliver(attempt(2, "1".repeat(2_000))).response()).body())
+          .asString()
+          .contains("/claims/(hidden)");
+    }
   }
 
   @Test
