@@ -42,23 +42,29 @@ final class NatsConnection {
   private final Connection connection;
   private final NatsErrorListener peer;
   private final ThreadPoolExecutor executor;
+  private final NatsSendBuffers.Buffer sendBuffer;
 
   private NatsConnection(
-      Connection connection, NatsErrorListener peer, ThreadPoolExecutor executor) {
+      Connection connection,
+      NatsErrorListener peer,
+      ThreadPoolExecutor executor,
+      NatsSendBuffers.Buffer sendBuffer) {
+    this.sendBuffer = sendBuffer;
     this.connection = connection;
     this.peer = peer;
     this.executor = executor;
   }
 
   /** Connects to the first server address that accepts. */
-  static NatsConnection open(NatsConnectionKey endpoint, EgressDialer dialer)
+  static NatsConnection open(
+      NatsConnectionKey endpoint, EgressDialer dialer, NatsSendBuffers buffers)
       throws IOException, InterruptedException {
     IOException failure = new IOException("no server configured");
     for (BrokerUrl server : endpoint.servers()) {
       try {
         for (InetAddress address : dialer.resolve(server.host(), endpoint.egress())) {
           try {
-            return open(endpoint, server, address, dialer);
+            return open(endpoint, server, address, dialer, buffers);
           } catch (IOException e) {
             failure = e;
           }
@@ -74,17 +80,25 @@ final class NatsConnection {
   }
 
   private static NatsConnection open(
-      NatsConnectionKey endpoint, BrokerUrl server, InetAddress address, EgressDialer dialer)
+      NatsConnectionKey endpoint,
+      BrokerUrl server,
+      InetAddress address,
+      EgressDialer dialer,
+      NatsSendBuffers buffers)
       throws IOException, InterruptedException {
     try {
-      return open(endpoint, server, address, new NatsErrorListener(dialer, server, false));
+      return open(endpoint, server, address, new NatsErrorListener(dialer, server, false), buffers);
     } catch (NatsErrorListener.LateGreetingException e) {
-      return open(endpoint, server, address, new NatsErrorListener(dialer, server, true));
+      return open(endpoint, server, address, new NatsErrorListener(dialer, server, true), buffers);
     }
   }
 
   private static NatsConnection open(
-      NatsConnectionKey endpoint, BrokerUrl server, InetAddress address, NatsErrorListener peer)
+      NatsConnectionKey endpoint,
+      BrokerUrl server,
+      InetAddress address,
+      NatsErrorListener peer,
+      NatsSendBuffers buffers)
       throws IOException, InterruptedException {
     ThreadFactory threads = Thread.ofVirtual().name("highwater-nats").factory();
     var executor =
@@ -94,7 +108,7 @@ final class NatsConnection {
       Options options = options(endpoint, server, address, peer, executor);
       Connection connection = Nats.connect(options);
       peer.connected();
-      return new NatsConnection(connection, peer, executor);
+      return new NatsConnection(connection, peer, executor, buffers.open());
     } catch (IOException e) {
       executor.shutdownNow();
       // The cause reaches the peer in a callback, which may still be running.
@@ -120,6 +134,7 @@ final class NatsConnection {
             .noReconnect()
             .connectionName("highwater")
             .connectionTimeout(CONNECT_TIMEOUT)
+            .bufferSize(NatsSendBuffers.INITIAL_BYTES)
             .pingInterval(PING_INTERVAL)
             .maxPingsOut(MAX_PINGS_OUT)
             .dataPortType(NatsSocketDataPort.class.getName())
@@ -165,6 +180,11 @@ final class NatsConnection {
     return max > 0 ? max : Long.MAX_VALUE;
   }
 
+  /** Whether the connection may stay open with a buffer for a message of this size. */
+  boolean tryKeepBuffer(long messageBytes) {
+    return sendBuffer.tryKeep(messageBytes);
+  }
+
   /**
    * Publishes without blocking.
    *
@@ -201,6 +221,7 @@ final class NatsConnection {
     try {
       connection.close();
     } finally {
+      sendBuffer.release();
       executor.shutdownNow();
     }
   }

@@ -60,9 +60,12 @@ final class NatsSink implements Sink {
         endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
       Headers headers =
           NatsHeaders.of(event, BrokerDedupeId.forNats(spec.name(), attempt), settings.stream());
-      if ((long) headers.serializedLength() + event.body().length
-          > loan.connection().maxMessageBytes()) {
+      long bytes = (long) headers.serializedLength() + event.body().length;
+      if (bytes > loan.connection().maxMessageBytes()) {
         return DeliveryOutcome.Permanent.tooLarge("larger than the server's max_payload");
+      }
+      if (!loan.connection().tryKeepBuffer(bytes)) {
+        loan.discard();
       }
       return room.classify(publish(loan, headers, event.body(), deadline), event.body().length);
     } catch (TimeoutException e) {

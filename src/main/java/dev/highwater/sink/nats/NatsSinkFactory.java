@@ -24,6 +24,15 @@ public final class NatsSinkFactory implements SinkFactory {
 
   NatsSinkFactory(
       EgressPolicySelector egress, TlsBundles bundles, EgressDialer dialer, Duration idle) {
+    this(egress, bundles, dialer, idle, new NatsSendBuffers(Runtime.getRuntime().maxMemory() / 32));
+  }
+
+  NatsSinkFactory(
+      EgressPolicySelector egress,
+      TlsBundles bundles,
+      EgressDialer dialer,
+      Duration idle,
+      NatsSendBuffers buffers) {
     this.bundles = bundles;
     this.egress = egress;
     this.connections =
@@ -33,7 +42,7 @@ public final class NatsSinkFactory implements SinkFactory {
             new SharedConnections.Connector<>() {
               @Override
               public NatsConnection connect(NatsConnectionKey endpoint) throws Exception {
-                return NatsConnection.open(endpoint, dialer.using(endpoint.bundle()));
+                return NatsConnection.open(endpoint, dialer.using(endpoint.bundle()), buffers);
               }
 
               @Override

@@ -3,12 +3,14 @@ package dev.highwater.sink.nats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
 import dev.highwater.sink.Sink;
+import dev.highwater.sink.SinkConformance;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TestAttempts;
@@ -198,6 +200,36 @@ class NatsSinkTest {
     try (FakeServer server = fake((subject, reply) -> "");
         Sink sink = sink(settings(server.port(), "timeout", "11s"))) {
       assertThat(deliver(sink)).isEqualTo(transientBecause("timed out after 11s"));
+    }
+  }
+
+  @Test
+  void aConnectionStaysOpenOnlyIfItsSendBufferFitsTheBudget() throws Exception {
+    var factory =
+        new NatsSinkFactory(
+            _ -> EgressPolicy.ANY,
+            TestTls.BUNDLES,
+            EgressDialer.systemDefault("nats"),
+            Duration.ofMinutes(1),
+            new NatsSendBuffers(600_000));
+    var large = TestAttempts.of(1, new byte[500_000]);
+    try (FakeServer first = fake((subject, reply) -> message(reply, ACK));
+        FakeServer second = fake((subject, reply) -> message(reply, ACK));
+        Sink other = SinkConformance.sink(factory, settings(second.port()))) {
+      try (Sink keeping = SinkConformance.sink(factory, settings(first.port()))) {
+        for (Sink sink : List.of(keeping, other, keeping, other)) {
+          assertThat(sink.deliver(large)).isInstanceOf(DeliveryOutcome.Delivered.class);
+        }
+        assertThat(List.of(first.accepted(), second.accepted())).containsExactly(1, 2);
+      }
+
+      await("the closed connection's share")
+          .until(
+              () -> {
+                int before = second.accepted();
+                other.deliver(large);
+                return second.accepted() == before;
+              });
     }
   }
 
