@@ -99,6 +99,8 @@ final class RejectionAdvice {
       case QUARANTINE_FULL -> "Correct the secret, then release or purge the quarantined requests.";
       case OVERLOAD -> "Give the node a faster disk or more memory, or add nodes.";
       case SOURCE_UNUSABLE -> "Open the source and correct the setting that its page names.";
+      case INTERNAL ->
+          "Find the error in the node's log. If it is an OutOfMemoryError, raise -Xmx.";
       case PROVIDER_UNAVAILABLE -> "Check that this node can reach the provider.";
       default -> "Check the URL at the provider and any proxy in front of this node.";
     };

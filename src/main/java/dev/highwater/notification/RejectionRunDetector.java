@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects runs of rejected requests, or of hooks flagged as unverified: enough of them for one
- * source, without a quiet period between any two. One is enough if only the node's own state can
- * cause it. Remembers one count per source and reason.
+ * source, without a quiet period between any two. One is enough if only the node itself can cause
+ * it. Remembers one count per source and reason.
  *
  * <p>The announcement ends with the quiet period. The problem leaves the list as soon as verified
  * hooks show that it is fixed, and returns after as many failures as it took the first time. The
@@ -50,6 +50,9 @@ public final class RejectionRunDetector implements TroubleDetector {
           IngestErrorCode.BACKLOG_FULL.code(),
           IngestErrorCode.DEAD_LETTERS_FULL.code(),
           IngestErrorCode.SOURCE_UNUSABLE.code());
+
+  /** A fault of the node, such as a full heap. It loses a hook and leaves no state to follow. */
+  private static final String FAULT = IngestErrorCode.INTERNAL.code();
 
   /** Where only some requests fail, it takes this long without a failure to believe in a fix. */
   static final Duration SETTLING_PERIOD = Duration.ofMinutes(1);
@@ -129,13 +132,16 @@ public final class RejectionRunDetector implements TroubleDetector {
     }
 
     boolean isProblem(int minCount) {
-      return total >= minCount || ownReason != null;
+      return total >= minCount || ownReason != null || byReason.containsKey(FAULT);
     }
 
-    /** The commonest reason, except that stray requests must not hide the node's own state. */
+    /** The commonest reason, except that stray requests must not hide the node's own trouble. */
     String mainReason() {
-      return ownReason != null
-          ? ownReason
+      if (ownReason != null) {
+        return ownReason;
+      }
+      return byReason.containsKey(FAULT)
+          ? FAULT
           : Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 

@@ -120,7 +120,7 @@ class ProblemListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backlog_full", "dead_letters_full", "source_unusable"})
+  @ValueSource(strings = {"backlog_full", "dead_letters_full", "source_unusable", "internal_error"})
   void aRefusalThatOnlyTheNodesStateCausesIsCriticalAtOnce(String code) {
     ProblemMonitor node = rejecting();
     reject(1, 503, code, "The node cannot take it.");
