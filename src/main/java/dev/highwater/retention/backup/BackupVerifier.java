@@ -22,6 +22,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
  */
 @EnableConfigurationProperties(BackupProperties.class)
 public final class BackupVerifier implements BackupOrArchiveVerifier {
+  private static final int MAX_ROUNDS = 3;
+
   private final BackupProperties settings;
   private final Keyring keyring;
   private final OutboundProxy proxy;
@@ -30,6 +32,8 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
   private final Map<String, String> verdicts = new HashMap<>();
 
   private long bytes;
+
+  private record Report(String headline, List<String> faults) {}
 
   BackupVerifier(BackupProperties settings, Keyring keyring, OutboundProxy proxy) {
     this.proxy = proxy;
@@ -44,31 +48,44 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
       throw new IOException("highwater.backup.to is not set, so there are no backups");
     }
     try (ObjectStore objects = location.open(settings.s3(), proxy)) {
-      List<String> names =
-          objects.list(BackupManifest.folder()).stream().filter(BackupManifest::isName).toList();
-      boolean intact = !names.isEmpty();
-      if (!intact) {
-        output.accept("There is no backup in " + objects + ".");
+      // A running node may replace all listed backups while they are read.
+      for (int round = 0; round < MAX_ROUNDS; round++) {
+        List<String> names = manifestsIn(objects);
+        if (names.isEmpty()) {
+          output.accept("There is no backup in " + objects + ".");
+          return false;
+        }
+        List<Report> kept = new ArrayList<>();
+        for (String name : names) {
+          Report report = read(objects, name, progress);
+          if (!report.faults().isEmpty() && !manifestsIn(objects).contains(name)) {
+            output.accept(name + ": deleted during the check");
+            continue;
+          }
+          output.accept(report.headline());
+          report.faults().forEach(fault -> output.accept("- " + fault));
+          kept.add(report);
+        }
+        if (!kept.isEmpty()) {
+          return kept.stream().allMatch(report -> report.faults().isEmpty());
+        }
       }
-      for (String name : names) {
-        List<String> faults = read(objects, name, output, progress);
-        faults.forEach(fault -> output.accept("- " + fault));
-        intact &= faults.isEmpty();
-      }
-      return intact;
+      throw new IOException(
+          "backups are replaced faster than they can be read; raise highwater.backup.keep");
     }
   }
 
-  private List<String> read(
-      ObjectStore objects, String name, Consumer<String> output, LongConsumer progress)
-      throws IOException {
+  private static List<String> manifestsIn(ObjectStore objects) throws IOException {
+    return objects.list(BackupManifest.folder()).stream().filter(BackupManifest::isName).toList();
+  }
+
+  private Report read(ObjectStore objects, String name, LongConsumer progress) {
     BackupManifest backup;
     try {
       backup = BackupWriter.read(objects, name);
       backup.requireKey(keyring);
     } catch (IOException e) {
-      output.accept(name);
-      return List.of(String.valueOf(e.getMessage()));
+      return new Report(name, List.of(String.valueOf(e.getMessage())));
     }
     List<String> faults = new ArrayList<>();
     for (FileEntry part : backup.files()) {
@@ -83,15 +100,15 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
         faults.add(part.name() + " " + verdict);
       }
     }
-    output.accept(
+    return new Report(
         "%s of %s, up to seq %d, %,d bytes: %s"
             .formatted(
                 name,
                 backup.madeAt(),
                 backup.durableSeq(),
                 backup.bytes(),
-                faults.isEmpty() ? "intact" : "cannot be restored"));
-    return faults;
+                faults.isEmpty() ? "intact" : "cannot be restored"),
+        faults);
   }
 
   private static String verdict(ObjectStore objects, FileEntry part) {

@@ -1,6 +1,7 @@
 package dev.highwater.retention.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.highwater.net.OutboundProxy;
@@ -9,9 +10,12 @@ import dev.highwater.retention.objectstore.CrashingObjectStore;
 import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.unit.DataSize;
 
 /** Backs up and restores a real RocksDB store. */
 class BackupRestoreTest {
@@ -62,6 +67,48 @@ class BackupRestoreTest {
       assertThat(node.hooks()).containsExactly(1L, 2L, 3L);
       assertThat(node.generation().generation()).isEqualTo(2);
     }
+  }
+
+  @Test
+  void verificationPassesOverBackupsThatTheNodeDeletesMeanwhile() throws Exception {
+    var settings =
+        new BackupProperties(
+            location.toString(),
+            Duration.ofSeconds(10),
+            2,
+            DataSize.ofMegabytes(100),
+            Duration.ofSeconds(5),
+            true,
+            S3Properties.DEFAULTS);
+    var verifier = new BackupVerifier(settings, Keyring.NONE, OutboundProxy.NONE);
+    List<String> report = new ArrayList<>();
+    try (BackupTestNode node = start("node")) {
+      node.writeHooks(3);
+      String old = node.backUpOrFail().name();
+
+      boolean intact =
+          verifier.run(
+              report::add,
+              _ ->
+                  assertThatCode(
+                          () -> {
+                            while (objects.list("manifests/").contains(old)) {
+                              node.writeHooks(1);
+                              node.backUpOrFail();
+                            }
+                          })
+                      .doesNotThrowAnyException());
+
+      assertThat(intact).isTrue();
+      assertThat(report).startsWith(old + ": deleted during the check");
+      assertThat(report.getLast()).endsWith("intact");
+    }
+
+    objects.delete(latest().files().getFirst().object());
+    assertThat(
+            new BackupVerifier(settings, Keyring.NONE, OutboundProxy.NONE)
+                .run(report::add, _ -> {}))
+        .isFalse();
   }
 
   @Test
