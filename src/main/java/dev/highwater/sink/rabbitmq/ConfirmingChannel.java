@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * reader thread.
  */
 final class ConfirmingChannel {
+  /** The usual cause is a queue at its length limit. */
+  static final String NACKED = "the broker nacked the message";
+
   private final Channel channel;
   private volatile @Nullable Message current;
 
@@ -93,7 +96,7 @@ final class ConfirmingChannel {
       return;
     }
     if (!positive) {
-      message.outcome.complete(failed("the broker nacked the message"));
+      message.outcome.complete(failed(NACKED));
     } else if (message.returned) {
       message.outcome.complete(
           DeliveryOutcome.Transient.refusal("no queue is bound for the message"));

@@ -9,6 +9,7 @@ import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.FullBrokerClassifier;
 import dev.highwater.sink.HeaderEncoding;
 import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
@@ -42,6 +43,8 @@ final class RabbitSink implements Sink {
   private static final int PERSISTENT = 2;
   private static final int TRANSIENT = 1;
 
+  private final FullBrokerClassifier room =
+      new FullBrokerClassifier(ConfirmingChannel.NACKED, System::nanoTime);
   private final SinkFactoryInput spec;
   private final RabbitSinkSettings settings;
   private final SharedConnections<RabbitConnectionKey, RabbitConnection>.Membership endpoint;
@@ -62,7 +65,9 @@ final class RabbitSink implements Sink {
     long deadline = System.nanoTime() + timeout.toNanos();
     try (SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan =
         endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
-      return loan.connection().isBlocked() ? blocked() : publish(loan, event, timeout, deadline);
+      return loan.connection().isBlocked()
+          ? blocked()
+          : room.classify(publish(loan, event, timeout, deadline), event.body().length);
     } catch (TimeoutException e) {
       return failed(ConnectionErrors.timedOut(timeout));
     } catch (ExecutionException e) {

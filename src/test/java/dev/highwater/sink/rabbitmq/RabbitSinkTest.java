@@ -89,6 +89,18 @@ class RabbitSinkTest {
   }
 
   @Test
+  void aQueueWithRoomOnlyForSmallHooksIsNoOutage() throws Exception {
+    String queue =
+        server.newQueue(Map.of("x-max-length-bytes", 50_000, "x-overflow", "reject-publish"));
+    try (Sink sink = sink("routing-key", queue)) {
+      assertThat(deliver(sink, 1)).isInstanceOf(DeliveryOutcome.Delivered.class);
+      assertThat(sink.deliver(TestAttempts.of(2, new byte[60_000])))
+          .isInstanceOfSatisfying(
+              DeliveryOutcome.Transient.class, full -> assertThat(full.isRefusal()).isTrue());
+    }
+  }
+
+  @Test
   void unroutableMessageIsRefusedWithoutLookingLikeAnOutage() throws Exception {
     try (Sink sink = sink("routing-key", "no-such-queue")) {
       assertThat(deliver(sink, 1))
