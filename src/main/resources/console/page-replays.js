@@ -148,7 +148,7 @@ function progress({ state: now, due, delivered, dead, skipped, left, rate }, isO
     .join(' · ');
 }
 
-function steer({ id, state: now, rate }, list) {
+function steer({ id, state: now, rate, refusing }, list) {
   const change = async (wish, said) => {
     await patch(path('replays', id), wish);
     say(said);
@@ -156,6 +156,12 @@ function steer({ id, state: now, rate }, list) {
   };
   const options = (key) => ({ role: 'operator', tone: 'slim', key: `${key}-${id}` });
   return [
+    refusing &&
+      button(
+        `Resume ${refusing.join(', ')}`,
+        () => change({ state: 'running' }, 'Replay resumed.'),
+        options('resume'),
+      ),
     now === 'running'
       ? button('Pause', () => change({ state: 'paused' }, 'Replay paused.'), options('hold'))
       : button('Resume', () => change({ state: 'running' }, 'Replay resumed.'), options('hold')),

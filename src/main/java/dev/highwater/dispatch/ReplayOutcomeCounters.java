@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Counts delivery outcomes per replay. Counts are written in the same batch as the outcomes, so
  * they stay exact after a crash. The dispatch thread updates them and any thread may read. Bounded
- * by the number of retained replays.
+ * by the number of retained replays and their sinks.
+ *
+ * <p>Dead letters in a row are also counted per sink. That count is not stored, because a job gets
+ * a fresh allowance at a restart.
  */
 public final class ReplayOutcomeCounters {
   private static final Logger log = LoggerFactory.getLogger(ReplayOutcomeCounters.class);
@@ -33,6 +36,11 @@ public final class ReplayOutcomeCounters {
   /** Counts for the batch being built. */
   private final Map<HookId, ReplayOutcomeCounts> next = new HashMap<>();
 
+  private record ReplaySink(HookId replay, int sinkId) {}
+
+  private final ConcurrentMap<ReplaySink, Long> writtenInARow = new ConcurrentHashMap<>();
+  private final Map<ReplaySink, Long> nextInARow = new HashMap<>();
+
   private final Set<HookId> forgotten = ConcurrentHashMap.newKeySet();
 
   public ReplayOutcomeCounters() {}
@@ -41,13 +49,23 @@ public final class ReplayOutcomeCounters {
     return written.getOrDefault(replay, ReplayOutcomeCounts.NONE);
   }
 
+  /** The replay's dead letters at the sink since its last success there, or since the start. */
+  public long deadInARow(HookId replay, int sinkId) {
+    return writtenInARow.getOrDefault(new ReplaySink(replay, sinkId), 0L);
+  }
+
   /**
    * Stops counting for a deleted replay. The command that deletes the job deletes its row.
    * Thread-safe.
    */
   public void forget(HookId replay) {
     forgotten.add(replay);
+    drop(replay);
+  }
+
+  private void drop(HookId replay) {
     written.remove(replay);
+    writtenInARow.keySet().removeIf(sink -> sink.replay().equals(replay));
   }
 
   /** Loads the stored counts, at startup and after a fence. */
@@ -71,14 +89,17 @@ public final class ReplayOutcomeCounters {
   /** Starts a batch, discarding the counts of any unwritten one. */
   public void begin() {
     next.clear();
+    nextInARow.clear();
   }
 
-  public void delivered(HookId replay) {
-    count(replay, tallyOf(replay).plusDelivered());
+  public void delivered(HookId replay, int sinkId) {
+    count(replay, sinkId, tallyOf(replay).plusDelivered(), 0);
   }
 
-  public void dead(HookId replay) {
-    count(replay, tallyOf(replay).plusDead());
+  public void dead(HookId replay, int sinkId) {
+    long before =
+        nextInARow.getOrDefault(new ReplaySink(replay, sinkId), deadInARow(replay, sinkId));
+    count(replay, sinkId, tallyOf(replay).plusDead(), before + 1);
   }
 
   private ReplayOutcomeCounts tallyOf(HookId replay) {
@@ -86,9 +107,10 @@ public final class ReplayOutcomeCounters {
     return tally == null ? of(replay) : tally;
   }
 
-  private void count(HookId replay, ReplayOutcomeCounts tally) {
+  private void count(HookId replay, int sinkId, ReplayOutcomeCounts tally, long deadInARow) {
     if (!forgotten.contains(replay)) {
       next.put(replay, tally);
+      nextInARow.put(new ReplaySink(replay, sinkId), deadInARow);
     }
   }
 
@@ -104,10 +126,12 @@ public final class ReplayOutcomeCounters {
 
   /** Publishes the counts once the batch is written. */
   public void written() {
+    // First, so that whoever sees a dead letter in the totals finds it at its sink.
+    writtenInARow.putAll(nextInARow);
     written.putAll(next);
     Set<HookId> gone = new HashSet<>(next.keySet());
     gone.retainAll(forgotten);
-    gone.forEach(written::remove);
-    next.clear();
+    gone.forEach(this::drop);
+    begin();
   }
 }

@@ -1,8 +1,11 @@
 package dev.highwater.hook;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * An immutable snapshot of a job that redelivers hooks or releases quarantine entries. Each step
@@ -18,6 +21,8 @@ import java.util.Set;
  * @param perSecond maximum deliveries per second
  * @param createdAt wall-clock time in Unix milliseconds
  * @param note why the job stopped or waits, what a finished job could not replay, or empty
+ * @param progress one for each of {@code sinks}, or empty if the cursor holds for all. Older
+ *     releases know only the cursor, and may have moved it past these positions
  */
 public record ReplayJob(
     HookId id,
@@ -34,9 +39,48 @@ public record ReplayJob(
     long createdAt,
     Cursor cursor,
     State state,
-    String note) {
+    String note,
+    List<ReplaySinkProgress> progress) {
   /** Begins the note of a job that waits for a sink. */
   public static final String WAITING_FOR = "waiting for the sink ";
+
+  /** The cause that the note gives for one of the {@link #refusingSinks}. */
+  public static final String REFUSES =
+      "its deliveries become dead letters again (resume the replay to try it again)";
+
+  /**
+   * Drops what no longer applies. A stopped sink is always named in the note, which a pause or a
+   * resume replaces in every release.
+   */
+  public ReplayJob {
+    boolean waits = state == State.RUNNING && note.startsWith(WAITING_FOR);
+    progress =
+        state.isFinished()
+            ? List.of()
+            : progress.stream().map(sink -> sink.withRefusing(waits && sink.isRefusing())).toList();
+  }
+
+  /** Creates a job whose sinks are all at the cursor. */
+  public ReplayJob(
+      HookId id,
+      String key,
+      Kind kind,
+      SourceRef source,
+      List<String> sinks,
+      HookSelection choice,
+      long from,
+      long to,
+      long lastSeq,
+      long total,
+      int perSecond,
+      long createdAt,
+      Cursor cursor,
+      State state,
+      String note) {
+    this(
+        id, key, kind, source, sinks, choice, from, to, lastSeq, total, perSecond, createdAt,
+        cursor, state, note, List.of());
+  }
 
   /** What a job replays. */
   public enum Kind {
@@ -171,7 +215,7 @@ public record ReplayJob(
   }
 
   /**
-   * A job's progress.
+   * A job's counts, and the position of the sink that is furthest behind.
    *
    * @param sink the current sink index for dead letters, or the node generation for the archive
    * @param at the next dead letter's timestamp
@@ -231,6 +275,35 @@ public record ReplayJob(
         position, state, note);
   }
 
+  /** The sinks that this running job has stopped for their dead letters. */
+  public List<String> refusingSinks() {
+    return IntStream.range(0, progress.size())
+        .filter(sink -> progress.get(sink).isRefusing())
+        .mapToObj(sinks::get)
+        .toList();
+  }
+
+  /** Returns a copy that sends nothing more to the sink until it is resumed. */
+  public ReplayJob withRefusing(String sink) {
+    var unmoved = new ReplaySinkProgress(ReplaySinkProgress.Position.START, false);
+    List<ReplaySinkProgress> next =
+        new ArrayList<>(progress.isEmpty() ? Collections.nCopies(sinks.size(), unmoved) : progress);
+    int index = sinks.indexOf(sink);
+    next.set(index, next.get(index).withRefusing(true));
+    return withNote(WAITING_FOR + sink + ": " + REFUSES).withProgress(next);
+  }
+
+  /** Whether it waits for an operator, as a whole or at some sink. */
+  public boolean isResumable() {
+    return state == State.PAUSED || !refusingSinks().isEmpty();
+  }
+
+  public ReplayJob withProgress(List<ReplaySinkProgress> next) {
+    return new ReplayJob(
+        id, key, kind, source, sinks, choice, from, to, lastSeq, total, perSecond, createdAt,
+        cursor, state, note, next);
+  }
+
   /** Returns a copy in another state. */
   public ReplayJob withState(State next, String reason) {
     return with(perSecond, cursor, next, reason);
@@ -285,7 +358,8 @@ public record ReplayJob(
         createdAt,
         nextCursor,
         nextState,
-        reason);
+        reason,
+        progress);
   }
 
   @Override

@@ -4,7 +4,8 @@ package dev.highwater.hook;
  * Counts the outcomes of a replay's deliveries.
  *
  * @param dead deliveries dead-lettered again or removed
- * @param deadInARow consecutive dead letters since the last success
+ * @param deadInARow consecutive dead letters since the last success, at any sink; kept for older
+ *     releases, which pause a job by it
  */
 public record ReplayOutcomeCounts(long delivered, long dead, long deadInARow) {
   public static final ReplayOutcomeCounts NONE = new ReplayOutcomeCounts(0, 0, 0);

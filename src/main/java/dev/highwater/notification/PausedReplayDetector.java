@@ -1,15 +1,40 @@
 package dev.highwater.notification;
 
 import dev.highwater.hook.ReplayJob;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Detects replays that have paused themselves, and now wait for an operator. */
+/** Detects replays that have paused themselves or stopped a sink, and now wait for an operator. */
 public record PausedReplayDetector(Supplier<List<ReplayJob>> selfPaused)
     implements TroubleDetector {
   @Override
   public List<Trouble> detect(Moment now) {
-    return selfPaused.get().stream().map(PausedReplayDetector::describe).toList();
+    List<Trouble> troubles = new ArrayList<>();
+    for (ReplayJob job : selfPaused.get()) {
+      if (job.state() == ReplayJob.State.PAUSED) {
+        troubles.add(describe(job));
+      }
+      job.refusingSinks().forEach(sink -> troubles.add(describe(job, sink)));
+    }
+    return troubles;
+  }
+
+  private static Trouble describe(ReplayJob job, String sink) {
+    return new Trouble(
+            TroubleKind.PAUSED_REPLAY,
+            job.source(),
+            sink,
+            "Replay %s of source %s has stopped sending to the sink %s, where its deliveries become dead letters again. Resume or cancel it."
+                .formatted(job.id(), job.source(), sink),
+            "",
+            job.id().toString())
+        .listed(
+            Diagnosis.of(
+                    "A replay of source " + job.source() + " has stopped sending to " + sink,
+                    "Its deliveries to that sink become dead letters again. The other sinks go on.",
+                    "Remove the cause and resume replay " + job.id() + ", or cancel it.")
+                .withLink("#/replays"));
   }
 
   private static Trouble describe(ReplayJob job) {

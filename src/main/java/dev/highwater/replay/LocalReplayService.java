@@ -68,8 +68,8 @@ public final class LocalReplayService extends ReplayService {
   }
 
   @Override
-  protected List<ReplayJob> paused() {
-    return List.copyOf(jobs.inState(ReplayJob.State.PAUSED));
+  protected List<ReplayJob> resumable() {
+    return jobs.before(null, ReplayJob::isResumable, Integer.MAX_VALUE).reversed();
   }
 
   @Override
@@ -136,7 +136,7 @@ public final class LocalReplayService extends ReplayService {
         return new ReplayOperationResult.NoSuchReplay(id);
       }
       return job.state().isFinished()
-          ? execute(new ReplayJobWriteCommand(job, null, List.of(job)), job)
+          ? execute(new ReplayJobWriteCommand(job, null, List.of(id)), job)
           : new ReplayOperationResult.InvalidState(job.state());
     } finally {
       lock.unlock();
@@ -177,9 +177,9 @@ public final class LocalReplayService extends ReplayService {
     if (next != null) {
       jobs.put(next);
     }
-    for (ReplayJob finished : command.deleted()) {
+    for (HookId finished : command.deleted()) {
       jobs.remove(finished);
-      counters.forget(finished.id());
+      counters.forget(finished);
     }
     changed();
     return new ReplayOperationResult.Done(view);

@@ -78,13 +78,13 @@ public abstract class ReplayService {
   /** Counts the jobs in a state without blocking. */
   public abstract long count(ReplayJob.State state);
 
-  /** Returns the paused jobs that no operator paused, without blocking. */
+  /** Returns the jobs that have paused themselves or stopped a sink, without blocking. */
   public List<ReplayJob> selfPaused() {
-    return paused().stream().filter(job -> !job.note().equals(BY_OPERATOR)).toList();
+    return resumable().stream().filter(job -> !job.note().equals(BY_OPERATOR)).toList();
   }
 
-  /** Must not block. */
-  protected abstract List<ReplayJob> paused();
+  /** Returns the {@linkplain ReplayJob#isResumable resumable} jobs. Must not block. */
+  protected abstract List<ReplayJob> resumable();
 
   public abstract @Nullable ReplayStatus find(HookId id) throws StoreException;
 
@@ -197,7 +197,13 @@ public abstract class ReplayService {
     return change(id, job -> job.state() == ReplayJob.State.RUNNING ? job.withNote(note) : null);
   }
 
-  /** Resumes a paused job. */
+  /** Stops sending to one sink of a job, if it is still running. */
+  public ReplayOperationResult stopSink(HookId id, String sink) throws StoreException {
+    return change(
+        id, job -> job.state() == ReplayJob.State.RUNNING ? job.withRefusing(sink) : null);
+  }
+
+  /** Resumes a paused job, or the sinks that a running one has stopped. */
   public ReplayOperationResult resume(HookId id) throws StoreException {
     ReplayStatus found = find(id);
     if (found == null) {
@@ -216,7 +222,7 @@ public abstract class ReplayService {
     return change(
         id,
         job -> {
-          if (job.state() != ReplayJob.State.PAUSED) {
+          if (!job.isResumable()) {
             return null;
           }
           ReplayJob next =

@@ -56,6 +56,8 @@ public enum RowKind {
   SINK_HOLD(DEFAULT, "h"),
   REPLAY_JOB(DEFAULT, "j"),
   REPLAY_TALLY(DEFAULT, "p"),
+  /** How far a replay has come at each of its sinks. */
+  REPLAY_PROGRESS(DEFAULT, "r"),
   STORED_SOURCE(DEFAULT, "s"),
   REMOVED_SINKS(DEFAULT, "t"),
   SINK_BY_NAME(DEFAULT, "k"),

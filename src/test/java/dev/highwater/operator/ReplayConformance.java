@@ -90,7 +90,9 @@ public abstract class ReplayConformance extends OperatorConformance {
     assertThat(waiting.path("state").asString()).isEqualTo("running");
     assertThat(waiting.path("due").asInt()).isEqualTo(MANY + ReplayThrottle.MIN_OUTSTANDING);
 
-    // This makes the job forget how far each sink has come.
+    // This takes the job's id off the deliveries, so only its stored position tells what it has
+    // sent.
+    awaitReplay(b, replay("'kind':'stored','sinks':['two'],'rate':1000"), "done");
     changeReplay(b, job, "{'state':'paused'}");
     setPaused("one", false);
     await().until(() -> b.get(job).json().path("delivered").equals(waiting.path("due")));
@@ -100,7 +102,7 @@ public abstract class ReplayConformance extends OperatorConformance {
     assertThat(done.path("delivered").asInt()).isEqualTo(2 * MANY);
     assertThat(done.path("skipped").asInt()).isZero();
     assertThat(done.has("note")).isFalse();
-    assertThat(sent).allSatisfy(id -> assertThat(consumer.deliveriesOf(id)).hasSize(4));
+    assertThat(sent).allSatisfy(id -> assertThat(consumer.deliveriesOf(id)).hasSize(5));
   }
 
   @Test
@@ -134,6 +136,37 @@ public abstract class ReplayConformance extends OperatorConformance {
 
     assertThat(paused.path("delivered").asInt()).isEqualTo(MANY);
     assertThat(paused.path("note").asString()).contains("dead again", "sink one");
+  }
+
+  @Test
+  protected void aRefusingSinkIsStoppedBesideAWorkingOneUntilThePlainResume() {
+    define(UNSIGNED, "one", "two");
+    sendAndAwait(MANY, "delivered");
+    String sink = "{'name':'%s','type':'http','url':'%s','breaker':{'failures':0}}";
+    consumer.respondWith(source + "-gone", 410);
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        sink.formatted("one", consumer.url(source + "-gone"))
+            + ","
+            + sink.formatted("two", consumer.url(source)));
+
+    String job = replay("'kind':'stored','rate':10");
+
+    JsonNode stopped = await().until(() -> b.get(job).json(), found -> found.has("refusing"));
+    changeReplay(b, job, "{'rate':1}");
+    assertThat(stopped.path("state").asString()).isEqualTo("running");
+    assertThat(stopped.path("refusing").toString()).isEqualTo("[\"one\"]");
+    assertThat(stopped.path("note").asString()).contains("sink one", "resume the replay");
+    await().until(() -> b.get("/api/v1/problems").body().contains("stopped sending to one"));
+
+    consumer.respondWith(source + "-gone", 204);
+    assertThat(changeReplay(b, job, "{'state':'running'}").has("refusing")).isFalse();
+    changeReplay(a, job, "{'rate':1000}");
+
+    JsonNode done = awaitReplay(b, job, "done");
+    assertThat(done.path("due").asInt()).isEqualTo(2 * MANY);
+    assertThat(done.path("dead").asInt()).isLessThan(MANY);
   }
 
   @Test

@@ -67,7 +67,7 @@ class RedeliveryObligationsTest {
     assertCountedWhenApplied(
         new StoredHookReplayStep(
             job,
-            step,
+            moved -> job.after(step.step(moved), true),
             step.candidates(),
             0,
             new StaleReadDetector(rig.path.inspector),

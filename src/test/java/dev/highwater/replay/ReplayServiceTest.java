@@ -9,18 +9,24 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.replay.job.ReplayThrottle;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.ReplayJobCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,8 +71,104 @@ class ReplayServiceTest {
 
     assertThat(view(job).job().state()).isEqualTo(State.RUNNING);
     assertThat(view(job).job().note())
-        .contains("main: its deliveries become dead letters", "pause and resume")
+        .contains("main: its deliveries become dead letters", "resume the replay")
         .doesNotContain("other: its deliveries become");
+  }
+
+  @Test
+  void aStoppedSinkStaysStoppedAfterARestartAndHasAFreshAllowanceAfterAResume() throws Exception {
+    rig.acceptForBoth(bodies(200));
+    rig.settle();
+    rig.failsPermanently("main");
+    HookId job = created(stored());
+    rig.replays.setRate(job, 2);
+    while (view(job).tally().delivered() < 20) {
+      advanceOneSecond();
+    }
+    assertThat(view(job).tally().dead()).isEqualTo(ReplayThrottle.MAX_CONSECUTIVE_DEAD);
+
+    rig.replays.setRate(job, 2);
+    rig = rig.crashAndRestart(0);
+    IntStream.range(0, 5).forEach(_ -> advanceOneSecond());
+    assertThat(view(job).tally().dead()).isEqualTo(ReplayThrottle.MAX_CONSECUTIVE_DEAD);
+    assertThat(rig.replays.selfPaused()).flatMap(ReplayJob::refusingSinks).containsExactly("main");
+
+    assertThat(rig.replays.resume(job)).isInstanceOf(ReplayOperationResult.Done.class);
+    assertThat(rig.replays.selfPaused()).isEmpty();
+    IntStream.range(0, 30).forEach(_ -> advanceOneSecond());
+    assertThat(view(job).job().refusingSinks()).containsExactly("main");
+    assertThat(view(job).tally().dead()).isBetween(20L, 22L);
+  }
+
+  @Test
+  void aReplayThatAlsoSelectsWaitingDeliveriesLeavesARefusingSinkBehind() throws Exception {
+    rig.acceptForBoth(bodies(100));
+    rig.settle();
+    rig.failsPermanently("main");
+    var choice =
+        new ReplayJob.HookSelection(
+            Set.of(ReplayJob.PriorOutcome.WAITING, ReplayJob.PriorOutcome.DELIVERED), Map.of());
+    HookId job =
+        created(
+            new ReplayRequest(
+                "", ReplayJob.Kind.STORED, SOURCE, List.of(), choice, 0, Long.MAX_VALUE, 10));
+
+    rig.runToTheEnd();
+
+    assertThat(view(job).job().state()).isEqualTo(State.PAUSED);
+    assertThat(view(job).tally().delivered()).isEqualTo(100);
+    assertThat(view(job).tally().dead()).isLessThan(20);
+  }
+
+  @Test
+  void aJobThatAnOlderReleaseAdvancedGoesOnFromWhicheverPositionIsFurther() throws Exception {
+    HookId job = withMainFinishedAndOtherPaused();
+    ReplayJob before = view(job).job();
+    var step = new ReplayJob.Cursor(0, 0, before.cursor().seq() + 100, 100, 0, 0);
+
+    restartWithJobRow(job, ReplayJobCodec.encode(before.after(step, false)));
+    rig.pauses.resume(SOURCE, "other");
+    rig.runToTheEnd();
+
+    assertThat(view(job).job().state()).isEqualTo(State.DONE);
+    assertThat(view(job).job().cursor().skipped()).isZero();
+    assertThat(rig.attempts).filteredOn(made -> made.sink().equals("other")).hasSize(100);
+    assertThat(progressRow(job)).isNull();
+  }
+
+  @Test
+  void theProgressOfAJobThatAnOlderReleaseDeletedGoesWithTheNextNewJob() throws Exception {
+    HookId job = withMainFinishedAndOtherPaused();
+
+    restartWithJobRow(job, null);
+    assertThat(progressRow(job)).isNotNull();
+    created(stored());
+
+    assertThat(progressRow(job)).isNull();
+  }
+
+  private HookId withMainFinishedAndOtherPaused() throws Exception {
+    rig.acceptForBoth(bodies(200));
+    rig.settle();
+    rig.attempts.clear();
+    rig.pauses.pause(SOURCE, "other");
+    HookId job = created(stored());
+    advanceUntil(() -> view(job).tally().delivered() == 200);
+    return job;
+  }
+
+  /** An older release changes or deletes only this row. */
+  private void restartWithJobRow(HookId job, byte @Nullable [] value) throws StoreException {
+    var change =
+        WriteCommand.Change.put(RowKind.REPLAY_JOB, MetadataKeyCodec.replayJob(job), value);
+    rig.path.writer.execute(WriteCommand.of(List.of(change)));
+    rig = rig.crashAndRestart(0);
+  }
+
+  private byte @Nullable [] progressRow(HookId job) throws StoreException {
+    try (var handle = rig.path.store.acquire()) {
+      return handle.get(RowKind.REPLAY_PROGRESS, MetadataKeyCodec.replayProgress(job));
+    }
   }
 
   private void advanceOneSecond() {
@@ -231,14 +333,14 @@ class ReplayServiceTest {
   }
 
   @Test
-  void aSinkThatIsAheadGetsNothingTwiceAfterACrash() throws Exception {
-    rig.acceptForBoth(bodies(200));
-    rig.settle();
-    rig.attempts.clear();
-    rig.pauses.pause(SOURCE, "other");
-    HookId job = created(stored());
-    advanceUntil(() -> view(job).tally().delivered() == 200);
+  void aSinkThatIsAheadGetsNothingTwiceAfterAnotherReplayAndACrash() throws Exception {
+    HookId job = withMainFinishedAndOtherPaused();
     assertThat(rig.stats("other").pending()).isEqualTo(ReplayThrottle.MIN_OUTSTANDING);
+    HookId another =
+        created(
+            new ReplayRequest(
+                "", ReplayJob.Kind.STORED, SOURCE, List.of("main"), 0, Long.MAX_VALUE, 200));
+    advanceUntil(() -> view(another).tally().delivered() == 200);
 
     // This write also syncs the outcomes.
     rig.replays.setRate(job, 50);
@@ -246,7 +348,10 @@ class ReplayServiceTest {
     rig.pauses.resume(SOURCE, "other");
     rig.runToTheEnd();
 
-    assertThat(rig.attempts).hasSize(400).doesNotHaveDuplicates();
+    assertThat(rig.attempts)
+        .filteredOn(made -> job.equals(made.replay()))
+        .hasSize(400)
+        .doesNotHaveDuplicates();
     assertThat(view(job).job().cursor().moved()).isEqualTo(400);
     assertThat(view(job).job().cursor().skipped()).isZero();
     assertThat(view(job).job().note()).isEmpty();

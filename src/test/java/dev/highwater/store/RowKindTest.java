@@ -79,7 +79,8 @@ class RowKindTest {
                 "default",
                 """
                 AUDIT=a BREAKER=b CATCH_URL=c ERASED_EVENT=ge MARKER=m: RECOVERY_STATE=gs \
-                REMOVED_SINKS=t REPLAY_JOB=j REPLAY_TALLY=p SHARED_CLAIM_KEY=vc SHARED_VERSION=vv \
+                REMOVED_SINKS=t REPLAY_JOB=j REPLAY_PROGRESS=r REPLAY_TALLY=p \
+                SHARED_CLAIM_KEY=vc SHARED_VERSION=vv \
                 SINK_BY_NAME=k SINK_HOLD=h STORED_SOURCE=s TENANT_LIMIT=l TOMBSTONE=z UNDO=n\
                 """));
   }
@@ -205,6 +206,7 @@ class RowKindTest {
       case AUDIT -> List.of(AuditValue.key(1), new AuditIndexKey(1, 2, 3).encode());
       case BREAKER -> List.of(MetadataKeyCodec.breaker(1));
       case SINK_HOLD -> List.of(MetadataKeyCodec.sinkHold(1));
+      case REPLAY_PROGRESS -> List.of(MetadataKeyCodec.replayProgress(ID));
       case REPLAY_JOB -> List.of(MetadataKeyCodec.replayJob(ID));
       case REPLAY_TALLY -> List.of(MetadataKeyCodec.replayTally(ID));
       case STORED_SOURCE -> List.of(RegistryKeyCodec.storedSource(SOURCE));

@@ -14,7 +14,6 @@ import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.replay.job.ReplayCandidates;
-import dev.highwater.replay.job.ReplayThrottle;
 import dev.highwater.replay.job.ScannedEnvelope;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -44,10 +43,8 @@ final class ClusterReplayScanner {
 
   private record Letter(HookId hook, long diedAt, long seq) {}
 
-  /**
-   * A hook with the names of the sinks it was ever routed to, and of those the job has sent it to.
-   */
-  private record RoutedHook(HookId id, long seq, List<String> sinks, List<String> requeued) {}
+  /** A hook with the names of the sinks it was ever routed to. */
+  private record RoutedHook(HookId id, long seq, List<String> sinks) {}
 
   ClusterReplayScanner(HookTable hooks) {
     this.hooks = hooks;
@@ -126,10 +123,6 @@ final class ClusterReplayScanner {
         continue;
       }
       for (SinkDefinition sink : sinks) {
-        // The job has been here before, while the sink was ahead of the stored cursor.
-        if (!ReplayThrottle.retriesWaiting(job) && hook.requeued().contains(sink.name())) {
-          continue;
-        }
         boolean routed = hook.sinks().contains(sink.name());
         if (routed || (wantsUnrouted && input != null && sink.filter().matches(input))) {
           found.add(new Candidate(hook.id(), SinkPath.of(job.source(), sink.name()), !routed));
@@ -161,8 +154,7 @@ final class ClusterReplayScanner {
     return tx.query(
         """
         SELECT id, seq, sinks || ARRAY(
-          SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND state <> {DISCARDED}) AS sinks,
-          ARRAY(SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND (replay = ?) IS TRUE) AS requeued
+          SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND state <> {DISCARDED}) AS sinks
         FROM hw_hook h
         WHERE tenant = ? AND source = ? AND seq >= ? AND seq < ? AND received_at BETWEEN ? AND ?
         ORDER BY seq LIMIT ?""",
@@ -170,9 +162,7 @@ final class ClusterReplayScanner {
             new RoutedHook(
                 Transaction.hookId(row, "id"),
                 row.getLong("seq"),
-                List.of((String[]) row.getArray("sinks").getArray()),
-                List.of((String[]) row.getArray("requeued").getArray())),
-        job.id(),
+                List.of((String[]) row.getArray("sinks").getArray())),
         job.source().tenant(),
         job.source().name(),
         Math.max(job.cursor().seq(), end - WINDOW),

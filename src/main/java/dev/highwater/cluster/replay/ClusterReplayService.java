@@ -33,7 +33,7 @@ final class ClusterReplayService extends ReplayService {
   private final MemberSession session;
   private final ClusterReplayEstimator estimator;
   private final WriteQueueStatusReader queue;
-  private volatile List<ReplayJob> paused = List.of();
+  private volatile List<ReplayJob> resumable = List.of();
   private volatile Map<ReplayJob.State, Long> counts = Map.of();
 
   ClusterReplayService(
@@ -59,17 +59,21 @@ final class ClusterReplayService extends ReplayService {
 
   /** As of the last {@link #refreshCounts}. */
   @Override
-  protected List<ReplayJob> paused() {
-    return paused;
+  protected List<ReplayJob> resumable() {
+    return resumable;
   }
 
   void refreshCounts(Transaction tx) throws SQLException {
     counts = ReplayJobTable.countByState(tx);
-    paused =
-        count(ReplayJob.State.PAUSED) == 0
+    resumable =
+        count(ReplayJob.State.PAUSED) + count(ReplayJob.State.RUNNING) == 0
             ? List.of()
-            : ReplayJobTable.readableWhere(tx, "state = {REPLAY_PAUSED}").stream()
+            : ReplayJobTable.readableWhere(
+                    tx,
+                    "state = {REPLAY_PAUSED} OR (state = {REPLAY_RUNNING} AND progress IS NOT NULL)")
+                .stream()
                 .map(ReplayStatus::job)
+                .filter(ReplayJob::isResumable)
                 .toList();
   }
 
@@ -196,6 +200,11 @@ final class ClusterReplayService extends ReplayService {
   /** The same for a step that sets the job's note. */
   boolean commitStep(ReplayJob job, boolean last, String note, Database.Work<ReplayJob.Cursor> step)
       throws StoreException {
+    return commitStep(job, tx -> job.withNote(note).after(step.run(tx), last));
+  }
+
+  /** The same for a step that returns the whole job. */
+  boolean commitStep(ReplayJob job, Database.Work<ReplayJob> step) throws StoreException {
     Optional<ReplayJob> advanced =
         transaction(
             tx -> {
@@ -203,7 +212,7 @@ final class ClusterReplayService extends ReplayService {
               if (current == null || !current.job().equals(job)) {
                 return Optional.empty();
               }
-              ReplayJob next = job.withNote(note).after(step.run(tx), last);
+              ReplayJob next = step.run(tx);
               ReplayJobTable.update(tx, next);
               return Optional.of(next);
             });

@@ -40,13 +40,13 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Scans the database for a job, and commits what it found with the job's cursor. Thread-safe. */
+/** Scans the database for a job, and commits what it found with its progress. Thread-safe. */
 final class ClusterReplayStorage implements ReplayStorage {
 
   private final Database database;
@@ -122,18 +122,9 @@ final class ClusterReplayStorage implements ReplayStorage {
   }
 
   @Override
-  public List<Long> ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
-    return database.transaction(
-        tx ->
-            tx.query(
-                """
-                SELECT due FROM (
-                  SELECT due, replay FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = ?
-                  ORDER BY due DESC, seq DESC LIMIT ?) d WHERE replay = ?""",
-                row -> row.getLong(1),
-                SinkPath.of(job.source(), sink),
-                newest,
-                job.id()));
+  public Map<String, Long> deadInARow(ReplayJob job, List<SinkDefinition> sinks)
+      throws StoreException {
+    return database.transaction(tx -> ReplayJobTable.deadInARow(tx, job.id()));
   }
 
   /** Numbers the sinks by their position in the job, which is the same at every node. */
@@ -167,18 +158,11 @@ final class ClusterReplayStorage implements ReplayStorage {
       return 0;
     }
     int retried = parts.retried() + Collections.frequency(outcomes, RequestOutcome.DONE);
-    ReplayCandidates<Candidate> whole = pass.ofWholeJob(found);
-    var moved = new AtomicLong();
-    Database.Work<ReplayJob.Cursor> step =
-        tx -> {
-          moved.set(retried + requeuer.requeue(tx, parts.others(), job.eligible(), job.id()));
-          return whole.step(moved.get());
-        };
-    if (!replays.commitStep(job, whole.last(), step)) {
-      return 0;
-    }
-    pass.committed(found, moved.get());
-    return found.candidates().size();
+    Database.Work<ReplayJob> step =
+        tx ->
+            pass.after(
+                found, retried + requeuer.requeue(tx, parts.others(), job.eligible(), job.id()));
+    return replays.commitStep(job, step) ? found.candidates().size() : 0;
   }
 
   @Override

@@ -138,6 +138,8 @@ final class ReplayJobMirror implements ReplicatedState {
               RowKind.REPLAY_TALLY,
               MetadataKeyCodec.replayTally(id),
               status.map(found -> ReplayOutcomeCountsCodec.encode(found.tally())).orElse(null)));
+      // Left from before the join. A rewound job has no progress.
+      changes.add(Change.delete(RowKind.REPLAY_PROGRESS, MetadataKeyCodec.replayProgress(id)));
     }
     if (writer.execute(WriteCommand.of(changes)).orElse(false)) {
       merged.forEach(
@@ -155,10 +157,7 @@ final class ReplayJobMirror implements ReplicatedState {
   }
 
   private void forget(HookId id) {
-    ReplayJob copy = local.find(id);
-    if (copy != null) {
-      local.remove(copy);
-    }
+    local.remove(id);
     copiedVersions.remove(id);
     counters.forget(id);
   }

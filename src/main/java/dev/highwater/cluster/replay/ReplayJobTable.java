@@ -5,7 +5,9 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayOutcomeCounts;
 import dev.highwater.replay.ReplayStatus;
+import dev.highwater.replay.job.ReplayStorage;
 import dev.highwater.store.codec.ReplayJobCodec;
+import dev.highwater.store.codec.ReplayProgressCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,9 +27,13 @@ final class ReplayJobTable {
   private static final Duration TOMBSTONE_AGE = Duration.ofDays(30);
 
   private static final String SELECT =
-      "SELECT id, job, delivered, dead, dead_in_a_row FROM hw_replay WHERE ";
+      "SELECT id, job, progress, delivered, dead, dead_in_a_row FROM hw_replay WHERE ";
 
-  private record Outcome(long number, HookId replay, boolean delivered) {}
+  private record Outcome(long number, HookId replay, String sink, boolean delivered) {
+    ReplayOutcomeCounts addTo(ReplayOutcomeCounts counts) {
+      return delivered ? counts.plusDelivered() : counts.plusDead();
+    }
+  }
 
   private ReplayJobTable() {}
 
@@ -55,9 +61,31 @@ final class ReplayJobTable {
 
   private static ReplayStatus read(ResultSet row) throws SQLException {
     return new ReplayStatus(
-        ReplayJobCodec.decode(Transaction.hookId(row, "id"), row.getBytes("job")),
+        withProgress(
+            ReplayJobCodec.decode(Transaction.hookId(row, "id"), row.getBytes("job")),
+            row.getBytes("progress")),
         new ReplayOutcomeCounts(
             row.getLong("delivered"), row.getLong("dead"), row.getLong("dead_in_a_row")));
+  }
+
+  private static ReplayJob withProgress(ReplayJob job, byte @Nullable [] progress) {
+    try {
+      return ReplayProgressCodec.addTo(job, progress);
+    } catch (UnreadableValueException e) {
+      // The cursor misses nothing, and the next change of the job replaces the value.
+      return job;
+    }
+  }
+
+  /** See {@link ReplayStorage#deadInARow}. */
+  static Map<String, Long> deadInARow(Transaction tx, HookId id) throws SQLException {
+    return tx
+        .query(
+            "SELECT s.key, s.value::bigint FROM hw_replay, jsonb_each_text(sink_dead_in_a_row) s WHERE id = ?",
+            row -> Map.entry(row.getString(1), row.getLong(2)),
+            id)
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Reads a job and locks it until the commit. */
@@ -92,9 +120,11 @@ final class ReplayJobTable {
   /** Stores a job's next version. One that stops running loses its runner. */
   static void update(Transaction tx, ReplayJob job) throws SQLException {
     tx.update(
-        "UPDATE hw_replay SET job = ?, state = ?, runner = CASE WHEN ? THEN runner ELSE 0 END"
-            + " WHERE id = ?",
+        """
+        UPDATE hw_replay SET job = ?, progress = ?, state = ?, runner = CASE WHEN ? THEN runner ELSE 0 END
+        WHERE id = ?""",
         ReplayJobCodec.encode(job),
+        ReplayProgressCodec.encode(job),
         job.state().code(),
         job.state() == ReplayJob.State.RUNNING,
         job.id());
@@ -131,11 +161,12 @@ final class ReplayJobTable {
             """
             DELETE FROM hw_replay_outcome WHERE number = ANY (ARRAY(
               SELECT number FROM hw_replay_outcome ORDER BY number LIMIT ? FOR UPDATE SKIP LOCKED))
-            RETURNING number, replay, delivered""",
+            RETURNING number, replay, sink, delivered""",
             row ->
                 new Outcome(
                     row.getLong("number"),
                     Transaction.hookId(row, "replay"),
+                    row.getString("sink"),
                     row.getBoolean("delivered")),
             BATCH);
     // Sorted, so that all nodes lock jobs in the same order.
@@ -144,21 +175,38 @@ final class ReplayJobTable {
             .sorted(Comparator.comparingLong(Outcome::number))
             .collect(Collectors.groupingBy(Outcome::replay, TreeMap::new, Collectors.toList()));
     for (var job : byJob.entrySet()) {
-      ReplayOutcomeCounts added = ReplayOutcomeCounts.NONE;
-      for (Outcome outcome : job.getValue()) {
-        added = outcome.delivered() ? added.plusDelivered() : added.plusDead();
-      }
-      tx.update(
-          """
-          UPDATE hw_replay SET delivered = delivered + ?, dead = dead + ?,
-            dead_in_a_row = ? + CASE WHEN ? THEN dead_in_a_row ELSE 0 END WHERE id = ?""",
-          added.delivered(),
-          added.dead(),
-          added.deadInARow(),
-          added.delivered() == 0,
-          job.getKey());
+      addOutcomes(tx, job.getKey(), job.getValue());
     }
     return outcomes.size() == BATCH;
+  }
+
+  private static void addOutcomes(Transaction tx, HookId id, List<Outcome> outcomes)
+      throws SQLException {
+    ReplayOutcomeCounts added = ReplayOutcomeCounts.NONE;
+    Map<String, ReplayOutcomeCounts> bySink = new TreeMap<>();
+    for (Outcome outcome : outcomes) {
+      added = outcome.addTo(added);
+      bySink.put(
+          outcome.sink(),
+          outcome.addTo(bySink.getOrDefault(outcome.sink(), ReplayOutcomeCounts.NONE)));
+    }
+    tx.update(
+        """
+        UPDATE hw_replay SET delivered = delivered + ?, dead = dead + ?,
+          dead_in_a_row = ? + CASE WHEN ? THEN dead_in_a_row ELSE 0 END,
+          sink_dead_in_a_row = sink_dead_in_a_row || (
+            SELECT jsonb_object_agg(s.name, s.in_a_row
+              + CASE WHEN s.successes = 0 THEN coalesce((sink_dead_in_a_row ->> s.name)::bigint, 0) ELSE 0 END)
+            FROM unnest(?::text[], ?::bigint[], ?::bigint[]) s (name, in_a_row, successes))
+        WHERE id = ?""",
+        added.delivered(),
+        added.dead(),
+        added.deadInARow(),
+        added.delivered() == 0,
+        bySink.keySet().toArray(String[]::new),
+        bySink.values().stream().mapToLong(ReplayOutcomeCounts::deadInARow).toArray(),
+        bySink.values().stream().mapToLong(ReplayOutcomeCounts::delivered).toArray(),
+        id);
   }
 
   /** Deletes a batch of the hook ids that ended archive replays kept. Returns whether it did. */

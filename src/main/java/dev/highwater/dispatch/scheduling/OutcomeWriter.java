@@ -240,19 +240,19 @@ public final class OutcomeWriter {
     };
   }
 
-  private void count(@Nullable HookId replay, DeliveryStateChange result) {
+  private void count(@Nullable HookId replay, int sinkId, DeliveryStateChange result) {
     if (replay != null) {
       switch (result) {
-        case DeliveryStateChange.Delivered s -> counters.delivered(replay);
-        case DeliveryStateChange.Dead s -> counters.dead(replay);
-        case DeliveryStateChange.Lost s -> counters.dead(replay);
-        case DeliveryStateChange.Erased s -> counters.dead(replay);
+        case DeliveryStateChange.Delivered s -> counters.delivered(replay, sinkId);
+        case DeliveryStateChange.Dead s -> counters.dead(replay, sinkId);
+        case DeliveryStateChange.Lost s -> counters.dead(replay, sinkId);
+        case DeliveryStateChange.Erased s -> counters.dead(replay, sinkId);
         case DeliveryStateChange.Retry s -> {}
         case DeliveryStateChange.Postponed s -> {}
         case DeliveryStateChange.Held s -> {}
         case DeliveryStateChange.Parked s -> {}
         case DeliveryStateChange.Requeued s -> {}
-        case DeliveryStateChange.Superseded s -> counters.delivered(replay);
+        case DeliveryStateChange.Superseded s -> counters.delivered(replay, sinkId);
         case DeliveryStateChange.Waiting _, DeliveryStateChange.WaitingInPlace _ -> {}
         case DeliveryStateChange.Sorted s -> {}
       }
@@ -263,7 +263,7 @@ public final class OutcomeWriter {
     switch (entry) {
       case Settled settled -> {
         put(settled.row(), settled.result());
-        count(settled.row().replay(), settled.result());
+        count(settled.row().replay(), settled.row().lane().id(), settled.result());
         if (settled.step() != null) {
           settled.step().put(batch, settled.row().lane().id());
         }

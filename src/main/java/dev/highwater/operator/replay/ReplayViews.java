@@ -51,6 +51,9 @@ final class ReplayViews {
    * @param sinks the target sinks; empty for a quarantine replay, which goes to all matching sinks
    * @param rate the maximum deliveries per second
    * @param note why the replay is not progressing or, once it is done, what the archive lacked
+   * @param refusing present if a running replay has stopped sending to these sinks, because its
+   *     deliveries there keep becoming dead letters; setting {@code state} to running continues
+   *     them
    * @param filterNote present if the filter may select events of batches, which are sent whole
    * @param share the fraction processed, from 0 to 1
    * @param left items remaining; an upper bound for stored hooks
@@ -73,6 +76,7 @@ final class ReplayViews {
       Instant createdAt,
       ReplayJob.State state,
       @Nullable String note,
+      @Nullable List<String> refusing,
       @Nullable String filterNote,
       double share,
       long left,
@@ -96,6 +100,7 @@ final class ReplayViews {
           Instant.ofEpochMilli(job.createdAt()),
           job.state(),
           noteOf(job),
+          job.refusingSinks().isEmpty() ? null : job.refusingSinks(),
           events.readsBatches() && mayTestEvents(job) ? WHOLE_BATCH : null,
           view.progress(),
           view.remaining(),

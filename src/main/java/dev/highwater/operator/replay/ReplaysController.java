@@ -136,7 +136,7 @@ final class ReplaysController {
 
   private ReplayOperationResult setState(HookId id, ReplayJob.State state) throws StoreException {
     ReplayStatus now = replays.find(id);
-    if (now != null && now.job().state() == state) {
+    if (now != null && now.job().state() == state && now.job().refusingSinks().isEmpty()) {
       return new ReplayOperationResult.AlreadyExists(now);
     }
     return switch (state) {

@@ -26,7 +26,9 @@ import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +54,13 @@ public record LocalReplayStorage(
   }
 
   @Override
-  public List<Long> ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException {
-    return search.ownDeadLetters(job.id(), sinkIds.idOf(job.source(), sink), newest);
+  public Map<String, Long> deadInARow(ReplayJob job, List<SinkDefinition> sinks) {
+    Map<String, Long> dead = new HashMap<>();
+    for (SinkDefinition sink : sinks) {
+      int sinkId = sinkIds.idOf(job.source(), sink.name());
+      dead.put(sink.name(), dispatcher.replayCounters().deadInARow(job.id(), sinkId));
+    }
+    return dead;
   }
 
   @Override
@@ -83,11 +90,10 @@ public record LocalReplayStorage(
     int retried = parts.retried() + Collections.frequency(outcomes, RequestOutcome.DONE);
     var step =
         new StoredHookReplayStep(
-            job, pass.ofWholeJob(found), parts.others(), retried, detector, obligations);
+            job, moved -> pass.after(found, moved), parts.others(), retried, detector, obligations);
     for (Optional<ReplayStep.Progress> progress : replays.submitSteps(job, List.of(step))) {
       if (progress.isPresent()) {
         progress.get().removedDeadLetters().forEach(this::deadLettersRemoved);
-        pass.committed(found, progress.get().job().cursor().moved() - job.cursor().moved());
         return found.candidates().size();
       }
     }

@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Advances replays in bounded steps, by the same rules in both WAL modes. It limits each job's rate
  * and its outstanding deliveries at each sink. A job leaves a sink behind that is paused, failing
- * or busy with live traffic, and names it in its note. It pauses once all that is left is for sinks
- * that keep dead-lettering its deliveries or, unless it retries waiting ones, have an open breaker.
+ * or busy with live traffic, and names it in its note. It stops a sink that keeps dead-lettering
+ * its deliveries, until a resume. It pauses once all that is left is for such sinks or, unless it
+ * retries waiting deliveries, for sinks with an open breaker.
  *
  * <p>Owned by the thread {@code highwater-replay}.
  */
@@ -95,8 +96,18 @@ public final class ReplayAdvancer {
       return pause(job, ReplayThrottle.SINK_GONE);
     }
     List<ReplayThrottle.Target> targets = ReplayThrottle.Target.of(job, sinks, stats, storage);
-    throttle.positions().follow(job, sinks.size());
-    String reason = throttle.pauseReason(view, targets, storage);
+    var positions = new SinkPositions(job, sinks);
+    List<ReplayThrottle.Target> unfinished =
+        positions.unfinished().stream().map(targets::get).toList();
+    String refusing =
+        throttle.newlyRefusing(
+            job, unfinished, view.tally().dead() == 0 ? Map.of() : storage.deadInARow(job, sinks));
+    if (refusing != null) {
+      return SinkPositions.canDiffer(job) && unfinished.size() > 1
+          ? stop(job, refusing, now)
+          : pause(job, ReplayThrottle.deadAgainReason(refusing, sinks.size()));
+    }
+    String reason = throttle.pauseReason(view, unfinished);
     if (reason != null) {
       return pause(job, reason);
     }
@@ -106,20 +117,20 @@ public final class ReplayAdvancer {
     }
     List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
     long[] room = throttle.room(job, targets, backlogs, storage.limits());
-    String note = throttle.note(targets, backlogs, room, now);
+    String note = throttle.note(job, positions, targets, backlogs, room, now);
     if (!note.equals(job.note())) {
       if (!(replays.annotate(job.id(), note) instanceof ReplayOperationResult.Done)) {
         return Turn.HELD;
       }
       job = job.withNote(note);
+      positions = new SinkPositions(job, sinks);
     }
-    SinkPositions.Pass pass = throttle.positions().next(job, sinks, sink -> room[sink] > 0);
+    SinkPositions.Pass pass = throttle.nextPass(positions, room);
     if (pass == null) {
       return Turn.HELD;
     }
     int limit =
         (int) pass.served().stream().mapToLong(sink -> room[sink]).reduce(allowed, Math::min);
-    int unfinished = throttle.positions().unfinished().size();
     try {
       int processed =
           switch (job.kind()) {
@@ -128,10 +139,12 @@ public final class ReplayAdvancer {
             case ARCHIVED -> archive.advance(job, source, storage.targets(job, sinks), limit, now);
           };
       throttle.consume(processed);
-      if (processed == 0 && throttle.positions().unfinished().size() < unfinished) {
+      if (processed == 0 && unfinished.size() > pass.served().size()) {
         // A sink that had nothing left must not cost the next one a turn.
         ReplayStatus next = replays.find(job.id());
-        if (next != null && next.job().state() == ReplayJob.State.RUNNING) {
+        if (next != null
+            && next.job().state() == ReplayJob.State.RUNNING
+            && new SinkPositions(next.job(), sinks).unfinished().size() < unfinished.size()) {
           return advance(next, now);
         }
       }
@@ -145,9 +158,19 @@ public final class ReplayAdvancer {
     }
   }
 
+  /** Stops one sink, and gives the turn to the others. */
+  private Turn stop(ReplayJob job, String sink, long now) throws StoreException {
+    if (!(replays.stopSink(job.id(), sink) instanceof ReplayOperationResult.Done(var stopped))) {
+      return Turn.HELD;
+    }
+    log.warn("{} has stopped sending to the sink {}: {}", job, sink, ReplayJob.REFUSES);
+    return advance(stopped, now);
+  }
+
   private Turn pause(ReplayJob job, String reason) throws StoreException {
     log.warn("{} paused automatically: {}", job, reason);
     replays.autoPause(job.id(), reason);
+    restart(job.id());
     return Turn.HELD;
   }
 }

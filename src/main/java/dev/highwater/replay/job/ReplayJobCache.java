@@ -12,10 +12,12 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.ReplayJobCodec;
+import dev.highwater.store.codec.ReplayProgressCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
@@ -31,6 +33,11 @@ public final class ReplayJobCache {
   private static final Logger log = LoggerFactory.getLogger(ReplayJobCache.class);
 
   private final ConcurrentNavigableMap<HookId, ReplayJob> byId = new ConcurrentSkipListMap<>();
+
+  /**
+   * Jobs that an older release deleted without their progress. At most those it found unfinished.
+   */
+  private final Set<HookId> orphans = ConcurrentHashMap.newKeySet();
 
   /** Loads all jobs. A corrupt one is logged, left in the store and never run. */
   public void load(Store store) throws StoreException {
@@ -49,6 +56,25 @@ public final class ReplayJobCache {
           log.error("A stored replay job is corrupt and will not run", e);
         }
       }
+      loadProgress(handle);
+    }
+  }
+
+  private void loadProgress(StoreHandle handle) throws StoreException {
+    try (Cursor cursor = handle.rows(RowKind.REPLAY_PROGRESS).open()) {
+      while (cursor.next()) {
+        try {
+          HookId id = MetadataKeyCodec.replayOfProgress(cursor.key());
+          ReplayJob job = byId.get(id);
+          if (job != null) {
+            put(ReplayProgressCodec.addTo(job, cursor.value()));
+          } else if (handle.get(RowKind.REPLAY_JOB, MetadataKeyCodec.replayJob(id)) == null) {
+            orphans.add(id);
+          }
+        } catch (UnreadableValueException e) {
+          log.error("A replay's progress is corrupt; it continues from its slowest sink", e);
+        }
+      }
     }
   }
 
@@ -56,8 +82,9 @@ public final class ReplayJobCache {
     byId.put(job.id(), job);
   }
 
-  public void remove(ReplayJob job) {
-    byId.remove(job.id());
+  public void remove(HookId id) {
+    byId.remove(id);
+    orphans.remove(id);
   }
 
   public @Nullable ReplayJob find(HookId id) {
@@ -86,12 +113,15 @@ public final class ReplayJobCache {
     return byId.values().stream().filter(job -> !job.state().isFinished()).count();
   }
 
-  /** Returns the oldest finished jobs to delete so that one more fits within the limit. */
-  public List<ReplayJob> evictable(int limit) {
-    List<ReplayJob> finished = new ArrayList<>();
+  /**
+   * Returns the oldest finished jobs to delete so that one more fits within the limit, and those of
+   * which only the progress is left.
+   */
+  public List<HookId> evictable(int limit) {
+    List<HookId> finished = new ArrayList<>(orphans);
     byId.values().stream()
         .filter(job -> job.state().isFinished())
-        .sorted(Comparator.comparing(ReplayJob::id))
+        .map(ReplayJob::id)
         .limit(Math.max(0, byId.size() + 1L - limit))
         .forEach(finished::add);
     return finished;

@@ -1,5 +1,6 @@
 package dev.highwater.replay.job;
 
+import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.queue.command.Decision;
 import dev.highwater.queue.command.WriteCommand;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param expected the expected job, or null when creating
  * @param next the job to store, or null when only deleting
- * @param deleted finished jobs to delete
+ * @param deleted the jobs whose rows to delete
  */
 public record ReplayJobWriteCommand(
-    @Nullable ReplayJob expected, @Nullable ReplayJob next, List<ReplayJob> deleted)
+    @Nullable ReplayJob expected, @Nullable ReplayJob next, List<HookId> deleted)
     implements WriteCommand<Boolean> {
   private static final int ESTIMATED_BYTES = 1024;
 
@@ -36,10 +37,12 @@ public record ReplayJobWriteCommand(
     List<Change> changes = new ArrayList<>();
     if (next != null) {
       changes.add(ReplayStep.storing(next));
+      changes.add(ReplayStep.storingProgress(next));
     }
-    for (ReplayJob finished : deleted) {
-      changes.add(Change.delete(RowKind.REPLAY_JOB, MetadataKeyCodec.replayJob(finished.id())));
-      changes.add(Change.delete(RowKind.REPLAY_TALLY, MetadataKeyCodec.replayTally(finished.id())));
+    for (HookId id : deleted) {
+      changes.add(Change.delete(RowKind.REPLAY_JOB, MetadataKeyCodec.replayJob(id)));
+      changes.add(Change.delete(RowKind.REPLAY_TALLY, MetadataKeyCodec.replayTally(id)));
+      changes.add(Change.delete(RowKind.REPLAY_PROGRESS, MetadataKeyCodec.replayProgress(id)));
     }
     return Decision.write(changes);
   }

@@ -11,12 +11,13 @@ import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.store.StoreException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What {@link ReplayAdvancer} needs of the local store or the cluster's database.
  *
- * <p>A method that requeues or releases advances the job's cursor in the same atomic write, and
+ * <p>A method that requeues or releases stores the job's progress in the same atomic write, and
  * does nothing if the job has changed since the scan. It returns how many items count against the
  * rate.
  */
@@ -31,8 +32,11 @@ public interface ReplayStorage {
   List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)
       throws StoreException;
 
-  /** The times of the job's own among that many of the sink's newest dead letters. */
-  List<Long> ownDeadLetters(ReplayJob job, String sink, int newest) throws StoreException;
+  /**
+   * By sink name, how many of the job's deliveries have ended as dead letters since its last
+   * success there. A sink without any may be missing.
+   */
+  Map<String, Long> deadInARow(ReplayJob job, List<SinkDefinition> sinks) throws StoreException;
 
   /** Numbers the job's sinks as {@link #requeueArchived} expects. */
   List<StoredHookReplayScanner.Target> targets(ReplayJob job, List<SinkDefinition> sinks);

@@ -8,15 +8,11 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.source.SinkDefinition;
-import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -72,19 +68,16 @@ public final class ReplayThrottle {
   private double tokens = 1;
   private long refilledAt;
 
-  /** Dead letters that predate the last resume, which gives the job a fresh allowance. */
-  private long deadBaseline;
+  /** By sink: the dead letters in a row that predate the last resume, which do not count. */
+  private final Map<String, Long> deadBaseline = new HashMap<>();
 
   /** By sink: when its breaker had last opened or closed as the job began or resumed. */
   private final Map<String, Long> breakerAtStart = new HashMap<>();
 
-  /** The sinks at which the job's deliveries keep becoming dead letters. */
-  private final Set<String> refusing = new HashSet<>();
-
   /** By sink: the monotonic time at which it last had no room. */
   private final Map<String, Long> fullAt = new HashMap<>();
 
-  private final SinkPositions positions = new SinkPositions();
+  private int lastServed = -1;
 
   /**
    * The number of pending deliveries at one sink.
@@ -129,7 +122,6 @@ public final class ReplayThrottle {
     startedAt = now;
     movedAtStart = view.job().cursor().moved();
     deliveredAtStart = view.tally().delivered();
-    deadBaseline = view.tally().deadInARow();
   }
 
   /** Whether the job selects pending deliveries, which it must move behind an open breaker too. */
@@ -137,58 +129,60 @@ public final class ReplayThrottle {
     return job.choice().was().contains(ReplayJob.PriorOutcome.WAITING);
   }
 
-  SinkPositions positions() {
-    return positions;
+  /** Chooses the sinks of the next step, or returns null if none can be served. */
+  SinkPositions.@Nullable Pass nextPass(SinkPositions positions, long[] room) {
+    SinkPositions.Pass pass = positions.next(lastServed, sink -> room[sink] > 0);
+    if (pass != null) {
+      lastServed = pass.leader();
+    }
+    return pass;
+  }
+
+  /**
+   * Returns a sink that must now be stopped for its dead letters, or null.
+   *
+   * @param deadInARow by sink name, as from {@link ReplayStorage#deadInARow}
+   */
+  @Nullable String newlyRefusing(
+      ReplayJob job, List<Target> unfinished, Map<String, Long> deadInARow) {
+    for (String stopped : job.refusingSinks()) {
+      // Any node may resume it at any time, so it is kept ready for a fresh start.
+      deadBaseline.put(stopped, deadInARow.getOrDefault(stopped, 0L));
+      breakerAtStart.remove(stopped);
+      fullAt.remove(stopped);
+    }
+    for (Target sink : unfinished) {
+      long dead = deadInARow.getOrDefault(sink.name(), 0L);
+      if (dead - deadBaseline.merge(sink.name(), dead, Math::min) >= MAX_CONSECUTIVE_DEAD) {
+        return sink.name();
+      }
+    }
+    return null;
+  }
+
+  /** The pause reason of a job that cannot go on without a refusing sink. */
+  static String deadAgainReason(String sink, int sinks) {
+    return sinks == 1 ? DEAD_AGAIN : deadAgainAt(sink);
   }
 
   /** Returns why the job must pause, or null if it can go on at some sink. */
-  @Nullable String pauseReason(ReplayStatus view, List<Target> sinks, ReplayStorage storage)
-      throws StoreException {
+  @Nullable String pauseReason(ReplayStatus view, List<Target> unfinished) {
     ReplayJob job = view.job();
-    deadBaseline = Math.min(deadBaseline, view.tally().deadInARow());
-    if (view.tally().deadInARow() - deadBaseline >= MAX_CONSECUTIVE_DEAD) {
-      List<String> causes = sinksOfLatestDeadLetters(job, sinks, storage);
-      if (causes.isEmpty() || !SinkPositions.canDiffer(job)) {
-        return causes.isEmpty() || sinks.size() == 1 ? DEAD_AGAIN : deadAgainAt(causes.getFirst());
-      }
-      refusing.addAll(causes);
-      deadBaseline = view.tally().deadInARow();
-    }
     if (retriesWaiting(job)) {
-      return sinks.stream()
-          .filter(sink -> retriesInVain(view, sink))
-          .map(sink -> notReached(sink.name()))
-          .findFirst()
-          .orElse(null);
+      for (Target sink : unfinished) {
+        if (retriesInVain(view, sink)) {
+          return notReached(sink.name());
+        }
+      }
     }
-    List<Target> unfinished = positions.unfinished().stream().map(sinks::get).toList();
-    List<String> stopped = unfinished.stream().filter(this::isStopped).map(Target::name).toList();
+    List<String> refusing = job.refusingSinks();
+    List<String> stopped =
+        unfinished.stream().filter(sink -> isStopped(job, sink)).map(Target::name).toList();
     return stopped.isEmpty() || stopped.size() < unfinished.size()
         ? null
         : stopped.stream()
             .map(sink -> refusing.contains(sink) ? deadAgainAt(sink) : notReached(sink))
             .collect(Collectors.joining("; "));
-  }
-
-  /** The sinks that have at least half of them. Earlier ones say nothing about a sink now. */
-  private static List<String> sinksOfLatestDeadLetters(
-      ReplayJob job, List<Target> sinks, ReplayStorage storage) throws StoreException {
-    List<Map.Entry<Long, String>> letters = new ArrayList<>();
-    for (Target sink : sinks) {
-      storage
-          .ownDeadLetters(job, sink.name(), MAX_CONSECUTIVE_DEAD)
-          .forEach(at -> letters.add(Map.entry(at, sink.name())));
-    }
-    List<String> latest =
-        letters.stream()
-            .sorted(Map.Entry.<Long, String>comparingByKey().reversed())
-            .limit(MAX_CONSECUTIVE_DEAD)
-            .map(Map.Entry::getValue)
-            .toList();
-    return sinks.stream()
-        .map(Target::name)
-        .filter(sink -> 2 * Collections.frequency(latest, sink) >= MAX_CONSECUTIVE_DEAD)
-        .toList();
   }
 
   private static String deadAgainAt(String sink) {
@@ -199,8 +193,9 @@ public final class ReplayThrottle {
     return "the sink " + sink + " is not reached: its breaker is open";
   }
 
-  private boolean isStopped(Target sink) {
-    return refusing.contains(sink.name()) || stopsJob(sink.name(), sink.state().breaker());
+  private boolean isStopped(ReplayJob job, Target sink) {
+    return job.refusingSinks().contains(sink.name())
+        || (!retriesWaiting(job) && stopsJob(sink.name(), sink.state().breaker()));
   }
 
   /** Whether the job has passed the breaker for a while, and the consumer is still down. */
@@ -247,7 +242,7 @@ public final class ReplayThrottle {
     for (int i = 0; i < room.length; i++) {
       Target sink = sinks.get(i);
       room[i] =
-          SinkPositions.canDiffer(job) && isStopped(sink) ? 0 : capacity(job, backlogs.get(i));
+          SinkPositions.canDiffer(job) && isStopped(job, sink) ? 0 : capacity(job, backlogs.get(i));
       if (mustCarryStalled && sink.isStalled()) {
         room[i] = Math.max(room[i], roomToHold(sink.state(), backlogs.get(i), limits));
       }
@@ -274,10 +269,20 @@ public final class ReplayThrottle {
   }
 
   /** Says which sinks the job waits for at that monotonic time, and why. Empty if none. */
-  String note(List<Target> sinks, List<Backlog> backlogs, long[] room, long now) {
+  String note(
+      ReplayJob job,
+      SinkPositions positions,
+      List<Target> sinks,
+      List<Backlog> backlogs,
+      long[] room,
+      long now) {
     List<String> waits = new ArrayList<>();
     for (int i : positions.unfinished()) {
       Target sink = sinks.get(i);
+      if (job.refusingSinks().contains(sink.name())) {
+        waits.add(ReplayJob.WAITING_FOR + sink.name() + ": " + ReplayJob.REFUSES);
+        continue;
+      }
       if (room[i] < 1) {
         fullAt.put(sink.name(), now);
       }
@@ -289,10 +294,7 @@ public final class ReplayThrottle {
     return String.join("; ", waits);
   }
 
-  private String cause(Target sink, Backlog backlog) {
-    if (refusing.contains(sink.name())) {
-      return "its deliveries become dead letters again (pause and resume the replay to try it again)";
-    }
+  private static String cause(Target sink, Backlog backlog) {
     if (sink.isPaused()) {
       return "it is paused";
     }

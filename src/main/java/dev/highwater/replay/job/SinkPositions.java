@@ -2,9 +2,10 @@ package dev.highwater.replay.job;
 
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Cursor;
+import dev.highwater.hook.ReplaySinkProgress;
+import dev.highwater.hook.ReplaySinkProgress.Position;
 import dev.highwater.source.SinkDefinition;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -12,50 +13,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How far a job has come at each of its sinks, so that one can fall behind the others. Sinks are
- * numbered by their place in the job. Not thread-safe.
+ * numbered by their place in the job. Immutable.
  *
- * <p>Only the position of the sink that is furthest behind is stored, as the job's cursor, which
- * every release can continue. A runner that starts from there scans again for the other sinks, and
- * a job never requeues its own deliveries.
+ * <p>A step stores each sink's position, and the one furthest behind as the job's cursor. An older
+ * release continues from that cursor for all sinks, so a sink is at whichever is further ahead.
  */
 public final class SinkPositions {
-  private record Position(long at, long seq, boolean isFinished) {}
+  private final ReplayJob job;
+  private final List<SinkDefinition> sinks;
+  private final List<Position> positions;
 
-  private static final Position FINISHED = new Position(0, 0, true);
-
-  private List<Position> positions = List.of();
-
-  /** The stored cursor that the positions belong to. */
-  private @Nullable Cursor stored;
-
-  private int lastServed = -1;
+  SinkPositions(ReplayJob job, List<SinkDefinition> sinks) {
+    this.job = job;
+    this.sinks = sinks;
+    List<Position> byCursor = IntStream.range(0, sinks.size()).mapToObj(this::byCursor).toList();
+    List<Position> furthest = new ArrayList<>(byCursor);
+    for (int sink = 0; sink < job.progress().size(); sink++) {
+      furthest.set(sink, byCursor.get(sink).max(job.progress().get(sink).position()));
+    }
+    // An older release may have stopped in a sink that was finished. The job still needs a last
+    // step.
+    positions = furthest.stream().allMatch(Position::isFinished) ? byCursor : furthest;
+  }
 
   /**
    * Whether the job can serve its sinks apart. A hook from the archive or the quarantine is stored
-   * once for all sinks, and a second scan would count retried deliveries twice.
+   * once for all sinks.
    */
   static boolean canDiffer(ReplayJob job) {
-    return !job.kind().storesBodies()
-        && !ReplayThrottle.retriesWaiting(job)
-        && job.sinks().size() > 1;
+    return !job.kind().storesBodies() && job.sinks().size() > 1;
   }
 
-  /** Starts again from the job's cursor, unless the last step here wrote it. */
-  void follow(ReplayJob job, int sinks) {
+  /** A cursor passes through the dead letters sink by sink. */
+  private Position byCursor(int sink) {
     Cursor cursor = job.cursor();
-    if (cursor.equals(stored) && positions.size() == sinks) {
-      return;
+    if (canDiffer(job) && job.kind() == ReplayJob.Kind.DEAD_LETTERS && sink != cursor.sink()) {
+      return sink < cursor.sink() ? Position.FINISHED : Position.START;
     }
-    stored = cursor;
-    positions =
-        new ArrayList<>(Collections.nCopies(sinks, new Position(cursor.at(), cursor.seq(), false)));
-    if (canDiffer(job) && job.kind() == ReplayJob.Kind.DEAD_LETTERS) {
-      for (int sink = 0; sink < sinks; sink++) {
-        if (sink != cursor.sink()) {
-          positions.set(sink, sink < cursor.sink() ? FINISHED : new Position(job.from(), 0, false));
-        }
-      }
-    }
+    return new Position(cursor.at(), cursor.seq());
   }
 
   List<Integer> unfinished() {
@@ -65,36 +60,43 @@ public final class SinkPositions {
         .toList();
   }
 
-  /** Chooses the sinks of the next step, or returns null if it must wait. */
-  @Nullable Pass next(ReplayJob job, List<SinkDefinition> sinks, IntPredicate hasRoom) {
+  /**
+   * Chooses the sinks of the next step, or returns null if it must wait.
+   *
+   * @param lastServed the {@link Pass#leader} of the previous step, or -1
+   */
+  @Nullable Pass next(int lastServed, IntPredicate hasRoom) {
     List<Integer> ready = unfinished().stream().filter(hasRoom::test).toList();
     if (!canDiffer(job)) {
-      return ready.size() == sinks.size() ? new Pass(job, sinks, ready) : null;
+      return ready.size() == sinks.size() ? new Pass(-1, ready) : null;
     }
     if (ready.isEmpty()) {
       return null;
     }
     if (job.kind() == ReplayJob.Kind.DEAD_LETTERS) {
-      return new Pass(job, sinks, ready.subList(0, 1));
+      return new Pass(ready.getFirst(), ready.subList(0, 1));
     }
     // In turns, so that a sink that is catching up does not starve the others.
-    lastServed =
+    int leader =
         ready.stream().filter(sink -> sink > lastServed).findFirst().orElse(ready.getFirst());
-    Position from = positions.get(lastServed);
+    Position from = positions.get(leader);
     return new Pass(
-        job, sinks, ready.stream().filter(sink -> positions.get(sink).equals(from)).toList());
+        leader, ready.stream().filter(sink -> positions.get(sink).equals(from)).toList());
   }
 
   /** One step for sinks that are at the same position. */
   public final class Pass {
-    private final ReplayJob job;
-    private final List<SinkDefinition> all;
+    private final int leader;
     private final List<Integer> served;
 
-    private Pass(ReplayJob job, List<SinkDefinition> all, List<Integer> served) {
-      this.job = job;
-      this.all = all;
+    private Pass(int leader, List<Integer> served) {
+      this.leader = leader;
       this.served = served;
+    }
+
+    /** The sink whose turn it is, or -1 if the job serves all together. */
+    int leader() {
+      return leader;
     }
 
     List<Integer> served() {
@@ -102,7 +104,7 @@ public final class SinkPositions {
     }
 
     public List<SinkDefinition> sinks() {
-      return served.stream().map(all::get).toList();
+      return served.stream().map(sinks::get).toList();
     }
 
     /** The job to scan for: only these sinks, from their position. */
@@ -110,43 +112,42 @@ public final class SinkPositions {
       if (!canDiffer(job)) {
         return job;
       }
-      Position from = positions.get(served.getFirst());
+      Position from = positions.get(leader);
       return job.narrowed(
           sinks().stream().map(SinkDefinition::name).toList(),
           new Cursor(0, from.at(), from.seq(), 0, 0, 0));
     }
 
-    /** Gives the scan's result the position that the whole job has after it. */
-    public <C> ReplayCandidates<C> ofWholeJob(ReplayCandidates<C> found) {
+    /** The whole job after a step that requeued that many of the scan's candidates. */
+    public ReplayJob after(ReplayCandidates<?> found, long moved) {
       if (!canDiffer(job)) {
-        return found;
+        return job.after(found.step(moved), found.last());
       }
-      List<Position> next = after(found);
+      List<Position> next = new ArrayList<>(positions);
+      Position reached = found.last() ? Position.FINISHED : new Position(found.at(), found.seq());
+      served.forEach(sink -> next.set(sink, reached));
+      List<String> refusing = job.refusingSinks();
+      List<ReplaySinkProgress> progress = new ArrayList<>();
+      for (int sink = 0; sink < next.size(); sink++) {
+        progress.add(
+            new ReplaySinkProgress(next.get(sink), refusing.contains(job.sinks().get(sink))));
+      }
+      ReplayCandidates<?> whole = furthestBehind(found, next);
+      return job.after(whole.step(moved), whole.last()).withProgress(progress);
+    }
+
+    /** Gives the scan's result the position from which an older release would miss nothing. */
+    private <C> ReplayCandidates<C> furthestBehind(ReplayCandidates<C> found, List<Position> next) {
       List<Position> open = next.stream().filter(one -> !one.isFinished()).toList();
       if (job.kind() == ReplayJob.Kind.STORED) {
         long seq = open.stream().mapToLong(Position::seq).min().orElse(job.lastSeq() + 1);
         return new ReplayCandidates<>(
             found.candidates(), 0, 0, seq, seq - job.cursor().seq(), open.isEmpty());
       }
-      Position first = open.isEmpty() ? FINISHED : open.getFirst();
+      Position first = open.isEmpty() ? Position.START : open.getFirst();
       int sink = open.isEmpty() ? next.size() : next.indexOf(first);
       return new ReplayCandidates<>(
           found.candidates(), sink, first.at(), first.seq(), found.passed(), open.isEmpty());
-    }
-
-    /** Records that the step for this result of the scan is durable, and what it requeued. */
-    public void committed(ReplayCandidates<?> found, long moved) {
-      if (canDiffer(job)) {
-        stored = job.after(ofWholeJob(found).step(moved), false).cursor();
-        positions = after(found);
-      }
-    }
-
-    private List<Position> after(ReplayCandidates<?> found) {
-      List<Position> next = new ArrayList<>(positions);
-      Position reached = found.last() ? FINISHED : new Position(found.at(), found.seq(), false);
-      served.forEach(sink -> next.set(sink, reached));
-      return next;
     }
   }
 }

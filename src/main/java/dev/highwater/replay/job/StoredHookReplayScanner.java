@@ -139,47 +139,13 @@ public final class StoredHookReplayScanner {
         var input = new ExpressionInput(source, hook.content()).with(envelope);
         if (filter.matchesWithoutFailure(input)) {
           for (Target target : targets) {
-            if (!isRequeued(handle, job, seq, target)) {
-              addIfEligible(handle, found, hook, input, target, job.choice());
-            }
+            addIfEligible(handle, found, hook, input, target, job.choice());
           }
         }
       }
     }
     long end = job.lastSeq() + 1;
     return new ReplayCandidates<>(found, 0, 0, end, end - first, true);
-  }
-
-  /** Whether the job has been here before, while the sink was ahead of the stored cursor. */
-  private static boolean isRequeued(StoreHandle handle, ReplayJob job, long seq, Target target)
-      throws StoreException {
-    return !ReplayThrottle.retriesWaiting(job) && isOwn(handle, job.id(), seq, target.sinkId());
-  }
-
-  private static boolean isOwn(StoreHandle handle, HookId job, long seq, int sinkId)
-      throws StoreException {
-    Delivery delivery = RedeliveryBatch.read(handle, new Candidate(seq, sinkId, 0, null));
-    return delivery != null && job.equals(delivery.replay());
-  }
-
-  /** See {@link ReplayStorage#ownDeadLetters}. */
-  List<Long> ownDeadLetters(HookId job, int sinkId, int newest) throws StoreException {
-    List<Long> own = new ArrayList<>();
-    try (StoreHandle handle = store.acquire();
-        Cursor cursor =
-            handle.scan(
-                RowKind.DEAD,
-                HookKeyCodec.dead(sinkId, 0, 0),
-                HookKeyCodec.dead(sinkId, Long.MAX_VALUE, 0),
-                Direction.BACKWARD)) {
-      for (int read = 0; read < newest && cursor.next(); read++) {
-        HookKeyCodec.Position letter = HookKeyCodec.positionOf(cursor.key());
-        if (isOwn(handle, job, letter.seq(), sinkId)) {
-          own.add(letter.at());
-        }
-      }
-    }
-    return own;
   }
 
   /** Null if the hook is gone or corrupt. */

@@ -11,19 +11,21 @@ import dev.highwater.store.StoreHandle;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /**
  * Requeues a batch of dead letters or stored hooks for a replay. Rejected if the job changed since
  * the scan, or the queue was fenced.
  *
  * @param job the job at scan time
+ * @param after the job after this step, given how many deliveries it moved
  * @param requeued the scan's candidates that were not pending
  * @param retried how many pending ones dispatch has retried; this step's fsync covers them
  * @param detector the detector captured before the scan
  */
 public record StoredHookReplayStep(
     ReplayJob job,
-    ReplayCandidates<RedeliveryBatch.Candidate> step,
+    LongFunction<ReplayJob> after,
     List<RedeliveryBatch.Candidate> requeued,
     int retried,
     StaleReadDetector detector,
@@ -34,7 +36,7 @@ public record StoredHookReplayStep(
 
   @Override
   public long bytes() {
-    return (long) BYTES_PER_DELIVERY * (step.candidates().size() + 1);
+    return (long) BYTES_PER_DELIVERY * (requeued.size() + 1);
   }
 
   @Override
@@ -50,8 +52,11 @@ public record StoredHookReplayStep(
         moved++;
       }
     }
-    ReplayJob next = job.after(step.step(moved), step.last());
+    ReplayJob next = after.apply(moved);
     var progress = new Progress(next, batch.removedDeadLetters());
-    return batch.decision(List.of(ReplayStep.storing(next)), Optional.of(progress), obligations);
+    return batch.decision(
+        List.of(ReplayStep.storing(next), ReplayStep.storingProgress(next)),
+        Optional.of(progress),
+        obligations);
   }
 }

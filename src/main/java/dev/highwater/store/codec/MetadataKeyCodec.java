@@ -121,9 +121,27 @@ public final class MetadataKeyCodec {
    * @throws UnreadableValueException if it is not one
    */
   public static HookId replayOf(byte[] key) {
-    var reader =
+    return idOf(
         ByteReader.key("the key of a replay", key)
-            .expectEither(RowKind.REPLAY_JOB, RowKind.REPLAY_TALLY);
+            .expectEither(RowKind.REPLAY_JOB, RowKind.REPLAY_TALLY));
+  }
+
+  /** A replay job's progress at each sink. */
+  public static byte[] replayProgress(HookId id) {
+    return HookKeyCodec.ofId(RowKind.REPLAY_PROGRESS, id);
+  }
+
+  /**
+   * The id in a key that {@link #replayProgress} made.
+   *
+   * @throws UnreadableValueException if it is not one
+   */
+  public static HookId replayOfProgress(byte[] key) {
+    return idOf(
+        ByteReader.key("the key of a replay's progress", key).expect(RowKind.REPLAY_PROGRESS));
+  }
+
+  private static HookId idOf(ByteReader reader) {
     var id = new HookId(reader.i64(), reader.i64());
     reader.expectEnd();
     return id;

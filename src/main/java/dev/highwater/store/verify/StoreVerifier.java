@@ -21,6 +21,7 @@ import dev.highwater.store.codec.OrderingKeyCodec;
 import dev.highwater.store.codec.QuarantineCodec;
 import dev.highwater.store.codec.QuarantineKeyCodec;
 import dev.highwater.store.codec.RecoveryValue;
+import dev.highwater.store.codec.ReplayProgressCodec;
 import dev.highwater.store.codec.StatsCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.verify.IntegrityReport.Kind;
@@ -74,6 +75,9 @@ public final class StoreVerifier {
         (handle, key, value) -> {
           if (RowKind.RECOVERY_STATE.isPrefixOf(key)) {
             RecoveryValue.decode(value);
+          } else if (RowKind.REPLAY_PROGRESS.isPrefixOf(key)) {
+            // One without a job is no fault: an older release deletes only the job.
+            ReplayProgressCodec.verify(key, value);
           }
           findings.count(Kind.OTHER, 1);
         });

@@ -7,11 +7,13 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayOutcomeCounts;
+import dev.highwater.hook.ReplaySinkProgress;
 import dev.highwater.hook.SourceRef;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,50 @@ class ReplayCodecTest {
     assertThatThrownBy(() -> ReplayJobCodec.decode(ID, value))
         .isInstanceOf(UnreadableValueException.class)
         .hasMessageContaining("replay " + ID);
+  }
+
+  @Test
+  void progressKeepsEveryField() {
+    ReplayJob job = waitingJob();
+    byte[] value = Objects.requireNonNull(ReplayProgressCodec.encode(job));
+
+    assertThat(HEX.formatHex(value))
+        .startsWith(
+            "01"
+                + "0000000000000003"
+                + "000000000000000b"
+                + "000000000000000c"
+                + "0000000000000001"
+                + "0000000000000002"
+                + "01"
+                + "7fffffffffffffff"
+                + "7fffffffffffffff"
+                + "00");
+    assertThat(ReplayProgressCodec.addTo(job.withProgress(List.of()), value)).isEqualTo(job);
+  }
+
+  @Test
+  void progressYieldsToWhatAnOlderReleaseDidToTheJob() {
+    byte[] value = ReplayProgressCodec.encode(waitingJob());
+    ReplayJob resumed = JOB.withState(ReplayJob.State.RUNNING, "");
+
+    assertThat(ReplayProgressCodec.addTo(resumed, value).progress()).hasSize(2);
+    assertThat(ReplayProgressCodec.addTo(resumed, value).refusingSinks()).isEmpty();
+    assertThat(
+            List.of(
+                JOB.rewound("moved"),
+                JOB.withRange(0, 3, 11),
+                JOB.withState(ReplayJob.State.DONE, "")))
+        .allSatisfy(job -> assertThat(ReplayProgressCodec.addTo(job, value).progress()).isEmpty());
+  }
+
+  private static ReplayJob waitingJob() {
+    return JOB.withState(ReplayJob.State.RUNNING, "")
+        .withProgress(
+            List.of(
+                new ReplaySinkProgress(new ReplaySinkProgress.Position(1, 2), false),
+                new ReplaySinkProgress(ReplaySinkProgress.Position.FINISHED, false)))
+        .withRefusing("a");
   }
 
   @Test

@@ -3,11 +3,13 @@ package dev.highwater.store.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.Headers;
+import dev.highwater.hook.HookId;
 import dev.highwater.queue.WritePathRig;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +67,16 @@ class StoreVerifierTest {
     IntegrityReport findings = verify();
     assertThat(findings.faults()).anyMatch(fault -> fault.contains("hook 2"));
     assertThat(findings.count(IntegrityReport.Kind.HOOKS)).isEqualTo(2);
+  }
+
+  @Test
+  void reportsCorruptProgressOfAReplay() throws StoreException {
+    var batch = new StoreBatch();
+    batch.put(
+        ColumnFamily.DEFAULT, MetadataKeyCodec.replayProgress(HookId.of(1, 1, 1)), new byte[8]);
+    change(batch);
+
+    assertThat(verify().faults()).singleElement().asString().contains("progress row of replay");
   }
 
   @Test
