@@ -81,7 +81,7 @@ final class SinkInstanceFactory {
   }
 
   private void warnOfLargeBodies(Source source) {
-    if (HeapBodyLimit.PROCESS.isTightFor(source.maxBody())) {
+    if (HeapBodyLimit.PROCESS.lowers(source.maxBody())) {
       log.warn(HeapBodyLimit.PROCESS.warningFor(source));
     } else if (source.maxBody() > maxBytes.toBytes()) {
       log.warn(

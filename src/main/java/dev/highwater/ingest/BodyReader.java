@@ -1,13 +1,19 @@
 package dev.highwater.ingest;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import dev.highwater.ingest.BodyReadResult.Complete;
 import dev.highwater.ingest.BodyReadResult.Failed;
 import dev.highwater.ingest.BodyReadResult.NoCapacity;
 import dev.highwater.ingest.BodyReadResult.TooLarge;
 import dev.highwater.ingest.tomcat.VirtualThreadTimeSlice;
 import dev.highwater.queue.admission.IntakeLimiter;
+import dev.highwater.store.codec.SplitValue;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,16 +125,23 @@ final class BodyReader {
     for (byte[] part : full) {
       length += part.length;
     }
-    byte[] whole = new byte[length];
-    int at = 0;
-    for (int i = 0; i < full.size(); i++) {
-      byte[] part = full.get(i);
-      System.arraycopy(part, 0, whole, at, part.length);
-      at += part.length;
-      // Release each copied part, since the body is briefly in memory twice.
-      full.set(i, EMPTY);
+    if (SplitValue.isLarge(length)) {
+      return concatOffHeap(full, last, filled, length);
     }
-    System.arraycopy(last, 0, whole, at, filled);
-    return whole;
+    var whole = ByteBuffer.allocate(length);
+    full.forEach(whole::put);
+    return whole.put(last, 0, filled).array();
+  }
+
+  /** Frees the parts before it allocates the result, so the heap holds the body only once. */
+  private static byte[] concatOffHeap(List<byte[]> full, byte[] last, int filled, int length) {
+    try (var arena = Arena.ofConfined()) {
+      MemorySegment whole = arena.allocate(length);
+      ByteBuffer buffer = whole.asByteBuffer();
+      full.forEach(buffer::put);
+      buffer.put(last, 0, filled);
+      full.clear();
+      return whole.toArray(JAVA_BYTE);
+    }
   }
 }

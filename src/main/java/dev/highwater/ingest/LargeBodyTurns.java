@@ -17,7 +17,7 @@ final class LargeBodyTurns {
   /** A shorter pause can end before the carrier has looked for other work. */
   private static final long PAUSE_NANOS = 1_000_000;
 
-  /** Splitting 25 MB takes 50 MB that no budget covers, so turns use a quarter of the heap. */
+  /** Splitting or parsing 25 MB takes up to 50 MB that no budget covers: a quarter of this. */
   private static final long HEAP_PER_TURN = 200_000_000;
 
   private final int maxRunning;

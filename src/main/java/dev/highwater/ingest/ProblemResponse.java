@@ -67,7 +67,10 @@ public record ProblemResponse(
 
   static ProblemResponse tooLargeForHeap(long limitBytes) {
     return tooLarge(limitBytes)
-        .withDetail(HEAP_CAUSE + limitBytes + " bytes, which is less than the source's max-body.");
+        .withDetail(
+            HEAP_CAUSE
+                + limitBytes
+                + " bytes, which is less than the source's max-body. Raise -Xmx.");
   }
 
   boolean isCausedByHeap() {

@@ -120,7 +120,7 @@ final class RejectionRecorder {
               : "There is no source " + source + ". Check the URL at the provider.";
       case NOT_FOUND, METHOD_NOT_ALLOWED -> problem.detail();
       case PAYLOAD_TOO_LARGE ->
-          problem.detail() + (problem.isCausedByHeap() ? " Raise -Xmx." : " Raise max-body.");
+          problem.isCausedByHeap() ? problem.detail() : problem.detail() + " Raise max-body.";
       case CLIENT_REFUSED ->
           isFromUntrustedProxy(request)
               ? "X-Forwarded-For was ignored. If this address is your proxy, add it to trusted-proxies."

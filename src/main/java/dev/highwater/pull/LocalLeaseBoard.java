@@ -8,13 +8,12 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.StaleReadDetector;
 import dev.highwater.queue.command.SyncBarrierCommand;
 import dev.highwater.sink.DeliveryOutcome;
-import dev.highwater.store.RowKind;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.StoreUnavailableException;
-import dev.highwater.store.codec.HookCodec;
-import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.time.Duration;
 import java.util.Collection;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,16 +48,16 @@ record LocalLeaseBoard(
 
   @Override
   public Map<HookId, Hook.Content> load(List<Lease> leases) throws StoreException {
-    List<byte[]> keys = leases.stream().map(lease -> HookKeyCodec.hook(lease.seq())).toList();
     Map<HookId, Hook.Content> hooks = HashMap.newHashMap(leases.size());
     try (StoreHandle handle = store.acquire()) {
-      var values = handle.multiGet(RowKind.HOOK, keys);
+      var values =
+          HookReader.hooks(handle, leases, Lease::seq, lease -> SplitValue.isLarge(lease.bytes()));
       for (int i = 0; i < leases.size(); i++) {
-        byte[] value = values.get(i);
+        Supplier<Hook> value = values.get(i);
         Lease lease = leases.get(i);
         try {
           if (value != null) {
-            hooks.put(lease.id().hookId(), HookCodec.decode(lease.seq(), value).content());
+            hooks.put(lease.id().hookId(), value.get().content());
           }
         } catch (UnreadableValueException e) {
           log.error("Cannot lease corrupt hook {}: {}", lease.id().hookId(), e.getMessage());

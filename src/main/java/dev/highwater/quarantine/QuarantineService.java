@@ -175,11 +175,14 @@ public final class QuarantineService implements QuarantineOperations {
   public @Nullable QuarantineEntry read(HookId id) throws StoreException {
     // Read the mark first: after a rollback it would cover rows that were never acknowledged.
     var detector = new StaleReadDetector(queue);
-    byte[] value;
+    QuarantineEntry entry;
     try (StoreHandle handle = store.acquire()) {
-      value = handle.get(RowKind.QUARANTINE_ENTRY, QuarantineKeyCodec.entry(id));
+      entry =
+          handle.read(
+              RowKind.QUARANTINE_ENTRY,
+              QuarantineKeyCodec.entry(id),
+              row -> QuarantineCodec.decode(id, row));
     }
-    QuarantineEntry entry = value == null ? null : QuarantineCodec.decode(id, value);
     if (entry != null && entry.seq() <= detector.durableSeq()) {
       return entry;
     }

@@ -226,9 +226,9 @@ final class WriteGroup {
   private void addQuarantined(PendingQuarantine write) {
     var held = new Hook(nextSeq, at, write.content(), new int[0]);
     var entry = new QuarantineEntry(held, write.reason(), write.quotaBytes());
-    byte[] encoded;
+    SplitValue encoded;
     try {
-      encoded = QuarantineCodec.encode(entry);
+      encoded = QuarantineCodec.encodeSplit(entry);
     } catch (RuntimeException e) {
       log.error("Rejected {}: cannot encode it for quarantine", write.content(), e);
       write.fail(new IntakeResult.Refused(IngestErrorCode.INTERNAL));

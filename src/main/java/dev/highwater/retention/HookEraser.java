@@ -20,7 +20,6 @@ import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.ClusterKeyCodec;
-import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
@@ -207,7 +206,11 @@ public final class HookEraser implements ErasureService {
 
   /** The stored hook, or null if it is missing or corrupt. */
   public static @Nullable Hook readOrNull(StoreHandle handle, long seq) throws StoreException {
-    return decodeOrNull(seq, CorruptionTolerantHookCursor.read(handle, seq));
+    try {
+      return HookReader.hook(handle, seq);
+    } catch (UnreadableValueException e) {
+      return null;
+    }
   }
 
   /**
@@ -234,14 +237,6 @@ public final class HookEraser implements ErasureService {
     }
     IndexKeysToErase.search(store, found);
     return erase(found, OptionalLong.empty());
-  }
-
-  private static @Nullable Hook decodeOrNull(long seq, byte @Nullable [] value) {
-    try {
-      return value == null ? null : HookCodec.decode(seq, value);
-    } catch (UnreadableValueException e) {
-      return null;
-    }
   }
 
   private static IndexKeysToErase references(StoreHandle handle, long seq, @Nullable HookHead hook)

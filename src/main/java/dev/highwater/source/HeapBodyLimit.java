@@ -4,16 +4,17 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * The largest body that a heap can take, whatever a source's {@code max-body} says. The budgets for
- * receiving, delivering and reading each admit one body of any size, and all at the same time.
+ * receiving, delivering and reading each admit one body of any size, and all at the same time. They
+ * never wait for each other, so the heap must have room for all of them.
  */
 public record HeapBodyLimit(long heapBytes) {
   public static final HeapBodyLimit PROCESS = new HeapBodyLimit(Runtime.getRuntime().maxMemory());
 
-  /** A body is in memory twice while it is received, and twice while it is loaded for a sink. */
-  private static final int HEAP_PER_BODY_BYTE = 4;
-
-  /** With room for a second body being received and for a reader, such as a pull consumer. */
-  private static final int HEAP_PER_BODY_BYTE_UNDER_LOAD = 8;
+  /**
+   * Two bodies being received, the parts of one that is split, one being delivered, one being read
+   * and one that the writer copies. That leaves a quarter of the heap for all else.
+   */
+  private static final int HEAP_PER_BODY_BYTE = 8;
 
   /** Never below the default {@code max-body}. */
   public long bytes() {
@@ -25,20 +26,14 @@ public record HeapBodyLimit(long heapBytes) {
     return bytes() < maxBody;
   }
 
-  /** Whether bodies of that size are refused, or can exhaust the heap under load. */
-  public boolean isTightFor(long maxBody) {
-    return maxBody
-        > Math.max(Provider.DEFAULT_MAX_BODY.toBytes(), heapBytes / HEAP_PER_BODY_BYTE_UNDER_LOAD);
-  }
-
-  /** Tells the operator what a heap that {@link #isTightFor} the source means, and what helps. */
+  /** Tells the operator what helps if this {@link #lowers} the limit of a source. */
   public String warningFor(Source source) {
-    return "Source %s has a max-body of %d bytes, which needs a heap of %d MB, but the heap is %d MB (-Xmx); %sthe largest accepted bodies can exhaust the heap under load. Raise -Xmx or lower max-body"
+    return "Source %s has a max-body of %d bytes, which needs a heap of %d MB, but the heap is %d MB (-Xmx); bodies over %d bytes get 413. Raise -Xmx or lower max-body"
         .formatted(
             source.ref(),
             source.maxBody(),
-            Math.ceilDiv(source.maxBody(), 1 << 20) * HEAP_PER_BODY_BYTE_UNDER_LOAD,
+            Math.ceilDiv(source.maxBody(), 1 << 20) * HEAP_PER_BODY_BYTE,
             DataSize.ofBytes(heapBytes).toMegabytes(),
-            lowers(source.maxBody()) ? "bodies over " + bytes() + " bytes get 413, and " : "");
+            bytes());
   }
 }

@@ -75,11 +75,12 @@ public record Provider(
   }
 
   /**
-   * Returns the default body limit in bytes: the provider's, reduced to an eighth of the heap but
-   * not below 8 MB. A body is in memory several times while it is written.
+   * Returns the default body limit in bytes: the provider's, reduced to the {@link HeapBodyLimit}.
    */
   public long maxBodyWithin(long heapBytes) {
-    return Math.max(DEFAULT_MAX_BODY.toBytes(), Math.min(heapBytes / 8, maxBody.toBytes()));
+    return Math.max(
+        DEFAULT_MAX_BODY.toBytes(),
+        Math.min(new HeapBodyLimit(heapBytes).bytes(), maxBody.toBytes()));
   }
 
   /**

@@ -14,10 +14,13 @@ final class BodyRowAccess {
 
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
 
+  static boolean hasBodies(ColumnFamily family) {
+    return family == ColumnFamily.HOOKS || family == ColumnFamily.QUARANTINE;
+  }
+
   /** Whether this thread's reads of that family count against the {@link ReadBudget}. */
   static boolean isCharged(ColumnFamily family) {
-    return (family == ColumnFamily.HOOKS || family == ColumnFamily.QUARANTINE)
-        && ReadAccount.current() != null;
+    return hasBodies(family) && ReadAccount.current() != null;
   }
 
   <T extends @Nullable Object> T read(ColumnFamily family, ReadBudget.Work<T, StoreException> call)

@@ -1,11 +1,15 @@
 package dev.highwater.store;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import dev.highwater.store.rocks.RocksDeletedDataCompaction;
 import dev.highwater.store.rocks.RocksEngine;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -30,15 +34,26 @@ final class CloseCheckingStoreHandle implements StoreHandle {
   @Override
   public byte @Nullable [] get(ColumnFamily family, byte[] key) throws StoreException {
     checkHeld();
-    if (!BodyRowAccess.isCharged(family)) {
-      return engine.get(family, key);
-    }
+    return BodyRowAccess.hasBodies(family)
+        ? read(family, key, value -> value.toArray(JAVA_BYTE))
+        : engine.get(family, key);
+  }
+
+  @Override
+  public <T> @Nullable T read(RowKind kind, byte[] key, Function<MemorySegment, T> decoder)
+      throws StoreException {
+    return read(kind.familyOf(key), key, decoder);
+  }
+
+  private <T> @Nullable T read(ColumnFamily family, byte[] key, Function<MemorySegment, T> decoder)
+      throws StoreException {
     ValuePrefix prefix = getPrefix(family, key);
     if (prefix == null || prefix.isWhole()) {
-      return prefix == null ? null : prefix.bytes();
+      return prefix == null ? null : decoder.apply(MemorySegment.ofArray(prefix.bytes()));
     }
     ReadBudget.requireToRead(prefix.length());
-    return bodyRows.<byte @Nullable []>read(family, () -> engine.get(family, key));
+    return bodyRows.<@Nullable T>read(
+        family, () -> engine.readOffHeap(family, key, prefix.length(), decoder));
   }
 
   @Override

@@ -38,16 +38,6 @@ public final class CorruptionTolerantHookCursor implements StorageEngine.Cursor 
     this.direction = direction;
   }
 
-  /** The value of one hook: null if there is none, undecodable if its blob is corrupt. */
-  public static byte @Nullable [] read(StoreHandle handle, long seq) throws StoreException {
-    try {
-      return handle.get(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
-    } catch (StoreException e) {
-      rethrowUnlessCorruptBlob(e);
-      return CORRUPT.clone();
-    }
-  }
-
   @Override
   public boolean next() throws StoreException {
     if (from >= below) {

@@ -9,6 +9,11 @@ import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.QuarantineCodec;
 import dev.highwater.store.codec.QuarantineKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +26,58 @@ public final class HookReader {
 
   /** Loads the body within the {@link ReadBudget}. */
   public static @Nullable Hook hook(StoreHandle handle, long seq) throws StoreException {
-    byte[] value = CorruptionTolerantHookCursor.read(handle, seq);
-    return value == null ? null : HookCodec.decode(seq, value);
+    try {
+      return hookOrFail(handle, seq);
+    } catch (StoreException e) {
+      CorruptionTolerantHookCursor.rethrowUnlessCorruptBlob(e);
+      return HookCodec.decode(seq, CorruptionTolerantHookCursor.corruptValue());
+    }
+  }
+
+  /** The same, except that a corrupt blob is a failure of the store. */
+  public static @Nullable Hook hookOrFail(StoreHandle handle, long seq) throws StoreException {
+    return handle.read(RowKind.HOOK, HookKeyCodec.hook(seq), row -> HookCodec.decode(seq, row));
+  }
+
+  /**
+   * Loads the hooks of several items: the small ones in one call, and the large ones singly, which
+   * copies less.
+   *
+   * @return in order; null for a missing hook, and a supplier that throws for a corrupt one
+   */
+  public static <T> List<@Nullable Supplier<Hook>> hooks(
+      StoreHandle handle, List<T> items, ToLongFunction<T> seqOf, Predicate<T> isLarge)
+      throws StoreException {
+    List<byte[]> keys = new ArrayList<>(items.size());
+    for (T item : items) {
+      if (!isLarge.test(item)) {
+        keys.add(HookKeyCodec.hook(seqOf.applyAsLong(item)));
+      }
+    }
+    var small = handle.multiGet(RowKind.HOOK, keys).iterator();
+    List<@Nullable Supplier<Hook>> hooks = new ArrayList<>(items.size());
+    for (T item : items) {
+      long seq = seqOf.applyAsLong(item);
+      if (isLarge.test(item)) {
+        hooks.add(large(handle, seq));
+      } else {
+        byte[] row = small.next();
+        hooks.add(row == null ? null : () -> HookCodec.decode(seq, row));
+      }
+    }
+    return hooks;
+  }
+
+  private static @Nullable Supplier<Hook> large(StoreHandle handle, long seq)
+      throws StoreException {
+    try {
+      Hook hook = hookOrFail(handle, seq);
+      return hook == null ? null : () -> hook;
+    } catch (UnreadableValueException e) {
+      return () -> {
+        throw e;
+      };
+    }
   }
 
   public static @Nullable HookHead head(StoreHandle handle, long seq) throws StoreException {

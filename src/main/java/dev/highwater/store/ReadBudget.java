@@ -29,7 +29,7 @@ public final class ReadBudget {
   /** Not charged: the number of threads bounds such reads, and they should never wait. */
   static final long FREE_BYTES = 1 << 20;
 
-  /** A row as stored, decrypted and decoded; or the database's hex text and its bytes. */
+  /** A row as stored, decrypted and decoded. Of a large row, only the last is on the heap. */
   private static final int COPIES_TO_READ = 3;
 
   /** The body, its row encoded and encrypted, and the batch or statement that carries each. */

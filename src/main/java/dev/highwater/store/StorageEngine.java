@@ -1,8 +1,10 @@
 package dev.highwater.store;
 
 import dev.highwater.store.rocks.RocksDeletedDataCompaction;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,20 @@ public interface StorageEngine {
   default @Nullable ValuePrefix getPrefix(ColumnFamily family, byte[] key) throws StoreException {
     byte[] value = get(family, key);
     return value == null ? null : ValuePrefix.of(value);
+  }
+
+  /**
+   * Passes the value of {@code key} to a reader without copying it to the heap. The reader may
+   * change the memory, which is freed when it returns.
+   *
+   * @param expectedBytes a longer value is read twice
+   * @return the reader's result, or null if there is no value
+   */
+  default <T> @Nullable T readOffHeap(
+      ColumnFamily family, byte[] key, int expectedBytes, Function<MemorySegment, T> reader)
+      throws StoreException {
+    byte[] value = get(family, key);
+    return value == null ? null : reader.apply(MemorySegment.ofArray(value.clone()));
   }
 
   /** The values of {@code keys} in order, with null for absent keys. */

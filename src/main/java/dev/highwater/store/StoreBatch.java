@@ -1,5 +1,6 @@
 package dev.highwater.store;
 
+import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.SplitValue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ public final class StoreBatch {
   /** A change's tag, family and two lengths. */
   private static final int MAX_FRAMING_BYTES = 16;
 
-  private final List<SplitValue> largeValues = new ArrayList<>();
+  private final List<LargeValue> largeValues = new ArrayList<>();
   private int largeBytes;
   private byte[] bytes;
   private int size = HEADER;
@@ -55,11 +56,11 @@ public final class StoreBatch {
     }
   }
 
-  public void put(RowKind kind, byte[] key, SplitValue value) {
+  public void put(RowKind kind, byte[] key, LargeValue value) {
     put(kind.familyOf(key), key, value);
   }
 
-  public void put(ColumnFamily family, byte[] key, SplitValue value) {
+  public void put(ColumnFamily family, byte[] key, LargeValue value) {
     if (!SplitValue.isLarge(value.length())) {
       putCopy(family, key, value.joined());
       return;
@@ -162,7 +163,7 @@ public final class StoreBatch {
           }
 
           @Override
-          public void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
+          public void putLarge(ColumnFamily family, byte[] key, LargeValue value) {
             if (Arrays.stream(kinds).anyMatch(kind -> kind.matches(family, key))) {
               put(family, key, value.joined());
             }
@@ -180,7 +181,7 @@ public final class StoreBatch {
     void put(ColumnFamily family, byte[] key, byte[] value);
 
     /** Override this to avoid a copy of the value. */
-    default void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
+    default void putLarge(ColumnFamily family, byte[] key, LargeValue value) {
       put(family, key, value.joined());
     }
 

@@ -1,6 +1,6 @@
 package dev.highwater.store;
 
-import dev.highwater.store.codec.SplitValue;
+import dev.highwater.store.codec.LargeValue;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -9,14 +9,14 @@ import java.util.List;
 public final class StoreBatchDecoder {
   private final byte[] bytes;
   private final int end;
-  private final Iterator<SplitValue> largeValues;
+  private final Iterator<LargeValue> largeValues;
   private int at;
 
   public StoreBatchDecoder(byte[] bytes, int from, int end) {
     this(bytes, from, end, List.of());
   }
 
-  StoreBatchDecoder(byte[] bytes, int from, int end, List<SplitValue> largeValues) {
+  StoreBatchDecoder(byte[] bytes, int from, int end, List<LargeValue> largeValues) {
     this.largeValues = largeValues.iterator();
     this.bytes = bytes;
     this.at = from;
@@ -52,7 +52,7 @@ public final class StoreBatchDecoder {
     return Arrays.copyOfRange(bytes, at - length, at);
   }
 
-  private SplitValue largeValue() {
+  private LargeValue largeValue() {
     if (!largeValues.hasNext()) {
       throw new IllegalStateException("write batch refers to a value that it does not have");
     }

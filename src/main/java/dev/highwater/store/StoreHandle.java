@@ -1,6 +1,8 @@
 package dev.highwater.store;
 
+import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,16 @@ public interface StoreHandle extends AutoCloseable {
 
   default byte @Nullable [] get(RowKind kind, byte[] key) throws StoreException {
     return get(kind.familyOf(key), key);
+  }
+
+  /**
+   * Like {@link #get}, but a large row reaches the decoder outside the heap, so that its body is on
+   * the heap only once. The decoder must not keep or change the memory.
+   */
+  default <T> @Nullable T read(RowKind kind, byte[] key, Function<MemorySegment, T> decoder)
+      throws StoreException {
+    byte[] value = get(kind, key);
+    return value == null ? null : decoder.apply(MemorySegment.ofArray(value));
   }
 
   /** See {@link StorageEngine#getPrefix}. */

@@ -11,6 +11,7 @@ import dev.highwater.cluster.member.Membership;
 import dev.highwater.hook.HookId;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.SplitValue;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -168,7 +169,7 @@ class SlowLinkTest extends TwoNodeFixture {
 
   @Test
   void partsThatANodeLeftBehindExpire() throws StoreException {
-    var _ = StagedValue.send(a.bean(Database.class), new byte[100], () -> true);
+    var _ = StagedValue.send(a.bean(Database.class), SplitValue.whole(new byte[100]), () -> true);
     assertThat(StagedValue.expire(a.bean(Database.class))).isFalse();
 
     database.execute("UPDATE hw_staged_part SET staged_at = staged_at - 16 * 60000");

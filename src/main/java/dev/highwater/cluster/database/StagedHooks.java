@@ -2,6 +2,7 @@ package dev.highwater.cluster.database;
 
 import dev.highwater.hook.HookId;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.LargeValue;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class StagedHooks implements AutoCloseable {
   private final Map<HookId, StagedValue> values = new HashMap<>();
 
-  public void send(Database database, HookId id, byte[] encoded) throws StoreException {
+  public void send(Database database, HookId id, LargeValue encoded) throws StoreException {
     if (!values.containsKey(id)) {
       values.put(id, StagedValue.send(database, encoded, () -> true));
     }

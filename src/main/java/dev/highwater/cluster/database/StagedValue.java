@@ -2,10 +2,12 @@ package dev.highwater.cluster.database;
 
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.LargeValue;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -36,22 +38,25 @@ public final class StagedValue implements AutoCloseable {
 
   private StagedValue(Database database) {
     this.database = database;
+    this.reference = newReference();
+  }
+
+  private static byte[] newReference() {
     UUID id = UUID.randomUUID();
-    this.reference =
-        ByteBuffer.allocate(REFERENCE_BYTES)
-            .putLong(id.getMostSignificantBits())
-            .putLong(id.getLeastSignificantBits())
-            .array();
+    return ByteBuffer.allocate(REFERENCE_BYTES)
+        .putLong(id.getMostSignificantBits())
+        .putLong(id.getLeastSignificantBits())
+        .array();
   }
 
   /** Produces one value at a time, so that they are never all in memory. */
   @FunctionalInterface
   public interface Values {
-    byte[] get(int index) throws StoreException;
+    LargeValue get(int index) throws StoreException;
   }
 
   /** Sends one value, which has the index 0. */
-  public static StagedValue send(Database database, byte[] value, BooleanSupplier wanted)
+  public static StagedValue send(Database database, LargeValue value, BooleanSupplier wanted)
       throws StoreException {
     return send(database, 1, _ -> value, wanted);
   }
@@ -65,31 +70,74 @@ public final class StagedValue implements AutoCloseable {
       Database database, int count, Values values, BooleanSupplier wanted) throws StoreException {
     var staged = new StagedValue(database);
     try {
-      List<Part> parts = new ArrayList<>();
-      int bytes = 0;
+      var parts = new Parts<StoreException>(batch -> staged.send(batch, wanted));
       for (int index = 0; index < count; index++) {
-        byte[] value = values.get(index);
-        for (int start = 0; start < value.length; start += PART_BYTES) {
-          int length = Math.min(PART_BYTES, value.length - start);
-          if (bytes + length > PART_BYTES) {
-            staged.send(parts, wanted);
-            parts.clear();
-            bytes = 0;
-          }
-          parts.add(
-              new Part(
-                  staged.reference(index),
-                  start,
-                  value.length,
-                  Arrays.copyOfRange(value, start, start + length)));
-          bytes += length;
-        }
+        parts.add(staged.reference(index), values.get(index));
       }
-      staged.send(parts, wanted);
+      parts.flush();
       return staged;
     } catch (StoreException e) {
       Thread.startVirtualThread(staged::close);
       throw e;
+    }
+  }
+
+  /**
+   * Sends values inside the transaction that stores them, which spares the driver its copies.
+   *
+   * @return their references
+   */
+  public static List<byte[]> sendWithin(Transaction transaction, List<LargeValue> values)
+      throws SQLException {
+    var parts =
+        new Parts<SQLException>(
+            batch -> {
+              insert(transaction, batch);
+              transaction.flush();
+            });
+    List<byte[]> references = new ArrayList<>();
+    for (LargeValue value : values) {
+      references.add(newReference());
+      parts.add(references.getLast(), value);
+    }
+    parts.flush();
+    return references;
+  }
+
+  private interface Sender<E extends Exception> {
+    void send(List<Part> parts) throws E;
+  }
+
+  /** Cuts values into parts, and sends them whenever they fill {@link #PART_BYTES}. */
+  private static final class Parts<E extends Exception> {
+    private final Sender<E> sender;
+    private final List<Part> waiting = new ArrayList<>();
+    private int bytes;
+
+    Parts(Sender<E> sender) {
+      this.sender = sender;
+    }
+
+    void add(byte[] reference, LargeValue value) throws E {
+      int total = value.length();
+      try (var arena = Arena.ofConfined()) {
+        ByteBuffer whole = value.putInto(arena.allocate(total).asByteBuffer());
+        for (int start = 0; start < total; start += PART_BYTES) {
+          byte[] part = new byte[Math.min(PART_BYTES, total - start)];
+          if (bytes + part.length > PART_BYTES) {
+            flush();
+          }
+          whole.get(start, part);
+          waiting.add(new Part(reference, start, total, part));
+          bytes += part.length;
+        }
+      }
+    }
+
+    void flush() throws E {
+      sender.send(waiting);
+      waiting.clear();
+      bytes = 0;
     }
   }
 
@@ -99,16 +147,20 @@ public final class StagedValue implements AutoCloseable {
     }
     database.transaction(
         transaction -> {
-          transaction.defer(
-              """
-              INSERT INTO hw_staged_part (reference, start, total, bytes)
-              SELECT unnest(?::bytea[]), unnest(?::integer[]), unnest(?::integer[]), unnest(?::bytea[])""",
-              parts.stream().map(Part::reference).toArray(byte[][]::new),
-              parts.stream().mapToInt(Part::start).toArray(),
-              parts.stream().mapToInt(Part::total).toArray(),
-              parts.stream().map(Part::bytes).toArray(byte[][]::new));
+          insert(transaction, parts);
           return transaction.commit();
         });
+  }
+
+  private static void insert(Transaction transaction, List<Part> parts) {
+    transaction.defer(
+        """
+        INSERT INTO hw_staged_part (reference, start, total, bytes)
+        SELECT unnest(?::bytea[]), unnest(?::integer[]), unnest(?::integer[]), unnest(?::bytea[])""",
+        parts.stream().map(Part::reference).toArray(byte[][]::new),
+        parts.stream().mapToInt(Part::start).toArray(),
+        parts.stream().mapToInt(Part::total).toArray(),
+        parts.stream().map(Part::bytes).toArray(byte[][]::new));
   }
 
   /** The reference of one value. Its last bytes are the index. */

@@ -1,6 +1,8 @@
 package dev.highwater.cluster.database;
 
 import dev.highwater.hook.HookId;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -20,6 +23,9 @@ import org.postgresql.PGConnection;
  * memory, so every query must bound its rows and bytes. Statements may name {@link SqlConstants}.
  */
 public final class Transaction {
+  private static final int PIECE_BYTES = 128 * 1024;
+  private static final int PIECES_PER_FETCH = 16;
+
   private final Connection connection;
   private final List<Runnable> afterCommit = new ArrayList<>();
   private final List<String> deferred = new ArrayList<>();
@@ -164,6 +170,41 @@ public final class Transaction {
         }
         return result;
       }
+    }
+  }
+
+  /**
+   * Passes a large {@code bytea} to a reader outside the heap. It arrives in pieces, because the
+   * driver would hold all of it as hex text. The memory is freed when the reader returns.
+   *
+   * @param sql selects one column of at most one row
+   * @return empty if there is no row
+   */
+  public <T> Optional<T> download(
+      String sql, Function<MemorySegment, T> reader, @Nullable Object... parameters)
+      throws SQLException {
+    // The driver fetches in steps only for a statement that is alone.
+    flush();
+    // The concatenation and the offset make the server decompress the value only once.
+    String inPieces =
+        """
+        SELECT octet_length(v) AS total, start, substring(v FROM start + 1 FOR %2$s) AS piece
+        FROM (SELECT (%1$s) || ''::bytea AS v OFFSET 0) whole, generate_series(0, octet_length(v) - 1, %2$s) start"""
+            .formatted(sql, PIECE_BYTES);
+    try (var arena = Arena.ofConfined();
+        PreparedStatement statement = prepare(inPieces)) {
+      statement.setFetchSize(PIECES_PER_FETCH);
+      execute(statement, parameters);
+      MemorySegment value = null;
+      try (ResultSet rows = statement.getResultSet()) {
+        while (rows.next()) {
+          if (value == null) {
+            value = arena.allocate(rows.getInt("total"));
+          }
+          value.asByteBuffer().put(rows.getInt("start"), rows.getBytes("piece"));
+        }
+      }
+      return Optional.ofNullable(value).map(reader);
     }
   }
 

@@ -3,10 +3,12 @@ package dev.highwater.cluster.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.store.StoreUnavailableException;
+import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.encryption.EncryptionKey;
 import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.RowCipher;
+import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,16 @@ public final class DatabaseCipher {
     return requireKey().encrypt(column.getBytes(UTF_8), plaintext);
   }
 
+  /** The same without a copy on the heap. */
+  public LargeValue encrypt(String column, LargeValue plaintext) throws StoreUnavailableException {
+    return requireKey().encrypt(column.getBytes(UTF_8), plaintext);
+  }
+
+  /** See {@link Keyring#decryptInPlace}. */
+  public MemorySegment decryptInPlace(String column, MemorySegment ciphertext) {
+    return keyring.decryptInPlace(column.getBytes(UTF_8), ciphertext);
+  }
+
   /** See {@link Keyring#decrypt}. */
   public byte[] decrypt(String column, byte[] ciphertext) {
     return keyring.decrypt(column.getBytes(UTF_8), ciphertext);
@@ -45,9 +57,9 @@ public final class DatabaseCipher {
     return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row);
   }
 
-  /** The same for a row in pieces, whose body is copied only into the result. */
-  public byte[] encryptHook(SplitValue row) throws StoreUnavailableException {
-    return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row).joined();
+  /** The same for a row in pieces, whose body is not copied. */
+  public LargeValue encryptHook(SplitValue row) throws StoreUnavailableException {
+    return RowCipher.encryptHook(requireKey(), HOOK_COLUMN, row);
   }
 
   /** Whether a result of {@link #encryptHook} has the key that the database uses now. */
@@ -58,6 +70,11 @@ public final class DatabaseCipher {
   /** See {@link RowCipher#decrypt}. */
   public byte[] decryptHook(byte[] stored) {
     return RowCipher.decrypt(keyring, HOOK_COLUMN, stored);
+  }
+
+  /** See {@link RowCipher#decryptInPlace}. */
+  public MemorySegment decryptHookInPlace(MemorySegment stored) {
+    return RowCipher.decryptInPlace(keyring, HOOK_COLUMN, stored);
   }
 
   @Nullable EncryptionKey currentKey() {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * heartbeat do not wait for it: the hook itself, or the original that a duplicate must copy.
  *
  * <p><b>Threads.</b> A virtual thread owns the hook until it hands it back, whatever the result.
- * Intake permits bound these threads. Two transfer at a time, which bounds the encoded copies: one
+ * Intake permits bound these threads. Two transfer at a time, which bounds the off-heap copies: one
  * up to 8 MB and one above, so that the smaller do not wait for the largest.
  */
 final class LargeHookTransfers {
@@ -85,7 +85,7 @@ final class LargeHookTransfers {
             StagedValue.send(
                 database,
                 hooks.size(),
-                index -> table.encode(hooks.get(index).content()),
+                index -> table.encodeLarge(hooks.get(index).content()),
                 () -> session.lastFailure() == null && !request.isLate(System.nanoTime())));
       }
     } finally {

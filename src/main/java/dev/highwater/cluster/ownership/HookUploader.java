@@ -139,7 +139,7 @@ final class HookUploader {
             && database
                 .transaction(transaction -> table.lockExisting(transaction, List.of(content.id())))
                 .isEmpty()) {
-          staged.send(database, content.id(), table.encode(content));
+          staged.send(database, content.id(), table.encodeLarge(content));
         }
       }
       return batchSize.measure(batch);

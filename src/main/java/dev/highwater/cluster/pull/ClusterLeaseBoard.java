@@ -138,24 +138,28 @@ final class ClusterLeaseBoard implements LeaseBoard {
 
   private Map<HookId, Hook.Content> download(List<Lease> leases, long bytes) throws StoreException {
     HookId[] ids = leases.stream().map(lease -> lease.id().hookId()).toArray(HookId[]::new);
-    var rows =
-        transaction(
-            tx -> {
-              tx.allowDownload(bytes);
-              return tx.query(
-                  "SELECT id, content FROM hw_hook WHERE id = ANY (?)",
-                  row -> Map.entry(Transaction.hookId(row, "id"), row.getBytes("content")),
-                  (Object) ids);
-            });
-    Map<HookId, Hook.Content> found = HashMap.newHashMap(rows.size());
-    for (var row : rows) {
-      try {
-        found.put(row.getKey(), hooks.decode(row.getValue()));
-      } catch (UnreadableValueException e) {
-        log.error("Cannot lease unreadable hook {}: {}", row.getKey(), e.getMessage());
-      }
-    }
-    return found;
+    record Stored(HookId id, byte @Nullable [] content) {}
+    return transaction(
+        tx -> {
+          tx.allowDownload(bytes);
+          Map<HookId, Hook.Content> found = HashMap.newHashMap(ids.length);
+          for (Stored row :
+              tx.query(
+                  "SELECT id, " + HookTable.SMALL_CONTENT + " FROM hw_hook WHERE id = ANY (?)",
+                  row -> new Stored(Transaction.hookId(row, "id"), row.getBytes("content")),
+                  (Object) ids)) {
+            try {
+              if (row.content() == null) {
+                hooks.readLarge(tx, row.id()).ifPresent(hook -> found.put(row.id(), hook));
+              } else {
+                found.put(row.id(), hooks.decode(row.content()));
+              }
+            } catch (UnreadableValueException e) {
+              log.error("Cannot lease unreadable hook {}: {}", row.id(), e.getMessage());
+            }
+          }
+          return found;
+        });
   }
 
   @Override

@@ -156,7 +156,7 @@ final class QuarantineIntakeService implements QuarantineIntake, AutoCloseable {
   /** Reserves the quota, or returns the refusal. */
   private @Nullable IngestErrorCode admit(QuarantineEntry entry) {
     try {
-      var _ = QuarantineCodec.encode(entry);
+      var _ = QuarantineCodec.encodeSplit(entry);
     } catch (IllegalArgumentException e) {
       log.error("Rejected {}: cannot encode it for quarantine", entry, e);
       return IngestErrorCode.INTERNAL;

@@ -50,7 +50,7 @@ final class QuarantineTable {
 
   /** Sends a large entry ahead, because an insert holds the lock that every other one needs. */
   void stage(QuarantineEntry entry, StagedHooks staged) throws StoreException {
-    staged.send(database, entry.id(), encode(entry));
+    staged.send(database, entry.id(), cipher.encrypt(CONTENT, QuarantineCodec.encodeSplit(entry)));
   }
 
   /**
@@ -96,25 +96,23 @@ final class QuarantineTable {
 
   /** Reads an entry, released or not. */
   Optional<QuarantineEntry> read(Transaction transaction, HookId id) throws SQLException {
-    long bytes =
-        transaction
-            .first(
-                "SELECT octet_length(content) FROM hw_quarantine WHERE id = ?",
-                row -> row.getLong(1),
-                id)
-            .orElse(0L);
+    var row =
+        transaction.first(
+            "SELECT seq, octet_length(content) FROM hw_quarantine WHERE id = ?",
+            found -> Map.entry(found.getLong(1), found.getLong(2)),
+            id);
+    if (row.isEmpty()) {
+      return Optional.empty();
+    }
+    long bytes = row.get().getValue();
     ReadBudget.requireToRead(bytes);
     transaction.allowDownload(bytes);
-    // Decoded after the query, when the driver has dropped its hex text of twice the size.
     return transaction
-        .first(
-            "SELECT seq, content FROM hw_quarantine WHERE id = ?",
-            row -> Map.entry(row.getLong("seq"), row.getBytes("content")),
+        .download(
+            "SELECT content FROM hw_quarantine WHERE id = ?",
+            content -> QuarantineCodec.decode(id, cipher.decryptInPlace(CONTENT, content)),
             id)
-        .map(
-            row ->
-                QuarantineCodec.decode(id, cipher.decrypt(CONTENT, row.getValue()))
-                    .withSeq(row.getKey()));
+        .map(entry -> entry.withSeq(row.get().getKey()));
   }
 
   /** The summaries that a bounded {@code WHERE} clause selects. */

@@ -14,6 +14,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.ValuePrefix;
 import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,14 @@ public final class HookTable {
       "substring(content FROM 1 FOR "
           + ValuePrefix.MAX_BYTES
           + ") AS prefix, octet_length(content) AS length";
+
+  /** The {@code content} column, or null if it is one for {@link #readLarge}. */
+  public static final String SMALL_CONTENT =
+      "CASE WHEN octet_length(content) <= "
+          + StagedValue.LARGE_BYTES
+          + " THEN content END AS content";
+
+  private static final String CONTENT_BY_ID = "SELECT content FROM hw_hook WHERE id = ?";
 
   private static final int[] NO_SINKS = {};
 
@@ -79,6 +89,11 @@ public final class HookTable {
    * @throws IllegalArgumentException if a field is longer than the format allows
    */
   public byte[] encode(Hook.Content content) throws StoreUnavailableException {
+    return encodeLarge(content).joined();
+  }
+
+  /** The same for a {@link StagedValue}, without a copy of a large body. */
+  public LargeValue encodeLarge(Hook.Content content) throws StoreUnavailableException {
     return cipher.encryptHook(
         HookCodec.encodeSplit(new Hook(0, content.receivedAt(), content, NO_SINKS)));
   }
@@ -149,10 +164,15 @@ public final class HookTable {
       throws SQLException {
     ReadBudget.requireToRead(bytes);
     transaction.allowDownload(bytes);
-    // Decoded after the query, when the driver has dropped its hex text of twice the size.
-    return transaction
-        .first("SELECT content FROM hw_hook WHERE id = ?", row -> row.getBytes(1), id)
-        .map(this::decode);
+    return bytes > StagedValue.LARGE_BYTES
+        ? readLarge(transaction, id)
+        : transaction.first(CONTENT_BY_ID, row -> decode(row.getBytes(1)), id);
+  }
+
+  /** Puts the body on the heap only once. The caller reserves the memory and the time. */
+  public Optional<Hook.Content> readLarge(Transaction transaction, HookId id) throws SQLException {
+    return transaction.download(
+        CONTENT_BY_ID, row -> HookCodec.decode(0, cipher.decryptHookInPlace(row)).content(), id);
   }
 
   private static Hook withSeq(long seq, Hook.Content content) {
@@ -174,19 +194,23 @@ public final class HookTable {
   /** Reads those that exist. The caller bounds and reserves their total size. */
   public Map<HookId, HookRow> read(Transaction transaction, Collection<HookId> ids)
       throws SQLException {
+    record Stored(HookId id, byte @Nullable [] content, List<String> sinks) {}
     Map<HookId, HookRow> hooks = new HashMap<>();
-    transaction
-        .query(
-            "SELECT content, sinks FROM hw_hook WHERE id = ANY (?)",
+    for (Stored row :
+        transaction.query(
+            "SELECT id, sinks, " + SMALL_CONTENT + " FROM hw_hook WHERE id = ANY (?)",
             row ->
-                Map.entry(
-                    row.getBytes("content"), List.of((String[]) row.getArray("sinks").getArray())),
-            (Object) ids.toArray(HookId[]::new))
-        .forEach(
-            row -> {
-              var hook = new HookRow(decode(row.getKey()), row.getValue());
-              hooks.put(hook.id(), hook);
-            });
+                new Stored(
+                    Transaction.hookId(row, "id"),
+                    row.getBytes("content"),
+                    List.of((String[]) row.getArray("sinks").getArray())),
+            (Object) ids.toArray(HookId[]::new))) {
+      Optional<Hook.Content> content =
+          row.content() == null
+              ? readLarge(transaction, row.id())
+              : Optional.of(decode(row.content()));
+      content.ifPresent(found -> hooks.put(found.id(), new HookRow(found, row.sinks())));
+    }
     return hooks;
   }
 
@@ -320,39 +344,55 @@ public final class HookTable {
             .filter(hook -> holders.getOrDefault(hook.id(), hook.id()).equals(hook.id()))
             .toList();
     Set<HookId> present = lockExisting(transaction, claimed.stream().map(HookRow::id).toList());
-    List<NewHook> fresh = new ArrayList<>();
-    for (HookRow hook : claimed) {
-      if (!present.contains(hook.id())) {
-        fresh.add(unowned(hook, archive));
-      }
-    }
+    List<HookRow> fresh = new ArrayList<>(claimed);
+    fresh.removeIf(hook -> present.contains(hook.id()));
     if (fresh.isEmpty()) {
       return duplicate;
     }
-    HookId firstNew = fresh.getFirst().row().id();
+    HookId firstNew = fresh.getFirst().id();
     if (envelope != null && lockExisting(transaction, List.of(envelope.id())).isEmpty()) {
-      fresh.addFirst(unowned(envelope, archive));
+      fresh.addFirst(envelope);
     }
-    transaction.allowUpload(fresh.stream().mapToLong(hook -> hook.content().length).sum());
-    insert(transaction, fresh, SqlConstants.NO_OWNER, 0);
+    List<byte[]> contents = contentsOf(transaction, fresh);
+    insert(
+        transaction,
+        IntStream.range(0, fresh.size())
+            .mapToObj(i -> unowned(fresh.get(i), contents.get(i), archive))
+            .toList(),
+        SqlConstants.NO_OWNER,
+        0);
     if (replay != null) {
       // As a redelivery, it outranks the outcomes of earlier copies.
       transaction.update(
           "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ANY (?) AND sink <> ?",
           replay,
-          fresh.stream().map(hook -> hook.row().id()).toArray(HookId[]::new),
+          fresh.stream().map(HookRow::id).toArray(HookId[]::new),
           SinkPath.ARCHIVE);
     }
     return new IntakeResult.Stored(firstNew);
   }
 
-  private NewHook unowned(HookRow hook, boolean archive) throws StoreUnavailableException {
+  /** Their {@code content} columns, or references to them if they are large together. */
+  private List<byte[]> contentsOf(Transaction transaction, List<HookRow> hooks)
+      throws SQLException, StoreUnavailableException {
+    List<LargeValue> values = new ArrayList<>();
+    for (HookRow hook : hooks) {
+      values.add(encodeLarge(hook.content()));
+    }
+    long bytes = values.stream().mapToLong(LargeValue::length).sum();
+    transaction.allowUpload(bytes);
+    return bytes > StagedValue.LARGE_BYTES
+        ? StagedValue.sendWithin(transaction, values)
+        : values.stream().map(LargeValue::joined).toList();
+  }
+
+  private static NewHook unowned(HookRow hook, byte[] content, boolean archive) {
     List<DeliveryRow> deliveries =
         Stream.concat(
                 hook.sinkPaths().stream(), archive ? Stream.of(SinkPath.ARCHIVE) : Stream.empty())
             .map(sink -> DeliveryRow.pending(hook.content(), sink, SqlConstants.NO_OWNER))
             .toList();
-    return new NewHook(hook, encode(hook.content()), deliveries);
+    return new NewHook(hook, content, deliveries);
   }
 
   private static Map<HookId, HookId> claimKeys(Transaction transaction, List<HookRow> hooks)

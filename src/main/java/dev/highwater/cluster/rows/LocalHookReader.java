@@ -2,7 +2,6 @@ package dev.highwater.cluster.rows;
 
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
-import dev.highwater.store.CorruptionTolerantHookCursor;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
@@ -25,16 +24,24 @@ public final class LocalHookReader {
 
   /** Null if it is missing or corrupt. */
   public static @Nullable Hook hook(StoreHandle handle, long seq) throws StoreException {
-    return decode(seq, CorruptionTolerantHookCursor.read(handle, seq));
+    try {
+      return HookReader.hook(handle, seq);
+    } catch (UnreadableValueException e) {
+      return skipped(seq, e);
+    }
   }
 
   public static @Nullable Hook decode(long seq, byte @Nullable [] value) {
     try {
       return value == null ? null : HookCodec.decode(seq, value);
     } catch (UnreadableValueException e) {
-      log.error("Replication skipped corrupt hook {}: {}", seq, e.getMessage());
-      return null;
+      return skipped(seq, e);
     }
+  }
+
+  private static @Nullable Hook skipped(long seq, UnreadableValueException e) {
+    log.error("Replication skipped corrupt hook {}: {}", seq, e.getMessage());
+    return null;
   }
 
   public static List<Delivery> deliveries(StoreHandle handle, long seq) throws StoreException {

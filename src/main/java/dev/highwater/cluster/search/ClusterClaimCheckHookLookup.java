@@ -11,13 +11,11 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.ingest.claim.ClaimCheckHookLookup;
 import dev.highwater.queue.rows.HookCopyIndex;
-import dev.highwater.store.RowKind;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.StoreUnavailableException;
-import dev.highwater.store.codec.HookCodec;
-import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -54,9 +52,9 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
   public Hook.@Nullable Content findLocal(HookId id) {
     try (StoreHandle handle = store.acquire()) {
       for (long seq : HookCopyIndex.seqsOf(handle, id)) {
-        byte[] value = handle.get(RowKind.HOOK, HookKeyCodec.hook(seq));
-        if (value != null) {
-          return HookCodec.decode(seq, value).content();
+        Hook hook = HookReader.hookOrFail(handle, seq);
+        if (hook != null) {
+          return hook.content();
         }
       }
     } catch (StoreException | UnreadableValueException e) {

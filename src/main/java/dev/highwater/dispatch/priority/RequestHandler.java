@@ -200,7 +200,7 @@ final class RequestHandler {
       return new Location(row, null);
     }
     if (sink.order() instanceof OrderRule.Keyed rule
-        && loader.read(List.of(new DueDelivery(lane, 0, delivery.seq(), 0))).getFirst()
+        && loader.readOfAnyLength(new DueDelivery(lane, 0, delivery.seq(), 0))
             instanceof DueHookLoader.Result.Loaded loaded) {
       OrderKey key = rule.keyOf(loaded.hook().content());
       OrderBlockedDelivery parked =

@@ -3,14 +3,15 @@ package dev.highwater.dispatch.scheduling;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
 import dev.highwater.queue.command.ErasureDispatchLock;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.DeliveryCodec;
-import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +55,7 @@ public final class DueHookLoader {
     record Failed(StoreException cause) implements Result {}
   }
 
-  private record Values(byte @Nullable [] hook, byte @Nullable [] delivery) {}
+  private record Values(@Nullable Supplier<Hook> hook, byte @Nullable [] delivery) {}
 
   private final Store store;
   private final ErasureDispatchLock erasures;
@@ -69,13 +71,23 @@ public final class DueHookLoader {
    * @throws StoreException if no row could be read
    */
   public List<Result> read(List<DueDelivery> rows) throws StoreException {
+    return read(rows, row -> SplitValue.isLarge(row.length()));
+  }
+
+  /** The same for one row whose length is not known. */
+  public Result readOfAnyLength(DueDelivery row) throws StoreException {
+    return read(List.of(row), _ -> true).getFirst();
+  }
+
+  private List<Result> read(List<DueDelivery> rows, Predicate<DueDelivery> isLarge)
+      throws StoreException {
     recordErasureCount(rows);
     try {
-      return decode(rows, valuesOf(rows));
+      return decode(rows, valuesOf(rows, isLarge));
     } catch (StoreUnavailableException e) {
       throw e;
     } catch (StoreException e) {
-      return readSingly(rows, e);
+      return readSingly(rows, isLarge, e);
     }
   }
 
@@ -165,13 +177,14 @@ public final class DueHookLoader {
     return HookKeyCodec.delivery(row.seq(), row.lane().id());
   }
 
-  private List<Result> readSingly(List<DueDelivery> rows, StoreException first)
+  private List<Result> readSingly(
+      List<DueDelivery> rows, Predicate<DueDelivery> isLarge, StoreException first)
       throws StoreException {
     List<Result> found = new ArrayList<>(rows.size());
     boolean any = false;
     for (DueDelivery row : rows) {
       try {
-        found.addAll(decode(List.of(row), valuesOf(List.of(row))));
+        found.addAll(decode(List.of(row), valuesOf(List.of(row), isLarge)));
         any = true;
       } catch (StoreUnavailableException e) {
         throw e;
@@ -185,15 +198,14 @@ public final class DueHookLoader {
     return found;
   }
 
-  private List<Values> valuesOf(List<DueDelivery> rows) throws StoreException {
-    List<byte[]> hookKeys = new ArrayList<>(rows.size());
+  private List<Values> valuesOf(List<DueDelivery> rows, Predicate<DueDelivery> isLarge)
+      throws StoreException {
     List<byte[]> deliveryKeys = new ArrayList<>(rows.size());
     for (DueDelivery row : rows) {
-      hookKeys.add(HookKeyCodec.hook(row.seq()));
       deliveryKeys.add(deliveryKey(row));
     }
     try (var handle = store.acquire()) {
-      var hooks = handle.multiGet(RowKind.HOOK, hookKeys);
+      var hooks = HookReader.hooks(handle, rows, DueDelivery::seq, isLarge);
       var deliveries = handle.multiGet(RowKind.DELIVERY, deliveryKeys);
       List<Values> values = new ArrayList<>(rows.size());
       for (int i = 0; i < rows.size(); i++) {
@@ -215,13 +227,12 @@ public final class DueHookLoader {
     if (DeliveryCodec.isHandedOver(values.delivery())) {
       return new Result.Erased();
     }
-    byte[] hook = values.hook();
+    Supplier<Hook> hook = values.hook();
     if (hook == null) {
       return values.delivery() == null ? new Result.Erased() : new Result.Missing();
     }
     try {
-      return new Result.Loaded(
-          HookCodec.decode(row.seq(), hook), deliveryOf(row, values.delivery()));
+      return new Result.Loaded(hook.get(), deliveryOf(row, values.delivery()));
     } catch (UnreadableValueException e) {
       return new Result.Corrupt(String.valueOf(e.getMessage()));
     }

@@ -1,6 +1,5 @@
 package dev.highwater.hook.body;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.EnvelopeIds;
@@ -34,6 +33,9 @@ public final class ListSplitter {
   /** Decoding, masking and trimming make several copies of it, which no budget covers. */
   private static final int MAX_ENVELOPE_LENGTH = 4 << 20;
 
+  /** The same holds for a body in a charset such as UTF-16, which is decoded as a whole. */
+  private static final int MAX_DECODED_BYTES = 8 << 20;
+
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
 
   /** The outcome of a split. */
@@ -52,20 +54,15 @@ public final class ListSplitter {
   /** The body stays as it is. */
   public record Whole(UnsplitReason reason) implements Result {}
 
-  private final String text;
-
-  /** Turns {@link #text} back into the body's bytes. */
-  private final Charset carrier;
-
+  private final SplitText text;
   private final Charset charset;
   private final List<String> path;
   private final List<byte[]> elements = new ArrayList<>();
   private @Nullable String envelope;
   private @Nullable UnsplitReason failure;
 
-  private ListSplitter(String text, Charset carrier, Charset charset, List<String> path) {
+  private ListSplitter(SplitText text, Charset charset, List<String> path) {
     this.text = text;
-    this.carrier = carrier;
     this.charset = charset;
     this.path = path;
   }
@@ -82,22 +79,14 @@ public final class ListSplitter {
     if (json == null) {
       return new Whole(UnsplitReason.UNREADABLE);
     }
-    // One char for each byte keeps even malformed bytes inside strings as they were sent.
-    boolean byByte = ASCII_SAFE.matcher(json.charset().name()).matches();
-    String text =
-        byByte
-            ? new String(json.bytes(), json.start(), json.trimmedEnd() - json.start(), ISO_8859_1)
-            : json.decodeStrictly();
+    SplitText text =
+        field == null ? textOf(json, "", "") : textOf(json, "{\"" + field.name() + "\":", "}");
     if (text == null) {
       return new Whole(UnsplitReason.UNREADABLE);
     }
-    if (field != null) {
-      text = "{\"" + field.name() + "\":" + text + "}";
-    }
     for (List<String> path : paths) {
       Result result =
-          new ListSplitter(text, byByte ? ISO_8859_1 : json.charset(), json.charset(), path)
-              .read(path.isEmpty() && body.hasLines());
+          new ListSplitter(text, json.charset(), path).read(path.isEmpty() && body.hasLines());
       if (result instanceof Elements found
           && (hasListBeside(found, paths) || leavesEvents(found, eventLists))) {
         return new Whole(UnsplitReason.SEVERAL_LISTS);
@@ -107,6 +96,19 @@ public final class ListSplitter {
       }
     }
     return new Whole(UnsplitReason.NO_LIST);
+  }
+
+  private static @Nullable SplitText textOf(BytesWithCharset json, String before, String after) {
+    if (ASCII_SAFE.matcher(json.charset().name()).matches()) {
+      return new SplitText.Bytes(
+          before.getBytes(UTF_8),
+          json.bytes(),
+          json.start(),
+          json.trimmedEnd(),
+          after.getBytes(UTF_8));
+    }
+    String text = json.bytes().length > MAX_DECODED_BYTES ? null : json.decodeStrictly();
+    return text == null ? null : new SplitText.Chars(before + text + after, json.charset());
   }
 
   /** Paths may leave out the name {@code payload}, which they could not in an envelope. */
@@ -125,7 +127,10 @@ public final class ListSplitter {
   private static boolean hasListBeside(Elements found, List<List<String>> paths) {
     return paths.stream()
         .filter(path -> !path.equals(found.list()) && parentOf(path).equals(parentOf(found.list())))
-        .map(path -> new ListSplitter(found.envelope(), UTF_8, UTF_8, path).read(false))
+        .map(
+            path ->
+                new ListSplitter(new SplitText.Chars(found.envelope(), UTF_8), UTF_8, path)
+                    .read(false))
         .anyMatch(
             other ->
                 other instanceof Elements || other.equals(new Whole(UnsplitReason.TOO_MANY_PARTS)));
@@ -153,7 +158,7 @@ public final class ListSplitter {
   }
 
   private Result read(boolean hasLines) {
-    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text.reader())) {
       if (hasLines) {
         readElements(json, null);
         envelope = "[]";
@@ -186,8 +191,10 @@ public final class ListSplitter {
       if (failure == null && open + text.length() - startOf(json) > MAX_ENVELOPE_LENGTH) {
         failure = UnsplitReason.ENVELOPE_TOO_LARGE;
       } else if (failure == null) {
-        String rest = text.substring(0, open + 1) + text.substring(startOf(json));
-        envelope = decoded(rest).strip().replaceAll("[\\x00-\\x1F]", " ");
+        String rest =
+            new String(text.bytes(0, open + 1), charset)
+                + new String(text.bytes(startOf(json), text.length()), charset);
+        envelope = rest.strip().replaceAll("[\\x00-\\x1F]", " ");
       }
     } else if (depth < path.size() && json.currentToken().isStructStart()) {
       followChildren(json, depth);
@@ -224,9 +231,8 @@ public final class ListSplitter {
 
   /** A path through the index 0 means every item, and only the first one's list would be split. */
   private void checkLaterItem(JsonParser json, int depth) {
-    String item = text.substring(startOf(json), endOfValue(json));
-    Result own =
-        new ListSplitter(item, carrier, charset, path.subList(depth, path.size())).read(false);
+    SplitText item = text.slice(startOf(json), endOfValue(json));
+    Result own = new ListSplitter(item, charset, path.subList(depth, path.size())).read(false);
     if (!(own instanceof Whole(var reason))
         || (reason != UnsplitReason.NO_LIST && reason != UnsplitReason.EMPTY_LIST)) {
       failure = UnsplitReason.SEVERAL_LISTS;
@@ -240,7 +246,7 @@ public final class ListSplitter {
         return;
       }
       int start = startOf(json);
-      elements.add(text.substring(start, endOfValue(json)).getBytes(carrier));
+      elements.add(text.bytes(start, endOfValue(json)));
     }
   }
 
@@ -261,7 +267,7 @@ public final class ListSplitter {
   }
 
   private String decoded(String part) {
-    return new String(part.getBytes(carrier), charset);
+    return new String(text.encode(part), charset);
   }
 
   /** The {@code Content-Type} of an element of a body that had this one. */

@@ -3,12 +3,12 @@ package dev.highwater.ingest.claim;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.WatermarkSnapshot;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.StoreUnavailableException;
-import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +28,9 @@ public record LocalClaimCheckHookLookup(Store store, Supplier<WatermarkSnapshot>
       if (seq > marks.get().durableSeq()) {
         throw new StoreUnavailableException("hook " + seq + " is not durable");
       }
-      byte[] value = handle.get(RowKind.HOOK, HookKeyCodec.hook(seq));
-      if (value != null) {
-        return HookCodec.decode(seq, value).content();
+      Hook hook = HookReader.hookOrFail(handle, seq);
+      if (hook != null) {
+        return hook.content();
       }
       // A hook and its index entry are deleted atomically, so a remaining entry means corruption.
       if (handle.get(RowKind.BY_ID, HookKeyCodec.byId(id)) != null) {

@@ -4,11 +4,11 @@ import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Hook;
 import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand.IncomingHook;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.DedupeValue;
-import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
@@ -79,10 +79,8 @@ public final class DedupeLookup {
       if (original == null) {
         return null;
       }
-      byte[] stored = handle.get(RowKind.HOOK, HookKeyCodec.hook(original.seq()));
-      return stored != null
-              && Arrays.equals(
-                  HookCodec.decode(original.seq(), stored).content().body(), hook.body())
+      Hook stored = HookReader.hookOrFail(handle, original.seq());
+      return stored != null && Arrays.equals(stored.content().body(), hook.body())
           ? original
           : null;
     } catch (StoreException | UnreadableValueException e) {

@@ -6,6 +6,7 @@ import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.codec.QuarantineKeyCodec;
 import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
+import dev.highwater.store.codec.SplitValue;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ public final class QuarantineRows {
   private QuarantineRows() {}
 
   /** Adds all rows of an entry to the batch. */
-  public static void put(StoreBatch batch, QuarantineEntry entry, byte[] encoded) {
+  public static void put(StoreBatch batch, QuarantineEntry entry, SplitValue encoded) {
     batch.put(RowKind.QUARANTINE_ENTRY, QuarantineKeyCodec.entry(entry.id()), encoded);
     batch.put(
         RowKind.QUARANTINE_BY_SOURCE,

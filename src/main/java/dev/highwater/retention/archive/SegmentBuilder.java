@@ -2,6 +2,8 @@ package dev.highwater.retention.archive;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.store.codec.LargeValue;
+import dev.highwater.store.codec.SplitValue;
 import java.io.ByteArrayInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,6 +11,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.Channels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +67,11 @@ final class SegmentBuilder {
   }
 
   /** Appends a hook with its encoded row. */
-  void add(Hook hook, byte[] row) {
+  void add(Hook hook, LargeValue row) {
     try {
       out.writeLong(hook.seq());
-      out.writeInt(row.length);
-      out.write(row);
+      out.writeInt(row.length());
+      write(row);
     } catch (IOException e) {
       throw new UncheckedIOException("in-memory segment compression failed", e);
     }
@@ -79,6 +83,17 @@ final class SegmentBuilder {
     cover(hook.at());
     firstArrival = Math.min(firstArrival, hook.content().arrivedAt());
     lastArrival = Math.max(lastArrival, hook.content().arrivedAt());
+  }
+
+  private void write(LargeValue row) throws IOException {
+    if (!SplitValue.isLarge(row.length())) {
+      out.write(row.joined());
+      return;
+    }
+    try (var arena = Arena.ofConfined()) {
+      Channels.newChannel(out)
+          .write(row.putInto(arena.allocate(row.length()).asByteBuffer()).flip());
+    }
   }
 
   /** Counts a timestamp towards the age of the segment, without storing a hook. */

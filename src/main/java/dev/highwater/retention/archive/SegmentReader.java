@@ -8,6 +8,7 @@ import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.MissingKeyException;
@@ -18,6 +19,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * before any hook is returned. Not thread-safe.
  */
 final class SegmentReader implements AutoCloseable {
+  private static final int PIECE_BYTES = 64 * 1024;
+
   private static final int MAX_INDEX_BYTES = 64 * 1024 * 1024;
   private static final int SHA256_HEX_LENGTH = 64;
 
@@ -164,12 +170,30 @@ final class SegmentReader implements AutoCloseable {
         long seq = rows.readLong();
         int length = rows.readInt();
         ReadBudget.require(index.length() + ReadBudget.bytesToRead(length));
+        if (SplitValue.isLarge(length)) {
+          return readLarge(seq, length);
+        }
         byte[] row = rows.readNBytes(length);
         return HookCodec.decode(seq, RowCipher.decrypt(keyring, HookKeyCodec.hook(seq), row));
       } catch (IOException | IllegalArgumentException | UnreadableValueException e) {
         // The checksum matched, so an incompatible version wrote it.
         throw new UnreadableSegmentException(
             name + " in " + objects + " cannot be read: " + e.getMessage(), e);
+      }
+    }
+
+    private Hook readLarge(long seq, int length) throws IOException {
+      try (var arena = Arena.ofConfined()) {
+        MemorySegment row = arena.allocate(length);
+        ByteBuffer buffer = row.asByteBuffer();
+        byte[] piece = new byte[PIECE_BYTES];
+        while (buffer.hasRemaining()) {
+          int size = Math.min(piece.length, buffer.remaining());
+          rows.readFully(piece, 0, size);
+          buffer.put(piece, 0, size);
+        }
+        return HookCodec.decode(
+            seq, RowCipher.decryptInPlace(keyring, HookKeyCodec.hook(seq), row));
       }
     }
   }

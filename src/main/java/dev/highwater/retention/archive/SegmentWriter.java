@@ -9,17 +9,19 @@ import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.TransferBandwidthLimiter;
 import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.RowKind;
-import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
+import dev.highwater.store.ValuePrefix;
 import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.RowCipher;
@@ -188,15 +190,15 @@ final class SegmentWriter {
     try (StoreHandle handle = store.acquire()) {
       boolean anyRestored = anyRestored(handle);
 
-      try (Cursor cursor =
+      try (var cursor =
           new CorruptionTolerantHookCursor(handle, next, durable + 1, Direction.FORWARD)) {
         for (int rows = 0; rows < MAX_ROWS_PER_READ && bytes < MAX_BYTES_PER_READ; rows++) {
           if (!cursor.next()) {
             next = durable + 1;
             return false;
           }
-          byte[] row = cursor.value();
-          bytes += row.length;
+          ValuePrefix row = cursor.skipValue();
+          bytes += row.length();
           add(handle, HookKeyCodec.seqOfHook(cursor.key()), row, anyRestored);
         }
       }
@@ -204,16 +206,24 @@ final class SegmentWriter {
     return true;
   }
 
-  private void add(StoreHandle handle, long seq, byte[] row, boolean anyRestored)
+  private void add(StoreHandle handle, long seq, ValuePrefix prefix, boolean anyRestored)
       throws StoreException {
     try {
-      Hook hook = HookCodec.decode(seq, row);
+      Hook hook =
+          prefix.isWhole() ? HookCodec.decode(seq, prefix.bytes()) : HookReader.hook(handle, seq);
+      if (hook == null) {
+        // It was erased meanwhile.
+        next = seq + 1;
+        return;
+      }
       HookId id = hook.content().id();
       if (anyRestored && handle.get(RowKind.RESTORED, HookKeyCodec.restored(id)) != null) {
         builder.cover(hook.at());
         skipped.add(id);
       } else {
         Keyring keys = store.keyring();
+        SplitValue row =
+            prefix.isWhole() ? SplitValue.whole(prefix.bytes()) : HookCodec.encodeSplit(hook);
         builder.add(
             hook,
             keys.isEnabled()

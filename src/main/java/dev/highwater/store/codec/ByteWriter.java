@@ -106,6 +106,17 @@ final class ByteWriter {
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
 
+  /** Like {@link #toBytesWithChecksum}, with a large piece and a small one after the bytes. */
+  SplitValue toSplitWithChecksum(byte[] large, byte[] after) {
+    byte[] head = toBytes();
+    var crc = new CRC32C();
+    crc.update(head);
+    crc.update(large);
+    crc.update(after);
+    var tail = new ByteWriter(after.length + Integer.BYTES).raw(after).i32((int) crc.getValue());
+    return new SplitValue(head, large, tail.toBytes());
+  }
+
   /** The bytes followed by their CRC-32C. */
   byte[] toBytesWithChecksum() {
     var crc = new CRC32C();

@@ -1,5 +1,7 @@
 package dev.highwater.store.codec;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -7,7 +9,7 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
-import java.nio.ByteBuffer;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -26,6 +28,9 @@ public final class HookCodec {
 
   private static final int CHECKSUM_BYTES = 4;
 
+  /** A large row with more than this before its body is decoded from a copy. */
+  private static final int MAX_HEAD_BYTES = 256 * 1024;
+
   private HookCodec() {}
 
   /**
@@ -35,8 +40,8 @@ public final class HookCodec {
    */
   public static byte[] encode(Hook hook) {
     var writer = new ByteWriter(1 + asciiSizeOf(hook)).u8(VERSION);
-    write(writer, hook);
-    return writer.toBytesWithChecksum();
+    writeUpToBody(writer, hook);
+    return writer.last(hook.content().body()).toBytesWithChecksum();
   }
 
   /** Like {@link #encode}, but a large body is not copied: it is the result's middle piece. */
@@ -47,21 +52,11 @@ public final class HookCodec {
     }
     var writer = new ByteWriter(1 + asciiSizeOf(hook) - body.length).u8(VERSION);
     writeUpToBody(writer, hook);
-    byte[] head = writer.toBytes();
-    var crc = new CRC32C();
-    crc.update(head);
-    crc.update(body);
-    return new SplitValue(
-        head, body, ByteBuffer.allocate(CHECKSUM_BYTES).putInt((int) crc.getValue()).array());
+    return writer.toSplitWithChecksum(body, new byte[0]);
   }
 
-  /** Writes all fields of a hook but its seq. Only the checksum may follow. */
-  static void write(ByteWriter writer, Hook hook) {
-    writeUpToBody(writer, hook);
-    writer.last(hook.content().body());
-  }
-
-  private static void writeUpToBody(ByteWriter writer, Hook hook) {
+  /** Writes the fields of a hook, up to the length of its body. */
+  static void writeUpToBody(ByteWriter writer, Hook hook) {
     var content = hook.content();
     writer
         .i64(hook.at())
@@ -128,6 +123,34 @@ public final class HookCodec {
     return hook;
   }
 
+  /** The same for a row outside the heap, of which only the body is copied if it is large. */
+  public static Hook decode(long seq, MemorySegment value) {
+    byte[] start = startIfLargeAndSound(value);
+    HookHead head = start == null ? null : decodeHead(seq, start, (int) value.byteSize());
+    return head == null
+        ? decode(seq, value.toArray(JAVA_BYTE))
+        : withBody(head.hook(), head.bodyBytes(), value);
+  }
+
+  /** Null for a row that is small or damaged, which is left to the decoder of whole rows. */
+  static byte @Nullable [] startIfLargeAndSound(MemorySegment value) {
+    if (!SplitValue.isLarge(value.byteSize())) {
+      return null;
+    }
+    int end = (int) value.byteSize() - CHECKSUM_BYTES;
+    var crc = new CRC32C();
+    crc.update(value.asByteBuffer().limit(end));
+    return value.asByteBuffer().getInt(end) == (int) crc.getValue()
+        ? value.asSlice(0, MAX_HEAD_BYTES).toArray(JAVA_BYTE)
+        : null;
+  }
+
+  static Hook withBody(Hook head, int bodyBytes, MemorySegment value) {
+    long offset = value.byteSize() - CHECKSUM_BYTES - bodyBytes;
+    byte[] body = value.asSlice(offset, bodyBytes).toArray(JAVA_BYTE);
+    return new Hook(head.seq(), head.at(), head.content().with(body), head.sinkIds());
+  }
+
   /**
    * Decodes the start of a hook row. The checksum is verified only if that is the whole row.
    *
@@ -147,7 +170,7 @@ public final class HookCodec {
     }
   }
 
-  /** Reads what {@link #write} wrote from the start of a row of that length. */
+  /** Reads the fields of a hook from the start of a row of that length. */
   static HookHead readHead(ByteReader reader, long seq, byte[] start, int length) {
     Hook hook = read(reader, seq, false);
     int bodyBytes = reader.i32();
@@ -208,7 +231,7 @@ public final class HookCodec {
     return reader.position();
   }
 
-  /** Reads what {@link #write} wrote. */
+  /** Reads the fields of a hook. */
   static Hook read(ByteReader reader, long seq) {
     return read(reader, seq, true);
   }

@@ -1,10 +1,13 @@
 package dev.highwater.store.codec;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.QuarantineHead;
+import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +33,24 @@ public final class QuarantineCodec {
    * @throws IllegalArgumentException if a field is longer than the format allows
    */
   public static byte[] encode(QuarantineEntry entry) {
+    return encodeSplit(entry).joined();
+  }
+
+  /** Like {@link HookCodec#encodeSplit}. */
+  public static SplitValue encodeSplit(QuarantineEntry entry) {
+    byte[] body = entry.request().content().body();
+    boolean large = SplitValue.isLarge(body.length);
+    int size = 18 + entry.reason().length() + HookCodec.asciiSizeOf(entry.request());
     var writer =
-        new ByteWriter(18 + entry.reason().length() + HookCodec.asciiSizeOf(entry.request()))
+        new ByteWriter(large ? size - body.length : size)
             .u8(VERSION)
             .i64(entry.seq())
             .i64(entry.bytes())
             .shortText(entry.reason());
-    HookCodec.write(writer, entry.request());
-    return writer.toBytesWithChecksum();
+    HookCodec.writeUpToBody(writer, entry.request());
+    return large
+        ? writer.toSplitWithChecksum(body, new byte[0])
+        : SplitValue.whole(writer.last(body).toBytesWithChecksum());
   }
 
   /** Like {@link HookCodec#bodyOffset}. */
@@ -82,5 +95,19 @@ public final class QuarantineCodec {
     var entry = new QuarantineEntry(HookCodec.read(reader, seq), reason, bytes);
     reader.expectEnd();
     return entry;
+  }
+
+  /** Like {@link HookCodec#decode(long, MemorySegment)}. */
+  public static QuarantineEntry decode(HookId id, MemorySegment value) {
+    byte[] start = HookCodec.startIfLargeAndSound(value);
+    QuarantineHead head = start == null ? null : decodeHead(id, start, (int) value.byteSize());
+    if (head == null) {
+      return decode(id, value.toArray(JAVA_BYTE));
+    }
+    QuarantineEntry entry = head.entry();
+    return new QuarantineEntry(
+        HookCodec.withBody(entry.request(), head.bodyBytes(), value),
+        entry.reason(),
+        entry.bytes());
   }
 }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
  * A row's value in three pieces, so that a large body reaches the store without a copy on the heap.
  * The pieces must not be changed.
  */
-public record SplitValue(byte[] head, byte[] body, byte[] tail) {
+public record SplitValue(byte[] head, byte[] body, byte[] tail) implements LargeValue {
   private static final byte[] EMPTY = new byte[0];
   private static final int LARGE_BYTES = 1 << 20;
 
@@ -28,15 +28,18 @@ public record SplitValue(byte[] head, byte[] body, byte[] tail) {
     return body.length == 0 && tail.length == 0;
   }
 
+  @Override
   public int length() {
     return Math.addExact(head.length + tail.length, body.length);
   }
 
   /** The value in one array, which is a copy unless it {@link #isWhole}. */
+  @Override
   public byte[] joined() {
-    return isWhole() ? head : putInto(ByteBuffer.allocate(length())).array();
+    return isWhole() ? head : LargeValue.super.joined();
   }
 
+  @Override
   public ByteBuffer putInto(ByteBuffer buffer) {
     return buffer.put(head).put(body).put(tail);
   }

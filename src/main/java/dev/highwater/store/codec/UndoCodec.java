@@ -21,18 +21,27 @@ public final class UndoCodec {
    */
   public record Row(String family, byte[] key, byte @Nullable [] value) {}
 
-  public static byte[] encode(List<Row> rows) {
-    var writer = new ByteWriter(256).u8(VERSION).i32(rows.size());
+  /** Does not copy the first large value. Commands are bounded so that there is rarely another. */
+  public static SplitValue encode(List<Row> rows) {
+    var head = new ByteWriter(256).u8(VERSION).i32(rows.size());
+    ByteWriter writer = head;
+    byte[] large = null;
     for (Row row : rows) {
       byte[] value = row.value();
       writer.shortText(row.family()).i32(row.key().length).raw(row.key());
       if (value == null) {
         writer.u8(0);
+      } else if (large == null && SplitValue.isLarge(value.length)) {
+        writer.u8(1).i32(value.length);
+        large = value;
+        writer = new ByteWriter(256);
       } else {
         writer.u8(1).i32(value.length).raw(value);
       }
     }
-    return writer.toBytesWithChecksum();
+    return large == null
+        ? SplitValue.whole(head.toBytesWithChecksum())
+        : head.toSplitWithChecksum(large, writer.toBytes());
   }
 
   /**

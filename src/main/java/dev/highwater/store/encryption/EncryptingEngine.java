@@ -6,12 +6,15 @@ import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.ValuePrefix;
+import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.rocks.RocksDeletedDataCompaction;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,19 @@ final class EncryptingEngine implements StorageEngine {
     };
   }
 
+  private LargeValue encrypt(ColumnFamily family, byte[] key, LargeValue value) {
+    if (!StoreEncryption.isEncrypted(family, key)) {
+      return value;
+    }
+    return switch (value) {
+      case SplitValue row when family == ColumnFamily.HOOKS ->
+          RowCipher.encryptHook(keyring.newest(), key, row);
+      case SplitValue row when family == ColumnFamily.QUARANTINE ->
+          RowCipher.encryptQuarantineEntry(keyring.newest(), key, row);
+      default -> RowCipher.encryptWhole(keyring.newest(), key, value);
+    };
+  }
+
   private byte[] decrypt(ColumnFamily family, byte[] key, byte[] stored) {
     if (!StoreEncryption.isEncrypted(family, key)) {
       return stored;
@@ -58,6 +74,28 @@ final class EncryptingEngine implements StorageEngine {
   public byte @Nullable [] get(ColumnFamily family, byte[] key) throws StoreException {
     byte[] stored = engine.get(family, key);
     return stored == null ? null : decrypt(family, key, stored);
+  }
+
+  @Override
+  public <T> @Nullable T readOffHeap(
+      ColumnFamily family, byte[] key, int expectedBytes, Function<MemorySegment, T> reader)
+      throws StoreException {
+    return engine.readOffHeap(
+        family,
+        key,
+        expectedBytes + ROW_OVERHEAD,
+        stored -> reader.apply(decryptInPlace(family, key, stored)));
+  }
+
+  private MemorySegment decryptInPlace(ColumnFamily family, byte[] key, MemorySegment stored) {
+    try {
+      return StoreEncryption.isEncrypted(family, key)
+          ? RowCipher.decryptInPlace(keyring, key, stored)
+          : stored;
+    } catch (UnreadableValueException | MissingKeyException e) {
+      // Damage, as in decrypt.
+      return stored;
+    }
   }
 
   @Override
@@ -90,12 +128,8 @@ final class EncryptingEngine implements StorageEngine {
           }
 
           @Override
-          public void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
-            if (family == ColumnFamily.HOOKS && StoreEncryption.isEncrypted(family, key)) {
-              encrypted.put(family, key, RowCipher.encryptHook(keyring.newest(), key, value));
-            } else {
-              put(family, key, value.joined());
-            }
+          public void putLarge(ColumnFamily family, byte[] key, LargeValue value) {
+            encrypted.put(family, key, encrypt(family, key, value));
           }
 
           @Override

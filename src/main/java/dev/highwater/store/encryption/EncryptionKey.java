@@ -1,8 +1,11 @@
 package dev.highwater.store.encryption;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -79,37 +82,87 @@ public final class EncryptionKey {
    */
   public byte[] encrypt(byte[] context, byte[] plaintext) {
     byte[] ciphertext = new byte[HEADER_BYTES + plaintext.length + TAG_BYTES];
+    encrypt(
+        context,
+        ciphertext,
+        cipher -> cipher.doFinal(plaintext, 0, plaintext.length, ciphertext, HEADER_BYTES));
+    return ciphertext;
+  }
+
+  /** The same without a copy on the heap: the value is encrypted in the buffer that it goes to. */
+  public LargeValue encrypt(byte[] context, LargeValue plaintext) {
+    return new LargeValue() {
+      @Override
+      public int length() {
+        return Math.addExact(plaintext.length(), HEADER_BYTES + TAG_BYTES);
+      }
+
+      @Override
+      public ByteBuffer putInto(ByteBuffer buffer) {
+        int start = buffer.position();
+        ByteBuffer data = buffer.slice(start + HEADER_BYTES, length() - HEADER_BYTES);
+        ByteBuffer plain = plaintext.putInto(data.duplicate()).flip();
+        byte[] header = new byte[HEADER_BYTES];
+        encrypt(context, header, cipher -> cipher.doFinal(plain, data));
+        return buffer.put(header).position(start + length());
+      }
+    };
+  }
+
+  private interface CipherCall<T> {
+    T run(Cipher cipher) throws GeneralSecurityException;
+  }
+
+  /** Fills the start of {@code header}, and calls a cipher that is set up with it. */
+  private void encrypt(byte[] context, byte[] header, CipherCall<Integer> call) {
     try {
       SaltedCipher salted = idleEncryptors.poll();
       if (salted == null) {
         salted = new SaltedCipher(randomBytes(SALT_BYTES));
       }
-      ByteBuffer.wrap(ciphertext).putLong(id).put(salted.salt).put(randomBytes(NONCE_BYTES));
-      salted
-          .init(Cipher.ENCRYPT_MODE, context, ciphertext)
-          .doFinal(plaintext, 0, plaintext.length, ciphertext, HEADER_BYTES);
+      ByteBuffer.wrap(header).putLong(id).put(salted.salt).put(randomBytes(NONCE_BYTES));
+      var _ = call.run(salted.init(Cipher.ENCRYPT_MODE, context, header));
       if (++salted.uses < MAX_VALUES_PER_SALT) {
         idleEncryptors.offer(salted);
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES-GCM is not available", e);
     }
-    return ciphertext;
   }
 
   byte[] decrypt(byte[] context, byte[] ciphertext) {
+    return decrypt(
+        context,
+        ciphertext,
+        cipher -> cipher.doFinal(ciphertext, HEADER_BYTES, ciphertext.length - HEADER_BYTES));
+  }
+
+  /** Overwrites the ciphertext, and returns the part of it that holds the result. */
+  MemorySegment decryptInPlace(byte[] context, MemorySegment ciphertext) {
+    MemorySegment data = ciphertext.asSlice(HEADER_BYTES);
+    ByteBuffer buffer = data.asByteBuffer();
+    int length =
+        decrypt(context, startOf(ciphertext), cipher -> cipher.doFinal(buffer.duplicate(), buffer));
+    return data.asSlice(0, length);
+  }
+
+  /** As much of a ciphertext as {@link #idOf} needs. */
+  static byte[] startOf(MemorySegment ciphertext) {
+    return ciphertext
+        .asSlice(0, Math.min(ciphertext.byteSize(), HEADER_BYTES + TAG_BYTES))
+        .toArray(JAVA_BYTE);
+  }
+
+  private <T> T decrypt(byte[] context, byte[] header, CipherCall<T> call) {
     try {
-      byte[] salt = Arrays.copyOfRange(ciphertext, ID_BYTES, ID_BYTES + SALT_BYTES);
+      byte[] salt = Arrays.copyOfRange(header, ID_BYTES, ID_BYTES + SALT_BYTES);
       SaltedCipher salted = idleDecryptors.poll();
       if (salted == null || !Arrays.equals(salted.salt, salt)) {
         salted = new SaltedCipher(salt);
       }
-      byte[] plaintext =
-          salted
-              .init(Cipher.DECRYPT_MODE, context, ciphertext)
-              .doFinal(ciphertext, HEADER_BYTES, ciphertext.length - HEADER_BYTES);
+      T result = call.run(salted.init(Cipher.DECRYPT_MODE, context, header));
       idleDecryptors.offer(salted);
-      return plaintext;
+      return result;
     } catch (AEADBadTagException e) {
       throw new UnreadableValueException("an encrypted value is damaged: it fails authentication");
     } catch (GeneralSecurityException e) {

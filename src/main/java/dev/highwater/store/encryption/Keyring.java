@@ -3,6 +3,7 @@ package dev.highwater.store.encryption;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.ByteArrayOutputStream;
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -70,6 +71,12 @@ public final class Keyring {
    */
   public byte[] decrypt(byte[] context, byte[] ciphertext) {
     return key(EncryptionKey.idOf(ciphertext)).decrypt(context, ciphertext);
+  }
+
+  /** The same, overwriting the ciphertext. Returns the part of it that holds the result. */
+  public MemorySegment decryptInPlace(byte[] context, MemorySegment ciphertext) {
+    return key(EncryptionKey.idOf(EncryptionKey.startOf(ciphertext)))
+        .decryptInPlace(context, ciphertext);
   }
 
   /**

@@ -1,9 +1,13 @@
 package dev.highwater.store.encryption;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import dev.highwater.store.codec.HookCodec;
+import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.QuarantineCodec;
 import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.ToIntFunction;
@@ -26,55 +30,73 @@ public final class RowCipher {
 
   /** Encrypts a value of {@link HookCodec}, except for the body. */
   public static byte[] encryptHook(EncryptionKey key, byte[] context, byte[] row) {
-    return encryptRequest(key, context, row, HookCodec::bodyOffset);
+    return encryptHook(key, context, SplitValue.whole(row)).joined();
   }
 
-  /** The same for a result of {@link HookCodec#encodeSplit}, without copying a separate body. */
-  public static SplitValue encryptHook(EncryptionKey key, byte[] context, SplitValue row) {
-    if (row.isWhole()) {
-      return SplitValue.whole(encryptHook(key, context, row.head()));
-    }
-    byte[] secret = new SplitValue(row.head(), row.tail()).joined();
-    return new SplitValue(frame(key.encrypt(context, secret), 0).array(), row.body());
+  /** The same for a result of {@link HookCodec#encodeSplit}, without copying the body. */
+  public static LargeValue encryptHook(EncryptionKey key, byte[] context, SplitValue row) {
+    return encryptRequest(key, context, row, HookCodec::bodyOffset);
   }
 
   /** Encrypts a value of {@link QuarantineCodec}, except for the body. */
   static byte[] encryptQuarantineEntry(EncryptionKey key, byte[] context, byte[] row) {
+    return encryptQuarantineEntry(key, context, SplitValue.whole(row)).joined();
+  }
+
+  static LargeValue encryptQuarantineEntry(EncryptionKey key, byte[] context, SplitValue row) {
     return encryptRequest(key, context, row, QuarantineCodec::bodyOffset);
   }
 
-  static byte[] encryptWhole(EncryptionKey key, byte[] context, byte[] row) {
-    return frame(key.encrypt(context, row), 0).array();
+  static LargeValue encryptWhole(EncryptionKey key, byte[] context, LargeValue row) {
+    return new Frame(key.encrypt(context, row), ByteBuffer.allocate(0));
   }
 
-  private static byte[] encryptRequest(
-      EncryptionKey key, byte[] context, byte[] row, ToIntFunction<byte[]> bodyOffset) {
+  static byte[] encryptWhole(EncryptionKey key, byte[] context, byte[] row) {
+    return new Frame(SplitValue.whole(key.encrypt(context, row)), ByteBuffer.allocate(0)).joined();
+  }
+
+  private static LargeValue encryptRequest(
+      EncryptionKey key, byte[] context, SplitValue split, ToIntFunction<byte[]> bodyOffset) {
+    byte[] row = split.head();
+    if (!split.isWhole()) {
+      byte[] secret = new SplitValue(row, split.tail()).joined();
+      return new Frame(
+          SplitValue.whole(key.encrypt(context, secret)), ByteBuffer.wrap(split.body()));
+    }
     int bodyStart;
     try {
       bodyStart = bodyOffset.applyAsInt(row);
     } catch (UnreadableValueException e) {
       // A clean-up also copies damaged rows.
-      return encryptWhole(key, context, row);
+      return SplitValue.whole(encryptWhole(key, context, row));
     }
     int bodyBytes = row.length - CHECKSUM_BYTES - bodyStart;
     if (bodyBytes <= 0) {
-      return encryptWhole(key, context, row);
+      return SplitValue.whole(encryptWhole(key, context, row));
     }
     byte[] secret = Arrays.copyOf(row, bodyStart + CHECKSUM_BYTES);
     System.arraycopy(row, bodyStart + bodyBytes, secret, bodyStart, CHECKSUM_BYTES);
-    return frame(key.encrypt(context, secret), bodyBytes).put(row, bodyStart, bodyBytes).array();
+    return new Frame(
+        SplitValue.whole(key.encrypt(context, secret)), ByteBuffer.wrap(row, bodyStart, bodyBytes));
+  }
+
+  private record Frame(LargeValue ciphertext, ByteBuffer body) implements LargeValue {
+    @Override
+    public int length() {
+      return Math.addExact(HEADER_BYTES + ciphertext.length(), body.remaining());
+    }
+
+    @Override
+    public ByteBuffer putInto(ByteBuffer buffer) {
+      return ciphertext
+          .putInto(buffer.put(MARKER).putInt(ciphertext.length()))
+          .put(body.duplicate());
+    }
   }
 
   /** The id of the key that encrypted a row. */
   public static long keyIdOf(byte[] encrypted) {
     return ByteBuffer.wrap(encrypted).getLong(HEADER_BYTES);
-  }
-
-  private static ByteBuffer frame(byte[] ciphertext, int bodyBytes) {
-    return ByteBuffer.allocate(HEADER_BYTES + ciphertext.length + bodyBytes)
-        .put(MARKER)
-        .putInt(ciphertext.length)
-        .put(ciphertext);
   }
 
   /**
@@ -87,11 +109,7 @@ public final class RowCipher {
     if (stored.length < HEADER_BYTES || stored[0] != MARKER) {
       return stored;
     }
-    int length = ByteBuffer.wrap(stored).getInt(1);
-    if (length < 0 || length > stored.length - HEADER_BYTES) {
-      throw new UnreadableValueException("an encrypted row ends early");
-    }
-    int bodyStart = HEADER_BYTES + length;
+    int bodyStart = HEADER_BYTES + ciphertextLength(ByteBuffer.wrap(stored));
     byte[] secret = keyring.decrypt(context, Arrays.copyOfRange(stored, HEADER_BYTES, bodyStart));
     int bodyBytes = stored.length - bodyStart;
     if (bodyBytes == 0) {
@@ -103,5 +121,34 @@ public final class RowCipher {
         .put(stored, bodyStart, bodyBytes)
         .put(secret, headBytes, secret.length - headBytes)
         .array();
+  }
+
+  /**
+   * The same, overwriting the stored row unless this throws. Returns the part of it that holds the
+   * result.
+   */
+  public static MemorySegment decryptInPlace(
+      Keyring keyring, byte[] context, MemorySegment stored) {
+    ByteBuffer buffer = stored.asByteBuffer();
+    if (buffer.limit() < HEADER_BYTES || buffer.get(0) != MARKER) {
+      return stored;
+    }
+    int length = ciphertextLength(buffer);
+    byte[] secret =
+        keyring.decrypt(context, stored.asSlice(HEADER_BYTES, length).toArray(JAVA_BYTE));
+    int bodyBytes = buffer.limit() - HEADER_BYTES - length;
+    int headBytes = Math.max(0, secret.length - CHECKSUM_BYTES);
+    MemorySegment.copy(stored, HEADER_BYTES + length, stored, headBytes, bodyBytes);
+    buffer.put(0, secret, 0, headBytes);
+    buffer.put(headBytes + bodyBytes, secret, headBytes, secret.length - headBytes);
+    return stored.asSlice(0, secret.length + bodyBytes);
+  }
+
+  private static int ciphertextLength(ByteBuffer stored) {
+    int length = stored.getInt(1);
+    if (length < 0 || length > stored.limit() - HEADER_BYTES) {
+      throw new UnreadableValueException("an encrypted row ends early");
+    }
+    return length;
   }
 }

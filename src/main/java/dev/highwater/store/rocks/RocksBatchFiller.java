@@ -2,7 +2,7 @@ package dev.highwater.store.rocks;
 
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreBatch;
-import dev.highwater.store.codec.SplitValue;
+import dev.highwater.store.codec.LargeValue;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
@@ -42,7 +42,7 @@ final class RocksBatchFiller implements StoreBatch.Visitor {
   }
 
   @Override
-  public void putLarge(ColumnFamily family, byte[] key, SplitValue value) {
+  public void putLarge(ColumnFamily family, byte[] key, LargeValue value) {
     // RocksDB takes a value in one piece. It copies it, so the memory is freed right away.
     try (var arena = Arena.ofConfined()) {
       ByteBuffer nativeKey = arena.allocate(key.length).asByteBuffer().put(key).flip();

@@ -7,17 +7,22 @@ import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreSettings;
 import dev.highwater.store.ValuePrefix;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LogFile;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -100,6 +105,26 @@ public final class RocksEngine implements StorageEngine {
     } catch (RocksDBException e) {
       throw failure("a look-up in " + family.label() + " failed", e);
     }
+  }
+
+  @Override
+  public <T> @Nullable T readOffHeap(
+      ColumnFamily family, byte[] key, int expectedBytes, Function<MemorySegment, T> reader)
+      throws StoreException {
+    checkOpen();
+    int length;
+    try (var arena = Arena.ofConfined();
+        var options = new ReadOptions()) {
+      ByteBuffer nativeKey = arena.allocate(key.length).asByteBuffer().put(key).flip();
+      MemorySegment value = arena.allocate(expectedBytes);
+      length = database.get(handle(family), options, nativeKey, value.asByteBuffer());
+      if (length <= expectedBytes) {
+        return length == RocksDB.NOT_FOUND ? null : reader.apply(value.asSlice(0, length));
+      }
+    } catch (RocksDBException e) {
+      throw failure("a look-up in " + family.label() + " failed", e);
+    }
+    return readOffHeap(family, key, length, reader);
   }
 
   @Override

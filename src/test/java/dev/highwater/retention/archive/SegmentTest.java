@@ -60,7 +60,7 @@ class SegmentTest {
 
   private static SegmentBuilder.Segment segment() {
     var draft = new SegmentBuilder(3);
-    HOOKS.forEach(hook -> draft.add(hook, HookCodec.encode(hook)));
+    HOOKS.forEach(hook -> draft.add(hook, HookCodec.encodeSplit(hook)));
     return draft.seal(2, 9, null);
   }
 
@@ -184,7 +184,7 @@ class SegmentTest {
             hook(1, "github", body).content().with(Headers.of("cf-region", region)),
             new int[0]);
     var draft = new SegmentBuilder(1);
-    draft.add(hook, HookCodec.encode(hook));
+    draft.add(hook, HookCodec.encodeSplit(hook));
     SegmentBuilder.Segment segment = draft.seal(1, 1, null);
 
     Hook.Content read = read(segment.index().name(), bytesOf(segment)).getFirst().content();

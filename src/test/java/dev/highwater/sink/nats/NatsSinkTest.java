@@ -168,6 +168,18 @@ class NatsSinkTest {
   }
 
   @Test
+  void theConnectionOfALargeMessageIsNotKeptWithItsBuffer() throws Exception {
+    try (FakeServer server = fake((subject, reply) -> message(reply, ACK));
+        Sink sink = sink(settings(server.port()))) {
+      for (int seq = 1; seq <= 2; seq++) {
+        assertThat(sink.deliver(TestAttempts.of(seq, new byte[5 << 20])))
+            .isInstanceOf(DeliveryOutcome.Delivered.class);
+      }
+      assertThat(server.accepted()).isEqualTo(2);
+    }
+  }
+
+  @Test
   void deniedPublishFailsFast() throws Exception {
     try (FakeServer server =
             fake((subject, reply) -> "-ERR 'Permissions Violation for Publish to \"hooks\"'\r\n");
@@ -373,7 +385,7 @@ class NatsSinkTest {
         .getOutputStream()
         .write(
             ("INFO {\"server_id\":\"T\",\"server_name\":\"t\",\"version\":\"2.9.10\",\"proto\":1,"
-                    + "\"headers\":true,\"max_payload\":1048576,\"jetstream\":true,"
+                    + "\"headers\":true,\"max_payload\":8388608,\"jetstream\":true,"
                     + "\"tls_required\":"
                     + tls
                     + "}\r\n")

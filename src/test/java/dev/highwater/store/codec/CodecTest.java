@@ -364,7 +364,7 @@ class CodecTest {
             new UndoCodec.Row("index", new byte[] {1}, null),
             new UndoCodec.Row("default", new byte[] {2, 3}, new byte[0]),
             new UndoCodec.Row("hooks", new byte[0], new byte[] {9}));
-    assertThat(UndoCodec.decode("undo row", UndoCodec.encode(rows)))
+    assertThat(UndoCodec.decode("undo row", UndoCodec.encode(rows).joined()))
         .usingRecursiveComparison()
         .isEqualTo(rows);
   }

@@ -14,7 +14,11 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.QuarantineCodec;
+import dev.highwater.store.codec.UndoCodec;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -72,9 +76,57 @@ class RowCipherTest {
     var row = HookCodec.encodeSplit(hook);
     var stored = RowCipher.encryptHook(KEY, CONTEXT, row);
 
-    assertThat(stored.body()).isSameAs(hook.content().body());
+    assertThat(row.body()).isSameAs(hook.content().body());
     assertThat(row.joined()).isEqualTo(HookCodec.encode(hook));
     assertThat(RowCipher.decrypt(KEYS, CONTEXT, stored.joined())).isEqualTo(row.joined());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 9, 1 << 20})
+  void anEntryDecryptedInPlaceDecodesToWhatWasStored(int bodyBytes) {
+    var entry = new QuarantineEntry(hook(text(bodyBytes), null), "unsigned", 9);
+    var stored = RowCipher.encryptQuarantineEntry(KEY, CONTEXT, QuarantineCodec.encodeSplit(entry));
+
+    try (var arena = Arena.ofConfined()) {
+      MemorySegment row = arena.allocate(stored.length());
+      stored.putInto(row.asByteBuffer());
+      QuarantineEntry read =
+          QuarantineCodec.decode(entry.id(), RowCipher.decryptInPlace(KEYS, CONTEXT, row));
+
+      assertThat(QuarantineCodec.encode(read)).isEqualTo(QuarantineCodec.encode(entry));
+    }
+  }
+
+  @Test
+  void damageToALargeBodyIsNoticedWhenItIsDecodedInPlace() {
+    byte[] stored =
+        RowCipher.encryptHook(KEY, CONTEXT, HookCodec.encode(hook(text(1 << 20), null)));
+    stored[stored.length - 9] ^= 1;
+    MemorySegment row = RowCipher.decryptInPlace(KEYS, CONTEXT, MemorySegment.ofArray(stored));
+
+    assertThatThrownBy(() -> HookCodec.decode(1, row)).hasMessageContaining("checksum");
+  }
+
+  @Test
+  void aLargeUndoRowEncryptedInItsBufferOpensLikeAnyOther() {
+    var rows =
+        List.of(
+            new UndoCodec.Row("a", CONTEXT, text(1 << 20).getBytes(UTF_8)),
+            new UndoCodec.Row("b", CONTEXT, CONTEXT));
+    var stored = RowCipher.encryptWhole(KEY, CONTEXT, UndoCodec.encode(rows));
+
+    try (var arena = Arena.ofConfined()) {
+      MemorySegment row = arena.allocate(stored.length());
+      stored.putInto(row.asByteBuffer());
+      byte[] plain = RowCipher.decrypt(KEYS, CONTEXT, row.toArray(ValueLayout.JAVA_BYTE));
+
+      assertThat(UndoCodec.decode("undo", plain)).usingRecursiveComparison().isEqualTo(rows);
+    }
+  }
+
+  /** Does not repeat at a power of two, so a shifted copy differs. */
+  private static String text(int length) {
+    return "abcdefghijk".repeat(length / 11 + 1).substring(0, length);
   }
 
   @Test

@@ -19,6 +19,8 @@ import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.SplitValue;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +52,23 @@ class RocksEngineTest {
 
   private StorageEngine open() throws StoreException {
     return RocksEngine.factory(settings()).open();
+  }
+
+  @Test
+  void aValueReadOffTheHeapIsWholeWhateverLengthWasExpected() throws Exception {
+    var engine = open();
+    byte[] key = TestStores.bytes("a");
+    byte[] value = TestStores.bytes("the value");
+    var batch = new StoreBatch();
+    batch.put(ColumnFamily.HOOKS, key, value);
+    engine.write(batch, false);
+    Function<MemorySegment, byte[]> copy = row -> row.toArray(ValueLayout.JAVA_BYTE);
+
+    for (int expected : new int[] {1, value.length, 99}) {
+      assertThat(engine.readOffHeap(ColumnFamily.HOOKS, key, expected, copy)).isEqualTo(value);
+    }
+    assertThat(engine.readOffHeap(ColumnFamily.HOOKS, value, 1, copy)).isNull();
+    engine.close();
   }
 
   @Test
