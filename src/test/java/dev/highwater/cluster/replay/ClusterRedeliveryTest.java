@@ -477,7 +477,7 @@ class ClusterRedeliveryTest extends OperatorConformance {
       var large = new Lease(new LeaseId(id, 0), 0, 1, 0, null, 4 << 20);
       String waiting =
           "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database()"
-              + " AND wait_event_type = 'Lock' AND query LIKE '%SELECT id, content FROM hw_hook%'";
+              + " AND wait_event_type = 'Lock' AND query LIKE '%content FROM hw_hook WHERE id = ANY%'";
 
       try (var threads = Executors.newVirtualThreadPerTaskExecutor();
           var connection = cluster.database().connect();
