@@ -70,6 +70,7 @@ public enum RowKind {
   // Only the store of a cluster's member has these.
   COPY(INDEX, "c"),
   STANDBY(INDEX, "g"),
+  TRANSFER(INDEX, "y"),
   UNREPLICATED(INDEX, "l"),
   OUTBOX(INDEX, "w"),
   QUARANTINE_REPLICATED(INDEX, "z"),

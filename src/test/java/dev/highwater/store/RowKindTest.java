@@ -28,6 +28,7 @@ import dev.highwater.store.codec.RememberedVersion;
 import dev.highwater.store.codec.SharedStateKey;
 import dev.highwater.store.codec.StatsCodec;
 import dev.highwater.store.codec.TombstoneCodec;
+import dev.highwater.store.codec.TransferRow;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,8 @@ class RowKindTest {
                 BY_EVENT=v BY_ID=i BY_SOURCE=h COPY=c DEAD=x DEDUPE=u DEDUPE_EXPIRY=e DELIVERED=r \
                 DUE=d EVENT_INDEX_PROGRESS=t ORDER=o OUTBOX=w QUARANTINE_BY_SOURCE=q \
                 QUARANTINE_REPLICATED=z RESTORED=a SILENCE=sw STANDBY=g STATS_BUCKET=sb \
-                STATS_FLUSH=sf STATS_UNFLUSHED=su UNREPLICATED=l VERSION=nv VERSION_BY_HOOK=nh\
+                STATS_FLUSH=sf STATS_UNFLUSHED=su TRANSFER=y UNREPLICATED=l \
+                VERSION=nv VERSION_BY_HOOK=nh\
                 """),
             Map.entry(
                 "default",
@@ -218,6 +220,7 @@ class RowKindTest {
       case TENANT_LIMIT -> List.of(RegistryKeyCodec.tenantLimit("acme"));
       case UNDO -> List.of(MetadataKeyCodec.undo(1));
       case COPY -> List.of(ClusterKeyCodec.copy(ID, 1));
+      case TRANSFER -> List.of(new TransferRow(ID, 1, new UUID(1, 2)).key());
       case STANDBY -> List.of(ClusterKeyCodec.standby(1));
       case UNREPLICATED -> List.of(ClusterKeyCodec.unreplicated(1));
       case OUTBOX -> List.of(ClusterKeyCodec.outbox(1));

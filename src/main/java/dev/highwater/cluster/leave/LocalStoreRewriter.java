@@ -186,6 +186,7 @@ final class LocalStoreRewriter {
             RowKind.EVENT_INDEX_PROGRESS,
             RowKind.COPY,
             RowKind.STANDBY,
+            RowKind.TRANSFER,
             RowKind.UNREPLICATED,
             RowKind.OUTBOX,
             RowKind.QUARANTINE_REPLICATED,

@@ -78,6 +78,7 @@ class OwnershipConfiguration {
             session, database, store, queue, updates.names(), updates.dispatcher(), outbox),
         new PeerUploadWait(
             database, new RememberedMembers(settings.directory()), properties.takeoverAfter()),
+        new TransferWatcher(session, database, store, hooks, updates),
         new LeaseRelease(database, updates.dispatcher(), outbox));
   }
 

@@ -45,6 +45,7 @@ public final class OwnershipCoordinator {
   private final DeliveryClaimer claimer;
   private final DeliveryRequestHandler requests;
   private final PeerUploadWait peers;
+  private final TransferWatcher transfers;
   private final LeaseRelease leases;
 
   private volatile @Nullable Membership caughtUpAs;
@@ -63,6 +64,7 @@ public final class OwnershipCoordinator {
       DeliveryClaimer claimer,
       DeliveryRequestHandler requests,
       PeerUploadWait peers,
+      TransferWatcher transfers,
       LeaseRelease leases) {
     this.session = reconciling.session();
     this.reconciling = reconciling;
@@ -74,6 +76,7 @@ public final class OwnershipCoordinator {
     this.claimer = claimer;
     this.requests = requests;
     this.peers = peers;
+    this.transfers = transfers;
     this.leases = leases;
   }
 
@@ -152,8 +155,13 @@ public final class OwnershipCoordinator {
     }
     if (leases.isStopping()) {
       releaseLeases();
-    } else if (peers.isOver() && !handover.isLeaving() && gate.currentHold() == null) {
-      more |= claimer.claim(member, poll.claimable());
+    } else if (peers.isOver()) {
+      // The poll is older than what this step recovers, so claims wait for the next.
+      boolean recovering = transfers.isRecovering();
+      more |= transfers.step(member) || recovering;
+      if (!recovering && !handover.isLeaving() && gate.currentHold() == null) {
+        more |= claimer.claim(member, poll.claimable());
+      }
     }
     recordContact(member);
     return releaser.releaseStandby(member) || more;
@@ -169,6 +177,7 @@ public final class OwnershipCoordinator {
     }
     reconciler.step();
     peers.reconciled(member);
+    transfers.reconciled(member);
     return true;
   }
 

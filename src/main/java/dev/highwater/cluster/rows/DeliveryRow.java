@@ -54,7 +54,11 @@ public record DeliveryRow(
 
   /** A delivery that has not been attempted. */
   public static DeliveryRow pending(Hook.Content hook, String sink, int owner) {
-    return new DeliveryRow(hook.id(), sink, owner, PENDING, 0, hook.arrivedAt(), 0, null, null);
+    return pending(hook.id(), sink, owner, hook.arrivedAt());
+  }
+
+  public static DeliveryRow pending(HookId hookId, String sink, int owner, long due) {
+    return new DeliveryRow(hookId, sink, owner, PENDING, 0, due, 0, null, null);
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.RetentionIndexValue;
+import dev.highwater.store.codec.TransferRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ public final class LocalCopyUpdate implements LocalWrite {
       Dispatcher dispatcher,
       DeliveryTimes times) {
     public LocalCopyUpdate create(Membership member) {
-      return new LocalCopyUpdate(this, member.number());
+      return new LocalCopyUpdate(this, member);
     }
   }
 
@@ -98,7 +99,7 @@ public final class LocalCopyUpdate implements LocalWrite {
   private record Revision(HookId id, long seq, StateRule rule) {}
 
   private final Factory parts;
-  private final int member;
+  private final Membership member;
   private final List<Copy> copies = new ArrayList<>();
   private final List<Revision> revisions = new ArrayList<>();
   private final Set<Long> uploaded = new HashSet<>();
@@ -109,7 +110,7 @@ public final class LocalCopyUpdate implements LocalWrite {
   private final Set<Integer> sinksWithRetries = new HashSet<>();
   private boolean locked;
 
-  private LocalCopyUpdate(Factory parts, int member) {
+  private LocalCopyUpdate(Factory parts, Membership member) {
     this.parts = parts;
     this.member = member;
   }
@@ -138,6 +139,11 @@ public final class LocalCopyUpdate implements LocalWrite {
   /** Deletes the row of a {@link ClusterKeyCodec#standby} key. */
   public void deleteIndexRow(byte[] key) {
     obsoleteMarks.add(Change.delete(RowKind.STANDBY, key));
+  }
+
+  /** Stops watching a transferred delivery. */
+  public void forget(TransferRow row) {
+    obsoleteMarks.add(Change.delete(RowKind.TRANSFER, row.key()));
   }
 
   @Override
@@ -229,7 +235,10 @@ public final class LocalCopyUpdate implements LocalWrite {
               : parts.times().toLocal(row.toDelivery(seq, sinkId));
       if (row == null || !row.isOpen()) {
         delivery = delivery.with(Delivery.State.TRANSFERRED, at);
-      } else if (row.owner() != member) {
+        if (row == null) {
+          watch(group, content.id(), sinkId);
+        }
+      } else if (row.owner() != member.number()) {
         delivery = delivery.with(Delivery.State.STANDBY, at);
       } else if (row.state() == SqlConstants.DEAD) {
         deadLetters.add(new NewlyDueCount(sinkId, 1, content.body().length));
@@ -301,6 +310,7 @@ public final class LocalCopyUpdate implements LocalWrite {
     }
     if (next.state() == Delivery.State.TRANSFERRED) {
       startRetention(group, seq, new RetentionIndexValue(id, SinkPath.sourceOf(sink), bytes));
+      watch(group, id, local.sinkId());
     }
     return changed;
   }
@@ -323,6 +333,12 @@ public final class LocalCopyUpdate implements LocalWrite {
     } else {
       group.change(Change.delete(RowKind.STANDBY, key));
     }
+  }
+
+  /** Only the database knows whether the delivery has ended, and a needless row soon goes. */
+  private void watch(Group group, HookId id, int sinkId) {
+    var row = new TransferRow(id, sinkId, member.epoch());
+    group.changePermanently(Change.put(RowKind.TRANSFER, row.key(), row.value()));
   }
 
   /** Retention checks the hook's deliveries itself when it reaches this row. */

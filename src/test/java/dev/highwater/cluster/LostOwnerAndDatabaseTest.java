@@ -1,0 +1,132 @@
+package dev.highwater.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.store.RowKind;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreHandle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The database is lost together with the node that had taken over a peer's deliveries. */
+class LostOwnerAndDatabaseTest extends TwoNodeFixture {
+  @BeforeEach
+  void eachNodeRemembersItsPeer() {
+    for (TestNode node : List.of(a, b)) {
+      Path remembered = node.dataDirectory().resolve("cluster.members");
+      await().ignoreExceptions().until(() -> Files.readAllLines(remembered).size() == 2);
+    }
+  }
+
+  @Test
+  void theSurvivorDeliversWhatWasWaitingInOrderAndNothingThatHadEnded() {
+    TestNode survivor = nodeWithoutTheLease();
+    String ended = survivor.send("ordered", "ended");
+    consumer.awaitDelivery(ended);
+    awaitWatched(survivor, 0);
+    consumer.respondWith("ordered", 500);
+    List<String> sent = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      sent.add(survivor.send("ordered", "waiting"));
+    }
+    awaitWatched(survivor, 5);
+
+    loseAllBut(survivor);
+    sent.add(survivor.send("ordered", "waiting"));
+    consumer.respondWith("ordered", 204);
+    stopWaitingForThePeerOf(survivor);
+
+    sent.forEach(consumer::awaitDelivery);
+    assertThat(deliveredAs("waiting")).isEqualTo(sent);
+    assertThat(consumer.attemptsOf(ended)).hasSize(1);
+    awaitWatched(survivor, 0);
+  }
+
+  @Test
+  void anOwnerThatReturnsInTimeDecidesTheOutcome() {
+    TestNode peer = nodeWithoutTheLease();
+    TestNode holder = peer.equals(a) ? b : a;
+    consumer.respondWith("ordered", 500);
+    String id = peer.send("ordered", "given up");
+    awaitWatched(peer, 1);
+    await().until(() -> holder.api().post("/api/v1/hooks/" + id + "/give-up", null).status() < 300);
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 1", id);
+
+    loseAllBut(peer);
+    reconnect(holder);
+
+    consumer.respondWith("ordered", 204);
+    consumer.awaitDelivery(peer.send("ordered", "later"));
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 1", id);
+    assertThat(deliveredAs("given up")).isEmpty();
+    await()
+        .until(() -> holder.api().post("/api/v1/hooks/" + id + "/redeliver", null).status() < 300);
+    awaitWatched(peer, 0);
+  }
+
+  @Test
+  void aNodeThatClaimedOneSinkOfAHookAlsoRecoversItsOtherSink() {
+    TestNode acceptor = nodeWithoutLease("routed", "{\"second\":1}", "second");
+    TestNode survivor = acceptor.equals(a) ? b : a;
+    consumer.respondWith("routed", 500);
+    acceptor.send("routed", "{\"first\":1,\"second\":2}");
+    awaitCount(2, "hw_delivery WHERE sink = 'default/routed/second' AND state = 3");
+    String id =
+        database
+            .strings("SELECT hook_id FROM hw_delivery WHERE sink = 'default/routed/out'")
+            .getFirst();
+    awaitWatched(survivor, 1);
+
+    loseAllBut(survivor);
+    consumer.respondWith("routed", 204);
+    stopWaitingForThePeerOf(survivor);
+
+    awaitCount(
+        1, "hw_delivery WHERE hook_id = ?::uuid AND sink = 'default/routed/out' AND state = 3", id);
+  }
+
+  private TestNode nodeWithoutTheLease() {
+    return nodeWithoutLease("ordered", "finds the holder", "out");
+  }
+
+  private TestNode nodeWithoutLease(String source, String body, String sink) {
+    a.send(source, body);
+    awaitCount(0, "hw_delivery WHERE state = 0");
+    List.of(a, b).forEach(node -> awaitWatched(node, 0));
+    String holder =
+        database
+            .strings(
+                "SELECT name FROM hw_lease JOIN hw_member ON number = member WHERE sink = ?",
+                "default/" + source + "/" + sink)
+            .getFirst();
+    return holder.equals("a") ? b : a;
+  }
+
+  private void loseAllBut(TestNode survivor) {
+    disconnect(a);
+    disconnect(b);
+    database.empty();
+    reconnect(survivor);
+  }
+
+  private void stopWaitingForThePeerOf(TestNode survivor) {
+    String missing = "/api/v1/cluster/missing-members/" + (survivor.equals(a) ? "b" : "a");
+    await().until(() -> survivor.api().delete(missing).status() < 300);
+  }
+
+  private static void awaitWatched(TestNode node, long deliveries) {
+    await().until(() -> backlog(node).standby() == 0 && watched(node) == deliveries);
+  }
+
+  private static long watched(TestNode node) throws StoreException {
+    try (StoreHandle handle = node.bean(Store.class).acquire()) {
+      return handle.rows(RowKind.TRANSFER).count(100);
+    }
+  }
+}
