@@ -98,6 +98,10 @@ public final class Dispatcher implements DurableMarkListener {
   private final AtomicBoolean gateOpened = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile @Nullable Thread thread;
+
+  /** Set by each wakeup, because waiting for any lock can use up the thread's park permit. */
+  private volatile boolean woken;
+
   private volatile @Nullable Deadline stopping;
   private volatile boolean attemptsFinished;
 
@@ -486,7 +490,14 @@ public final class Dispatcher implements DurableMarkListener {
   }
 
   void wake() {
+    woken = true;
     LockSupport.unpark(thread);
+  }
+
+  private void sleep(long nanos) {
+    if (!woken) {
+      LockSupport.parkNanos(this, nanos);
+    }
   }
 
   private void run(DeliveryScheduler scheduler) {
@@ -508,9 +519,10 @@ public final class Dispatcher implements DurableMarkListener {
   }
 
   private void deliver(DeliveryScheduler scheduler) {
-    while (stopping == null) {
+    // The flag is cleared before all else is read, so that no later wakeup is missed.
+    for (woken = false; stopping == null; woken = false) {
       if (!step(scheduler)) {
-        LockSupport.parkNanos(this, scheduler.nanosToSleep(true));
+        sleep(scheduler.nanosToSleep(true));
       }
     }
   }
@@ -547,6 +559,7 @@ public final class Dispatcher implements DurableMarkListener {
     boolean interrupted = false;
     board.drain();
     while (deadline != null) {
+      woken = false;
       drainMailboxes(scheduler);
       boolean more = scheduler.round(false);
       if (scheduler.runningAttempts() == 0 && scheduler.unwrittenOutcomes() == 0) {
@@ -569,7 +582,7 @@ public final class Dispatcher implements DurableMarkListener {
         interrupted = true;
         scheduler.interruptAttempts();
       } else if (!more) {
-        LockSupport.parkNanos(this, Math.min(left, scheduler.nanosToSleep(false)));
+        sleep(Math.min(left, scheduler.nanosToSleep(false)));
       }
     }
   }

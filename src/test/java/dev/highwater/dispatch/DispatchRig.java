@@ -60,7 +60,7 @@ public final class DispatchRig implements AutoCloseable {
   final AtomicInteger fatal = new AtomicInteger();
   final AtomicInteger members = new AtomicInteger(1);
   DeliveryGate gate = DeliveryGate.OPEN;
-  private final ErasureDispatchLock erasures = new ErasureDispatchLock();
+  final ErasureDispatchLock erasures = new ErasureDispatchLock();
   final UndeliveredHookLog undelivered = new UndeliveredHookLog(() -> 0);
 
   private final List<Dispatcher> abandoned = new ArrayList<>();

@@ -13,6 +13,7 @@ import dev.highwater.store.codec.HookKeyCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,26 @@ class DispatcherTest {
     assertThat(stats.inFlight()).isZero();
     assertThat(stats.oldestDue()).isEmpty();
     eventually().untilAsserted(() -> assertThat(rig.observed).hasSize(3));
+  }
+
+  @Test
+  void deliversAHookThatArrivesWhileDispatchWaitsForALock() throws StoreException {
+    FakeSink sink = rig.sink("default", "shop", "main");
+    rig.start();
+    ReentrantLock lock = rig.erasures.lock();
+    lock.lock();
+    try {
+      rig.accept("default", "shop", 1);
+      eventually().until(lock::hasQueuedThreads);
+
+      rig.accept("default", "shop", 1);
+      // Lets the lock take the permit that was meant to end the thread's next sleep.
+      eventually().during(Duration.ofMillis(100)).until(lock::hasQueuedThreads);
+    } finally {
+      lock.unlock();
+    }
+
+    rig.assertDelivered(sink, 2);
   }
 
   @Test
