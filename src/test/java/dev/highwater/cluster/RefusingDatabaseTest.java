@@ -1,6 +1,7 @@
 package dev.highwater.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.member.MemberSession;
@@ -61,7 +62,8 @@ class RefusingDatabaseTest {
         CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql
           AS $$ BEGIN PERFORM nextval('refusals'); RAISE '%s' USING ERRCODE = '%s'; END $$;
         CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON %s INITIALLY DEFERRED
-          FOR EACH ROW EXECUTE FUNCTION refuse()"""
+          FOR EACH ROW EXECUTE FUNCTION refuse()\
+        """
             .formatted(message, state, table));
   }
 
@@ -107,6 +109,43 @@ class RefusingDatabaseTest {
     node.restart();
 
     assertReported("No space left on device");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ALTER DATABASE {db} RENAME TO {db}_x, ALTER DATABASE {db}_x RENAME TO {db}, does not exist",
+    "ALTER USER {user} PASSWORD 'x', ALTER USER {user} PASSWORD '{password}', authentication"
+        + " failed",
+    "ALTER USER {user} NOLOGIN, ALTER USER {user} LOGIN, not permitted to log in",
+    "ALTER USER {user} CONNECTION LIMIT 0, ALTER USER {user} CONNECTION LIMIT -1, too many"
+  })
+  void aMemberStartsAsInAnOutageWhileItsLoginIsRefused(String fault, String repair, String cause) {
+    node.stop();
+    administer("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{db}'");
+    administer(fault);
+    String id;
+    try {
+      node.start();
+
+      assertReported(cause);
+      node.post("shop", "refused").problem(503, "database_unavailable");
+      id = node.send("impatient", "kept");
+      cluster.consumer().awaitDelivery(id);
+      assertThatThrownBy(cluster.b().set("highwater.cluster.username=" + user)::start)
+          .as("a first start")
+          .hasStackTraceContaining(cause);
+    } finally {
+      administer(repair);
+    }
+    await().until(() -> database.strings("SELECT id FROM hw_hook").contains(id));
+  }
+
+  private void administer(String sql) {
+    new TestDatabase(database.address(), "postgres")
+        .execute(
+            sql.replace("{db}", database.name())
+                .replace("{user}", user)
+                .replace("{password}", TestPostgres.PASSWORD));
   }
 
   @Test

@@ -11,7 +11,6 @@ public final class DatabaseException extends StoreException {
 
   static final String CANNOT_CONNECT = "08001";
   static final String NO_CONNECTION_YET = "08000";
-  static final String REJECTED = "28000";
   static final String CANCELLED = "57014";
 
   private final String sqlState;
@@ -39,7 +38,8 @@ public final class DatabaseException extends StoreException {
   }
 
   /**
-   * Whether the connection failed, or the server is starting, stopping, overloaded or a standby.
+   * Whether the connection or the login failed, or the server is starting, stopping, overloaded or
+   * a standby.
    */
   public boolean isUnreachable() {
     return isSessionLost() || sqlState.startsWith("53");

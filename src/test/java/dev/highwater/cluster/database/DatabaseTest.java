@@ -61,8 +61,7 @@ class DatabaseTest {
     "'', '', no password",
     "x, " + TestPostgres.PASSWORD + ", does not exist"
   })
-  void rejectedLoginIsNoOutageEvenIfAnotherHostIsDown(
-      String suffix, String password, String reason) {
+  void rejectedLoginIsNamedEvenIfAnotherHostIsDown(String suffix, String password, String reason) {
     try (var down = new TcpProxy(server.address());
         var database = open(behindHost(down.port()) + suffix, password)) {
       down.cut();
@@ -70,7 +69,7 @@ class DatabaseTest {
           .hasMessageContaining(reason)
           .hasMessageNotContainingAny("hunter", "\n")
           .isInstanceOfSatisfying(
-              DatabaseException.class, e -> assertThat(e.isUnreachable()).isFalse());
+              DatabaseException.class, e -> assertThat(e.isConnectFailure()).isTrue());
     }
   }
 
@@ -210,7 +209,8 @@ class DatabaseTest {
               () ->
                   admin
                       .strings(
-                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event ="
+                              + " 'SyncRep'")
                       .contains("t"));
 
       assertThatThrownBy(commit::get)

@@ -40,8 +40,9 @@ class PgBouncerTest {
       assertThat(pooled.number("SELECT count(*) FROM pg_prepared_statements")).isZero();
       assertThat(pooled.strings("SHOW statement_timeout")).containsExactly("0");
       assertThatThrownBy(() -> select(rejected, "1"))
+          .hasMessageContaining("authentication failed")
           .isInstanceOfSatisfying(
-              DatabaseException.class, e -> assertThat(e.isUnreachable()).isFalse());
+              DatabaseException.class, e -> assertThat(e.isConnectFailure()).isTrue());
     } finally {
       pooler.destroyForcibly().waitFor();
     }
