@@ -14,6 +14,7 @@ import dev.highwater.sink.SinkRateLimit;
 import dev.highwater.sink.pull.PullSinkSettings;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
+import dev.highwater.source.SplitRule;
 import dev.highwater.store.codec.BreakerValue;
 import java.time.Duration;
 import java.util.List;
@@ -50,12 +51,17 @@ public final class SinkInstance {
    * @param type the source type
    * @param secrets what is withheld from the sink
    * @param eventLists where its provider has several events in one request
+   * @param split where the source splits its requests
    * @param inputs what the sink takes from the source's verifier or event rule; only for comparing
    */
   public record SourceTraits(
-      String type, SecretLocations secrets, List<List<String>> eventLists, List<Object> inputs) {
+      String type,
+      SecretLocations secrets,
+      List<List<String>> eventLists,
+      SplitRule split,
+      List<Object> inputs) {
     public static final SourceTraits UNKNOWN =
-        new SourceTraits("none", SecretLocations.NONE, List.of(), List.of());
+        new SourceTraits("none", SecretLocations.NONE, List.of(), SplitRule.NONE, List.of());
 
     static SourceTraits of(Source source, SinkDefinition sink) {
       // The rows of a postgres sink have the event's id and type.
@@ -64,7 +70,11 @@ public final class SinkInstance {
               ? List.of(source.events())
               : ProviderSignatures.traits(source, sink);
       return new SourceTraits(
-          source.type(), source.secretLocations(), source.events().separateLists(), inputs);
+          source.type(),
+          source.secretLocations(),
+          source.events().separateLists(),
+          source.split(),
+          inputs);
     }
   }
 
@@ -122,6 +132,14 @@ public final class SinkInstance {
 
   public List<List<String>> eventLists() {
     return sourceTraits.eventLists();
+  }
+
+  /**
+   * Whether the hook is a request that its source could not split. The sink's paths were written
+   * for parts, so a key or version that they find in it does not describe its events.
+   */
+  public boolean isUnsplit(Hook hook) {
+    return sourceTraits.split().leftWhole(hook.content());
   }
 
   /** Whether an attempt of the hook would get past the sink's {@code when} rules. */

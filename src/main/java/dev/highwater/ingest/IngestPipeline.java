@@ -453,7 +453,10 @@ final class IngestPipeline {
     byte[] body = verified.request().body();
     Hook.Content content =
         contentOf(
-            incoming, verified.request(), verified.verification(), source.dedupe().keyOf(verified));
+            incoming,
+            verified.request(),
+            verified.verification(),
+            source.dedupe().keyOf(verified, source.split()));
     UnsplitReason unsplit = null;
     if (source.split().isOn()) {
       switch (new RequestSplitter(source, content, sinkIds, null).split(verified.request())) {

@@ -433,7 +433,7 @@ public final class QuarantineService implements QuarantineOperations {
         verified.request().receivedAt(),
         verified.verification(),
         held.client(),
-        source.dedupe().keyOf(verified));
+        source.dedupe().keyOf(verified, source.split()));
   }
 
   private int[] sinksOf(Source source, Hook.Content content, UnverifiedRequest request) {

@@ -131,6 +131,36 @@ public final class DedupeKeyExtractor implements DedupeRule {
     return keyOf(keySelector.apply(verified.request()), verified.request());
   }
 
+  /**
+   * A path that was written for the elements may also find an enclosing field, such as an account's
+   * {@code id}, which names no event. The body's hash then takes the path's place.
+   */
+  @Override
+  public @Nullable DedupeKey keyOf(VerifiedRequest verified, SplitRule split) {
+    DedupeKey key = keyOf(verified);
+    if (!split.isOn()
+        || onlyFirstEventIsSigned
+        || verified.verification() == VerificationStatus.FAILED
+        || configuredPaths().isEmpty()) {
+      return key;
+    }
+    LazyDecodedBody body = verified.request().view();
+    return split.hasInAnElement(body, configuredPaths())
+            || (key != null && split.hasEmptyList(body))
+        ? keyOf(withHashForPaths(configured), verified.request())
+        : key;
+  }
+
+  private static DedupeKeySpec withHashForPaths(DedupeKeySpec key) {
+    return switch (key) {
+      case DedupeKeySpec.Field _ -> new DedupeKeySpec.BodyHash();
+      case DedupeKeySpec.Join(var keys) ->
+          new DedupeKeySpec.Join(
+              keys.stream().map(DedupeKeyExtractor::withHashForPaths).distinct().toList());
+      default -> key;
+    };
+  }
+
   /** Enclosing fields and headers alone would give all parts the same key. */
   @Override
   public @Nullable DedupeKey ownKeyOf(VerifiedRequest part) {

@@ -17,6 +17,11 @@ public interface DedupeRule {
    */
   @Nullable DedupeKey keyOf(VerifiedRequest request);
 
+  /** The key of a request to a source that may split it. */
+  default @Nullable DedupeKey keyOf(VerifiedRequest request, SplitRule split) {
+    return keyOf(request);
+  }
+
   /** The key of a split request's part, if a configured body path finds a value in its element. */
   default @Nullable DedupeKey ownKeyOf(VerifiedRequest part) {
     return null;

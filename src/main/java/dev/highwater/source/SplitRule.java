@@ -1,6 +1,13 @@
 package dev.highwater.source;
 
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookPart;
+import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.ElementValues;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.filter.BodyPath;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,5 +21,41 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
 
   public boolean isOn() {
     return !lists.isEmpty();
+  }
+
+  /** Whether the hook is a request that has the list, even an empty one, but stayed whole. */
+  public boolean leftWhole(Hook.Content hook) {
+    if (!isOn() || HookPart.isPart(hook.headers())) {
+      return false;
+    }
+    var body = new LazyDecodedBody(hook.headers(), hook.body());
+    return hasEmptyList(body)
+        || lists.stream().anyMatch(list -> !body.scan(ElementValues.firstOf(list)).isAbsent())
+        || (lists.contains(List.of()) && body.hasLines());
+  }
+
+  /** An empty list at the root does not count, since such a body has no values. */
+  boolean hasEmptyList(LazyDecodedBody body) {
+    return lists.stream()
+        .anyMatch(
+            list ->
+                !list.isEmpty()
+                    && body.scan(list).isPresent()
+                    && body.scan(ElementValues.firstOf(list)).isAbsent());
+  }
+
+  /** Whether one of the paths finds a value in one of the request's elements. */
+  boolean hasInAnElement(LazyDecodedBody body, List<BodyPath> paths) {
+    List<List<String>> firsts = lists.stream().map(ElementValues::firstOf).toList();
+    List<List<String>> inElements =
+        firsts.stream()
+            .flatMap(
+                first ->
+                    paths.stream()
+                        .map(path -> Stream.concat(first.stream(), path.steps().stream()).toList()))
+            .toList();
+    return new Batch(body, _ -> {}, firsts)
+            .find(event -> inElements.stream().anyMatch(path -> event.scan(path).text() != null))
+        == Batch.End.FOUND;
   }
 }

@@ -9,6 +9,7 @@ import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.SplitRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ class SecretStrippingSinkTest {
           "gitlab",
           new SecretLocations(Set.of("x-gitlab-token"), Set.of(), Set.of(), true),
           List.of(),
+          SplitRule.NONE,
           List.of());
 
   private final List<DeliveryAttempt> seen = new ArrayList<>();

@@ -237,7 +237,8 @@ public abstract class SplitConformance extends OperatorConformance {
         """
         {'name':'one','type':'http','url':'%s','order-by':'body:$.group',
          'filter':[{'when':'body.id != 3 && envelope.total > 0'}],
-         'transform':{'body':'[envelope.group, body.id]'}}"""
+         'transform':{'body':'[envelope.group, body.id]'}}\
+        """
             .formatted(consumer.url(source)));
     String id =
         send(0, "{\"items\":[{\"id\":1},{\"id\":2},{\"id\":3}],\"group\":\"é\",\"total\":3}");
@@ -261,7 +262,8 @@ public abstract class SplitConformance extends OperatorConformance {
         """
         {'name':'one','type':'http','url':'%s','order-by':'body:$.group',
          'filter':[{'when':'body.id != 3 || size(envelope.text) < 9'}],
-         'transform':{'body':'[body.id, size(envelope.text)]'}}"""
+         'transform':{'body':'[body.id, size(envelope.text)]'}}\
+        """
             .formatted(consumer.url(source)));
 
     String id = send(0, enclosed(items(1, 3), 1_000_000));
@@ -325,6 +327,46 @@ public abstract class SplitConformance extends OperatorConformance {
     send(0, "{\"group\":\"g\",\"items\":[" + item(2) + "," + item(1) + "," + item(3) + "]}");
 
     assertThat(awaitBodies(2)).containsExactly(item(2), item(3));
+  }
+
+  @Test
+  protected void anEnclosingFieldIsNotTakenForTheKeyOfEventsThatHaveTheirOwn() {
+    define(BY_ELEMENT, "one");
+    String first = "{\"id\":1," + items(1, 10_001).substring(1);
+
+    String id = send(0, first);
+    assertThat(send(1, first)).isEqualTo(id);
+    assertThat(send(1, "{\"id\":1," + items(2, 10_002).substring(1))).isNotEqualTo(id);
+    send(0, "{\"id\":2,\"items\":[]}");
+    assertThat(receipt(1, items(1, 2))).isEqualTo("accepted 2 0");
+    String mixed = "{\"id\":1,\"items\":[{\"n\":%d},{\"id\":%<d}]}";
+    assertThat(receipt(0, mixed.formatted(3))).isEqualTo("accepted 2 0");
+    assertThat(receipt(1, mixed.formatted(4))).isEqualTo("accepted 2 0");
+    assertThat(receipt(0, mixed.formatted(4))).isEqualTo("duplicate 2 2");
+  }
+
+  @Test
+  protected void aRequestThatStaysWholeNeitherSupersedesNorIsSuperseded() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + SPLIT,
+        """
+        {'name':'one','type':'http','url':'%s','order-by':'body:id','version':'body:v',
+         'debounce':{'quiet':'50ms'}}\
+        """
+            .formatted(consumer.url(source)));
+    b.post("/api/v1/sinks/default/" + source + "/one/pause", null).is(200);
+    String older = "{\"id\":1,\"v\":1," + items(1, 10_001).substring(1);
+    String newer = "{\"id\":1,\"v\":9," + items(2, 10_002).substring(1);
+    String empty = "{\"id\":1,\"v\":8,\"items\":[]}";
+    String part = "{\"id\":1,\"v\":5}";
+    String nextPart = "{\"id\":1,\"v\":6}";
+    List.of(older, "{\"items\":[" + part + "]}", newer, empty).forEach(body -> send(0, body));
+    b.post("/api/v1/sinks/default/" + source + "/one/resume", null).is(200);
+
+    assertThat(awaitBodies(4)).containsExactly(older, part, newer, empty);
+    send(0, "{\"items\":[" + nextPart + "]}");
+    assertThat(awaitBodies(5).getLast()).isEqualTo(nextPart);
   }
 
   @Test

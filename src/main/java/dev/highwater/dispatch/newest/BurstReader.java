@@ -158,7 +158,10 @@ final class BurstReader {
     return isLater ? version.isAtLeast(others) : others.isOlderThan(version);
   }
 
-  /** Returns the hook unless it is gone, replayed, forged, or would not be sent to the sink. */
+  /**
+   * Returns the hook unless it is gone, replayed, forged, unsplit, or would not be sent to the
+   * sink.
+   */
   private @Nullable Hook candidate(DeliveryLane lane, SinkInstance sink, long seq)
       throws StoreException {
     Delivery delivery = pending(store, lane, seq);
@@ -169,6 +172,7 @@ final class BurstReader {
       Hook hook = HookReader.hook(handle, seq);
       return hook != null
               && hook.content().verification() != VerificationStatus.FAILED
+              && !sink.isUnsplit(hook)
               && sink.selects(hook)
           ? hook
           : null;

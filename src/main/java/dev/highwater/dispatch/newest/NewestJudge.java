@@ -77,7 +77,7 @@ public final class NewestJudge {
     NewestPolicy policy = sink.newest();
     Hook hook = loaded.hook();
     Delivery delivery = loaded.delivery();
-    OrderKey key = row.orderKey();
+    OrderKey key = policy.remembersVersions() && sink.isUnsplit(hook) ? null : row.orderKey();
     VersionRule rule = policy.version();
     StateVersion version =
         key == null || rule == null ? null : versionOf(row.lane(), sink, rule, hook);
