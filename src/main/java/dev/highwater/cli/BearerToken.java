@@ -1,6 +1,8 @@
 package dev.highwater.cli;
 
+import dev.highwater.config.SecretFileDecoder;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,13 @@ final class BearerToken {
   static @Nullable String read(@Nullable Path file, String variable) {
     String token;
     try {
-      token = file == null ? System.getenv(variable) : Files.readString(file).strip();
+      token =
+          file == null
+              ? System.getenv(variable)
+              : SecretFileDecoder.decode(Files.readAllBytes(file)).strip();
+    } catch (CharacterCodingException e) {
+      throw new ApiClientException(
+          "The token file " + file + " " + SecretFileDecoder.NOT_TEXT + ".", e);
     } catch (IOException e) {
       throw new ApiClientException("The token file " + file + " cannot be read.", e);
     }
@@ -21,8 +29,18 @@ final class BearerToken {
     if (token != null && !token.chars().allMatch(c -> c > ' ' && c < 127)) {
       throw new ApiClientException(
           (file == null ? variable : "The file " + file)
-              + " must hold one token and nothing else, not even a byte-order mark.");
+              + " must hold one token and nothing else"
+              + causeIn(token)
+              + ".");
     }
     return token;
+  }
+
+  /** Names what the user cannot see. */
+  private static String causeIn(String token) {
+    if (token.contains("\0")) {
+      return "; it looks like UTF-16 without a byte-order mark, so save it as UTF-8";
+    }
+    return token.contains("\uFEFF") ? ", not even a byte-order mark" : "";
   }
 }

@@ -2,9 +2,7 @@ package dev.highwater.config;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -18,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretResolver {
   private static final String FILE = "file:";
-
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private static final int MAX_FILE_BYTES = 64 * 1024;
 
@@ -84,10 +80,10 @@ public final class SecretResolver {
           setting, "the file it names is larger than " + MAX_FILE_BYTES + " bytes");
     }
     try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return withoutNewline(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+      return withoutNewline(SecretFileDecoder.decode(bytes));
     } catch (CharacterCodingException e) {
-      throw new UnreadableSecretException(setting, "the file it names is not UTF-8 text");
+      throw new UnreadableSecretException(
+          setting, "the file it names " + SecretFileDecoder.NOT_TEXT);
     }
   }
 

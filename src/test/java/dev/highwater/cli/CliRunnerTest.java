@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -310,10 +311,29 @@ class CliRunnerTest {
 
   @Test
   void aMalformedTokenIsNotReportedAsABadUrl(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("token"), "\ufeffhw_1234\n");
+    Path file = Files.writeString(directory.resolve("token"), "hw_1234\nhw_5678\n");
 
     assertThat(run("status", "--token-file", file.toString())).isEqualTo(1);
     assertThat(err.toString()).contains(file + " must hold one token").doesNotContain("--url");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  void aTokenFileMayBeginWithAByteOrderMark(Charset charset, @TempDir Path directory)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("token"), "\ufeffhw_1234\r\n", charset);
+
+    assertThat(BearerToken.read(file, "HIGHWATER_TOKEN")).isEqualTo("hw_1234");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16LE", "ISO-8859-1"})
+  void aTokenFileInAnotherEncodingIsExplained(Charset charset, @TempDir Path directory)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("token"), "hw_ü", charset);
+
+    assertThat(run("status", "--token-file", file.toString())).isEqualTo(1);
+    assertThat(err.toString()).contains("save it as UTF-8");
   }
 
   @Test

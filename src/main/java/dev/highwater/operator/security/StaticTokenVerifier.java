@@ -2,7 +2,9 @@ package dev.highwater.operator.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.config.SecretFileDecoder;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -26,7 +28,8 @@ final class StaticTokenVerifier {
   /** The bearer token syntax, with a minimum length. */
   private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]{20,512}=*");
 
-  private static final int MAX_FILE_BYTES = 1024;
+  /** Holds the longest token in any encoding. */
+  private static final int MAX_FILE_BYTES = 4096;
 
   private record HashedToken(AuthenticatedCaller caller, byte[] hash) {}
 
@@ -76,7 +79,9 @@ final class StaticTokenVerifier {
   private static String read(String key, Path file) {
     String token;
     try (var in = Files.newInputStream(file)) {
-      token = new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).strip();
+      token = SecretFileDecoder.decode(in.readNBytes(MAX_FILE_BYTES)).strip();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(key + ": " + file + " " + SecretFileDecoder.NOT_TEXT, e);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           key + ": " + file + " cannot be read: " + e.getClass().getSimpleName(), e);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.highwater.operator.security.AccessProperties.Oidc;
 import dev.highwater.operator.security.AccessProperties.Token;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loading and validation of {@code highwater.access}. */
 @Tag("fast")
@@ -40,6 +43,16 @@ class AccessSettingsTest {
         .isEqualTo(new AuthenticatedCaller("scraper", Role.METRICS));
     assertThat(tokens.find(StaticTokenVerifier.hash(TOKEN + " "))).isNull();
     assertThat(tokens.find(StaticTokenVerifier.hash(HASH))).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  void aTokenFileMayBeginWithAByteOrderMark(Charset charset) throws IOException {
+    Path file = Files.writeString(home.resolve("token"), "\ufeff" + TOKEN + "\r\n", charset);
+    var tokens =
+        new StaticTokenVerifier(Map.of("scraper", new Token(Role.METRICS, null, file.toString())));
+
+    assertThat(tokens.find(StaticTokenVerifier.hash(TOKEN))).isNotNull();
   }
 
   @Test

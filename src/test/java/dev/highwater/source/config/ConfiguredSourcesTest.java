@@ -14,6 +14,7 @@ import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,8 @@ class ConfiguredSourcesTest {
         "secrets[0]            | ''              | is empty",
         "secrets[0]            | '   '           | is empty",
         "secrets[1]            | ''              | is empty",
-        "secrets[0]            | ${NOT_SET_HERE} | the environment variable NOT_SET_HERE is not set",
+        "secrets[0]            | ${NOT_SET_HERE} | the environment variable NOT_SET_HERE is not"
+            + " set",
         "secrets[1]            | a${b            | ${…}",
         "secrets[1]            | file:/no/file   | does not exist",
         "secrets[1]            | file:/          | cannot be read",
@@ -176,10 +178,17 @@ class ConfiguredSourcesTest {
       Files.writeString(file, "It's a Secret to Everybody" + end);
       assertThat(verify()).isInstanceOf(RequestVerifier.Verified.class);
     }
-    Files.writeString(file, "\ufeffIt's a Secret to Everybody\n");
-    assertThat(verify()).as("after a byte-order mark").isInstanceOf(RequestVerifier.Verified.class);
     Files.writeString(file, "It's a Secret to Everybody\n\n");
     assertThat(verify()).isInstanceOf(RequestVerifier.Failed.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  void aByteOrderMarkSaysHowASecretFileIsEncoded(Charset charset) throws IOException {
+    Path file = directory.resolve("secret");
+    source("secrets[0]", "file:" + file);
+    Files.writeString(file, "\ufeffIt's a Secret to Everybody\r\n", charset);
+    assertThat(verify()).isInstanceOf(RequestVerifier.Verified.class);
   }
 
   @Test
@@ -189,6 +198,10 @@ class ConfiguredSourcesTest {
     Files.writeString(file, "\n");
     refused("highwater.sources.a.secrets[0]", "is empty");
     Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe});
+    refused("highwater.sources.a.secrets[0]", "is empty");
+    Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 'a'});
+    refused("highwater.sources.a.secrets[0]", "is not UTF-8 text");
+    Files.writeString(file, "päss", StandardCharsets.ISO_8859_1);
     refused("highwater.sources.a.secrets[0]", "is not UTF-8 text");
     Files.write(file, new byte[64 * 1024 + 1]);
     refused("highwater.sources.a.secrets[0]", "is larger than");
