@@ -10,7 +10,10 @@ import dev.highwater.store.encryption.MissingKeyException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -54,6 +57,7 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
     long bytes = 0;
     int failuresInARow = 0;
     List<SegmentName> cold = new ArrayList<>();
+    Map<SegmentName, IOException> vanished = new LinkedHashMap<>();
     for (SegmentName name : names) {
       try {
         bytes += read(objects, name);
@@ -61,6 +65,8 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
         failuresInARow = 0;
       } catch (ColdObjectException _) {
         cold.add(name);
+      } catch (FileNotFoundException e) {
+        vanished.put(name, e);
       } catch (UnreadableSegmentException e) {
         output.accept("- " + e.getMessage());
         faults++;
@@ -68,16 +74,21 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
         if (e.getCause() instanceof MissingKeyException) {
           throw e;
         }
-        String message = String.valueOf(e.getMessage());
-        output.accept("- " + (message.contains(name.toString()) ? "" : name + ": ") + message);
+        output.accept(faultOf(name, e));
         faults++;
-        // A lifecycle rule may expire many segments after the listing.
-        if (!(e instanceof FileNotFoundException) && ++failuresInARow == MAX_FAILURES_IN_A_ROW) {
-          throw new IOException(failuresInARow + " segments in a row failed: " + message, e);
+        if (++failuresInARow == MAX_FAILURES_IN_A_ROW) {
+          throw new IOException(failuresInARow + " segments in a row failed: " + e.getMessage(), e);
         }
       }
       progress.accept(bytes);
     }
+    int expired = removeExpired(objects, vanished.keySet());
+    if (expired > 0) {
+      output.accept("%,d segments expired during the check".formatted(expired));
+    }
+    vanished.forEach((name, failure) -> output.accept(faultOf(name, failure)));
+    faults += vanished.size();
+    int files = names.size() - expired;
     String verdict = faults + " faults";
     if (!cold.isEmpty()) {
       output.accept(
@@ -88,8 +99,26 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
     boolean intact = faults == 0 && cold.isEmpty();
     output.accept(
         "%,d files in %s, %,d hooks, %,d bytes: %s"
-            .formatted(names.size(), objects, hooks, bytes, intact ? "intact" : verdict));
-    return intact && !names.isEmpty();
+            .formatted(files, objects, hooks, bytes, intact ? "intact" : verdict));
+    return intact && files > 0;
+  }
+
+  /** Segments expire oldest first, so one that vanished is lost only if an older one remains. */
+  private static int removeExpired(ObjectStore objects, Set<SegmentName> vanished)
+      throws IOException {
+    if (vanished.isEmpty()) {
+      return 0;
+    }
+    List<SegmentName> remaining = SegmentName.list(objects);
+    int before = vanished.size();
+    vanished.removeIf(
+        name -> remaining.isEmpty() || SegmentName.ORDER.compare(name, remaining.getFirst()) < 0);
+    return before - vanished.size();
+  }
+
+  private static String faultOf(SegmentName name, IOException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return "- " + (message.contains(name.toString()) ? "" : name + ": ") + message;
   }
 
   /** Returns the segment's size in bytes. */

@@ -3,6 +3,7 @@ package dev.highwater.retention.archive;
 import static dev.highwater.queue.WritePathRig.SOURCE;
 import static dev.highwater.queue.WritePathRig.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -29,12 +30,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what is archived, when, and what a crash leaves behind. */
 @Tag("fast")
@@ -309,10 +313,54 @@ class SegmentWriterTest {
     assertThat(verified()).first().asString().startsWith("- missing segment between seq 1 ");
   }
 
+  @Test
+  void segmentsThatExpireDuringVerificationAreNoFault() throws Exception {
+    uploadSegments(4);
+
+    assertThat(verifiedWhileDeleting(0, 1, 2))
+        .satisfiesExactly(
+            note -> assertThat(note).isEqualTo("2 segments expired during the check"),
+            sum -> assertThat(sum).startsWith("2 files").contains(" 2 hooks").endsWith("intact"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aSegmentThatVanishesWhileAnOlderOneRemainsIsAFault(int lost) throws Exception {
+    uploadSegments(3);
+
+    assertThat(verifiedWhileDeleting(lost))
+        .satisfiesExactly(
+            fault -> assertThat(fault).contains(objects.put.get(lost), "does not exist"),
+            sum -> assertThat(sum).endsWith("1 faults"));
+  }
+
+  private void uploadSegments(int count) throws Exception {
+    for (int i = 0; i < count; i++) {
+      submit("a");
+      path.advance(OLD);
+      upload();
+    }
+  }
+
+  /** Deletes those segments once the first one has been read. */
+  private List<String> verifiedWhileDeleting(int... segments) throws IOException {
+    return verified(
+        _ -> {
+          for (int segment : segments) {
+            Path file = directory.resolve("archive").resolve(objects.put.get(segment));
+            assertThatCode(() -> Files.deleteIfExists(file)).doesNotThrowAnyException();
+          }
+        });
+  }
+
   private List<String> verified() throws IOException {
+    return verified(_ -> {});
+  }
+
+  private List<String> verified(LongConsumer progress) throws IOException {
     List<String> output = new ArrayList<>();
     var settings = ArchiveRig.settings(directory.resolve("archive"));
-    new ArchiveVerifier(settings, Keyring.NONE, OutboundProxy.NONE).run(output::add, bytes -> {});
+    new ArchiveVerifier(settings, Keyring.NONE, OutboundProxy.NONE).run(output::add, progress);
     return output;
   }
 
