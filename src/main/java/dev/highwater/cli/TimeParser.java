@@ -74,10 +74,9 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
       String time = text.contains(":") ? text.replace(' ', 'T') : text + "T00:00";
       return DateTimeFormatter.ISO_DATE_TIME.withZone(clock.getZone()).parse(time, Instant::from);
     } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-      boolean namesZone = text.matches("(?i).*:[\\d.]+ (?!UTC|GMT)[a-z]{3,5}( \\d{4})?");
       throw new TypeConversionException(
-          namesZone
-              ? "give the zone as UTC or as an offset such as +01:00"
+          PastedTime.hasZoneAbbreviation(text)
+              ? PastedTime.AMBIGUOUS_ZONE
               : "expected " + EXAMPLES);
     }
   }

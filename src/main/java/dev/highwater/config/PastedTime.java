@@ -27,6 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable ZoneOffset offset) {
 
+  /** What to tell the user about a time that {@link #hasZoneAbbreviation}. */
+  public static final String AMBIGUOUS_ZONE =
+      "a zone abbreviation is ambiguous, so give the zone as UTC or as an offset such as +01:00";
+
+  /** The date command writes the year after the zone. */
+  private static final Pattern ABBREVIATION =
+      Pattern.compile("(?i)(?<=[\\d\\h])(?![AP]M\\b)[A-Z]{2,5}(?=(\\h\\d{4})?$)");
+
   /** After an offset, Go writes the zone's name and may add its monotonic clock. */
   private static final Pattern FORMAT =
       Pattern.compile(
@@ -35,7 +43,8 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
           (?:[T\\ ](?<time>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)(?:\\ ?(?<half>[AP]M))?)?
           \\ ?(?<utc>Z|UTC|GMT)?
           (?:\\ ?(?<sign>[+-])(?<hours>\\d\\d?)(?::?(?<minutes>\\d\\d))?
-            (?:\\ (?:[A-Z]{3,5}|[+-]\\d{2,4}))?(?:\\ M=[+-][\\d.]+)?)?""",
+            (?:\\ (?:[A-Z]{3,5}|[+-]\\d{2,4}))?(?:\\ M=[+-][\\d.]+)?)?\
+          """,
           Pattern.COMMENTS);
 
   private static final DateTimeFormatter NAMED_MONTH =
@@ -101,6 +110,12 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
     return read == null || read.time == null || read.offset == null
         ? null
         : read.first(read.offset);
+  }
+
+  /** Whether the text is refused only because its zone is an abbreviation, such as CST. */
+  public static boolean hasZoneAbbreviation(String typed) {
+    return parse(typed) == null
+        && instant(ABBREVIATION.matcher(typed.strip()).replaceFirst("UTC")) != null;
   }
 
   /** The time, or the start of the day. {@code local} applies if there is no offset. */

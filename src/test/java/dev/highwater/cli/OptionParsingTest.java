@@ -59,6 +59,7 @@ class OptionParsingTest {
     "3 M ago, minutes or months",
     "1mo, 3d",
     "2026-12-28 01:00:00 CST, an offset",
+    "2026-12-28 01:00 PM ET, ambiguous",
     "2026-02-30 01:00:00 UTC, 3d",
     "2026-12-28 13:00 AM UTC, 3d",
     "2026-12-28 01:00:00 +2500, 3d",

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests request parsing, slow clients and requests to the wrong port. */
@@ -64,6 +65,29 @@ class OperatorRequestsTest extends OperatorApiFixture {
       })
   void rejectsMalformedQueriesWith400(String call) {
     api.get("/api/v1/" + call).problem(400, "invalid_request");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2026-03-02 10:00 CST, ambiguous",
+    "2026-03-02T10:00:00cest, ambiguous",
+    "2026-03-02 10:00 AM ET, ambiguous",
+    "Mon Mar  2 10:00:00 CST 2026, ambiguous",
+    "'Mon, 2 Mar 2026 10:00:00 EST', ambiguous",
+    "2026-03-02 10:00, has no zone",
+    "2026-03-02, has no time of day",
+    "2026-03-02 13:00 AM, a time like",
+    "2026-02-30 10:00 CST, a time like"
+  })
+  void aRefusedTimeIsExplained(String time, String cause) {
+    assertThat(
+            api.get("/api/v1/hooks?since=" + time.replace(" ", "%20"))
+                .problem(400, "invalid_request"))
+        .contains("since", cause, "2026-01-31T12:00:00Z");
+    assertThat(
+            api.post("/api/v1/replays", "{\"source\":\"shop\",\"until\":\"" + time + "\"}")
+                .problem(400, "invalid_request"))
+        .contains("until", cause, "2026-01-31T12:00:00Z");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.highwater.operator.http;
 
+import dev.highwater.config.PastedTime;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.store.ReadBudgetExceededException;
 import dev.highwater.store.StoreException;
@@ -33,6 +34,7 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
@@ -109,7 +111,8 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
   ResponseEntity<Object> outOfBudget(ReadBudgetExceededException e) {
     return problem(
         ApiException.busy(
-            "Other calls are using this node's memory for reading bodies. Try again, or make fewer calls at once."));
+            "Other calls are using this node's memory for reading bodies. Try again, or make fewer"
+                + " calls at once."));
   }
 
   @ExceptionHandler
@@ -148,7 +151,12 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
               + ".";
       case MismatchedInputException wrong
           when !wrong.getPath().isEmpty() && wrong.getTargetType() == Instant.class ->
-          "The field \"" + pathOf(wrong) + "\" has an invalid value; expected " + A_TIME + ".";
+          "The field \""
+              + pathOf(wrong)
+              + "\" has an invalid value; expected "
+              + expectedTime(
+                  wrong instanceof InvalidFormatException format ? format.getValue() : null)
+              + ".";
       case MismatchedInputException wrong
           when !wrong.getPath().isEmpty() && wrong.getTargetType() != null ->
           "The field \""
@@ -161,6 +169,21 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
       case JacksonException broken -> "The body is not JSON of the expected structure.";
       case null, default -> "The body is missing or unreadable.";
     };
+  }
+
+  /** Adds what is wrong with a value that a person would take for a time. */
+  private static String expectedTime(@Nullable Object given) {
+    String text = String.valueOf(given);
+    if (PastedTime.hasZoneAbbreviation(text)) {
+      return A_TIME + "; " + PastedTime.AMBIGUOUS_ZONE;
+    }
+    PastedTime partial = PastedTime.parse(text);
+    if (partial == null) {
+      return A_TIME;
+    }
+    return partial.time() == null
+        ? A_TIME + "; this date has no time of day"
+        : A_TIME + "; this time has no zone, so add UTC or an offset such as +01:00";
   }
 
   private static String jsonTypeOf(Class<?> target) {
@@ -207,7 +230,7 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
             : type.isEnum()
                 ? "one of " + EnumNames.allOf(type)
                 : switch (type.getSimpleName()) {
-                  case "Instant" -> A_TIME;
+                  case "Instant" -> expectedTime(e.getValue());
                   case "HookId" -> "an id like 019b76da-a800-7abc-8def-0123456789ab";
                   case "int", "long", "Integer", "Long" -> "a whole number";
                   default -> "a " + type.getSimpleName().toLowerCase(Locale.ROOT);
