@@ -59,7 +59,7 @@ final class EraseCommand implements Callable<Integer> {
       return eraseHook(hookId);
     }
     if (hookId == null && source != null && eventId != null) {
-      return eraseEvent();
+      return eraseEvent(eventId);
     }
     throw new ParameterException(
         spec.commandLine(), "Give a SOURCE and --event-id, or only --hook-id.");
@@ -78,11 +78,11 @@ final class EraseCommand implements Callable<Integer> {
     return total.hooks() > 0 || forgotVersion ? 0 : 1;
   }
 
-  private int eraseEvent() {
+  private int eraseEvent(String id) {
     ApiQuery query =
         new ApiQuery("/api/v1/hooks")
             .with(source)
-            .with("event-id", eventId)
+            .with("event-id", id)
             .with("whole-batch", wholeBatch ? true : null);
     JsonNode page = node.delete(query);
     Total total = new Total(0, List.of()).plus(page);
@@ -97,6 +97,9 @@ final class EraseCommand implements Callable<Integer> {
       out.println("Hooks erased: " + total.hooks() + ".");
     }
     noteUnconfirmed(total);
+    if (total.hooks() == 0 && HookFilterOptions.looksLikeSeveralIds(id)) {
+      out.note(HookFilterOptions.ONE_EVENT_ID);
+    }
     return total.hooks() > 0 ? 0 : 1;
   }
 

@@ -15,6 +15,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that select hooks, shared by {@code search} and {@code export}. */
 final class HookFilterOptions {
+  static final String ONE_EVENT_ID = "--event-id takes one exact id, not a list or a pattern.";
+
   static final class States implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -46,8 +48,8 @@ final class HookFilterOptions {
   @Option(
       names = "--event-type",
       paramLabel = "TYPE",
-      description = "The event type; * matches any text.")
-  private @Nullable String eventType;
+      description = "Event types, with commas; * matches any text. Repeatable.")
+  private List<String> eventTypes = List.of();
 
   @Option(
       names = "--state",
@@ -63,7 +65,10 @@ final class HookFilterOptions {
       description = "queued, retrying, delivered, superseded, filtered, dead or discarded.")
   private @Nullable String progress;
 
-  @Option(names = "--header", paramLabel = "NAME[:VALUE]", description = "A request header.")
+  @Option(
+      names = "--header",
+      paramLabel = "NAME[:VALUE]",
+      description = "A request header; NAME=VALUE works too.")
   private @Nullable String header;
 
   @Option(
@@ -95,11 +100,18 @@ final class HookFilterOptions {
               + ", and the node's time is "
               + currentTimeOf(node)
               + ".");
+    } else if (eventId != null && looksLikeSeveralIds(eventId)) {
+      out.note(ONE_EVENT_ID);
     } else if (text != null && eventId == null) {
       out.note("TEXT searches only bodies. For an id sent in a header, use --event-id.");
     } else {
       out.note("Refused requests are not stored; `rejections` lists them.");
     }
+  }
+
+  /** Only a hint, because an id may have these characters. */
+  static boolean looksLikeSeveralIds(String eventId) {
+    return eventId.contains(",") || eventId.contains("*");
   }
 
   /** An older node does not tell its time. */
@@ -116,7 +128,7 @@ final class HookFilterOptions {
         .with(source)
         .with("q", text)
         .with("event-id", eventId)
-        .with("event-type", eventType)
+        .with("event-type", eventTypes.isEmpty() ? null : String.join(",", eventTypes))
         .with("state", state)
         .with("progress", progress)
         .with("header", header)

@@ -54,12 +54,16 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--sink",
       paramLabel = "NAME",
-      description = "Replay only to this sink. Repeatable.")
+      split = "\\s*,\\s*",
+      splitSynopsisLabel = ",",
+      description = "Replay only to these sinks. Repeatable.")
   private List<String> sinks = List.of();
 
   @Option(
       names = "--was",
       paramLabel = "STATE",
+      split = "\\s*,\\s*",
+      splitSynopsisLabel = ",",
       description =
           "Select stored hooks by their state at the sink: delivered, dead, waiting or "
               + "filtered. Repeatable. Default: delivered and dead.")

@@ -189,6 +189,8 @@ class CliRunnerTest {
     "export --source strpie, no source default/strpie",
     "rejections strpie, no source default/strpie",
     "dead-letters strpie, no source default/strpie",
+    "'search --event-id evt_1,evt_2', one exact id",
+    "export --event-id evt_*, one exact id",
     "search 72d3162e, use --event-id",
     "search --event-id evt_4, `rejections`"
   })
@@ -250,6 +252,38 @@ class CliRunnerTest {
     assertThat(requests.getFirst())
         .contains("\"tenant\":\"acme\"", "\"source\":\"shop\"", "\"rate\":7", "[\"orders\"]");
     assertThat(out.toString()).contains("2 delivered, 0 dead-lettered");
+  }
+
+  @Test
+  void replayTakesListsWithCommas() {
+    responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
+
+    assertThat(run("replay", "shop", "--sink", "a,b", "--was", "dead, waiting")).isZero();
+    assertThat(requests.getFirst()).contains("[\"a\",\"b\"]", "[\"dead\",\"waiting\"]");
+  }
+
+  @Test
+  void searchTakesSeveralEventTypes() {
+    List<String> queries = new CopyOnWriteArrayList<>();
+    node.createContext(
+        "/api/v1/hooks",
+        exchange -> {
+          queries.add(exchange.getRequestURI().getQuery());
+          exchange.sendResponseHeaders(200, 0);
+          exchange.getResponseBody().write("{\"items\":[]}".getBytes(UTF_8));
+          exchange.close();
+        });
+
+    assertThat(run("search", "--event-type", "a,b", "--event-type", "c")).isZero();
+    assertThat(queries.getFirst()).contains("event-type=a,b,c");
+  }
+
+  @Test
+  void erasingAListOfEventIdsIsExplained() {
+    responses.put("DELETE /api/v1/hooks", "{\"hooks\":0}");
+
+    assertThat(run("erase", "shop", "--event-id", "evt_1,evt_2")).isEqualTo(1);
+    assertThat(err.toString()).contains("one exact id");
   }
 
   @Test

@@ -61,8 +61,8 @@ final class HooksController {
 
   /**
    * Lists matching hooks, newest first, without bodies. event-id is the provider's exact id and
-   * uses an index. event-type, in which * matches any text, and q, a text in the body, ignore case
-   * and scan a bounded number of hooks per call.
+   * uses an index. event-type, one or several with commas in which * matches any text, and q, a
+   * text in the body, ignore case and scan a bounded number of hooks per call.
    */
   @OpenApiName("listHooks")
   @GetMapping

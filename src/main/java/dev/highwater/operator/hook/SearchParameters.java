@@ -5,6 +5,7 @@ import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.search.AggregateDeliveryStatus;
 import dev.highwater.operator.search.HookProgress;
 import dev.highwater.operator.search.HookQuery;
+import dev.highwater.sink.ForwardedHeaderSelector;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -51,23 +52,24 @@ record SearchParameters(
     return text;
   }
 
-  /** Parses {@code name} or {@code name:value}. */
+  /** Parses {@code name}, {@code name:value} or {@code name=value}. */
   private static HookQuery.@Nullable Header headerOf(@Nullable String text, HookRedactor secrets) {
     if (text == null) {
       return null;
     }
-    int colon = text.indexOf(':');
-    if (text.isBlank() || colon == 0) {
-      throw ApiException.invalid("header must be name or name:value.");
+    // A name has neither separator, so the first one ends it.
+    String[] parts = text.split("[:=]", 2);
+    String name = parts[0].strip();
+    if (!ForwardedHeaderSelector.isToken(name)) {
+      throw ApiException.invalid("header must be one header, as name, name:value or name=value.");
     }
-    if (colon < 0) {
-      return new HookQuery.Header(text.strip(), null);
+    if (parts.length == 1) {
+      return new HookQuery.Header(name, null);
     }
-    String name = text.substring(0, colon).strip();
     if (secrets.isSecretHeader(name)) {
       throw ApiException.invalid(
           name + " holds secrets, so it can be searched by name but not by value.");
     }
-    return new HookQuery.Header(name, text.substring(colon + 1).strip());
+    return new HookQuery.Header(name, parts[1].strip());
   }
 }

@@ -9,8 +9,10 @@ import dev.highwater.hook.filter.Glob;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.ReadBudget;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the criteria that need a hook's content, and counts what it saw. Not thread-safe. */
@@ -18,16 +20,25 @@ public final class HookMatcher {
 
   private final HookQuery query;
   private final SourceDirectory sources;
-  private final @Nullable Glob type;
+  private final List<Glob> types;
   private final @Nullable BodyText text;
   private HookPage.Scanned scanned = HookPage.Scanned.NOTHING;
 
   public HookMatcher(HookQuery query, SourceDirectory sources) {
     this.query = query;
     this.sources = sources;
-    this.type =
-        query.eventType() == null ? null : Glob.parse(query.eventType().toLowerCase(Locale.ROOT));
+    this.types = query.eventType() == null ? List.of() : typesIn(query.eventType());
     this.text = query.text() == null ? null : new BodyText(query.text());
+  }
+
+  /** Includes the whole text, because a type may itself have a comma. */
+  private static List<Glob> typesIn(String list) {
+    return Stream.concat(Stream.of(list), Stream.of(list.split(",", -1)))
+        .map(type -> type.strip().toLowerCase(Locale.ROOT))
+        .filter(type -> !type.isEmpty())
+        .distinct()
+        .map(Glob::parse)
+        .toList();
   }
 
   /**
@@ -83,7 +94,7 @@ public final class HookMatcher {
 
   /** Whether the query has an event id or type. */
   public boolean testsEvent() {
-    return query.eventId() != null || type != null;
+    return query.eventId() != null || query.eventType() != null;
   }
 
   private LazyDecodedBody shownBodyOf(HookHead head) {
@@ -92,9 +103,16 @@ public final class HookMatcher {
 
   /** Whether the event has the query's id and type. */
   public boolean isWanted(EventRule.Event event) {
-    String actual = event.type();
     return (query.eventId() == null || query.eventId().equals(event.id()))
-        && (type == null || (actual != null && type.matches(actual.toLowerCase(Locale.ROOT))));
+        && (query.eventType() == null || isWantedType(event.type()));
+  }
+
+  private boolean isWantedType(@Nullable String actual) {
+    if (actual == null) {
+      return false;
+    }
+    String lowerCase = actual.toLowerCase(Locale.ROOT);
+    return types.stream().anyMatch(type -> type.matches(lowerCase));
   }
 
   /** Of a batch that {@link #matches}, shows the first event that does. */

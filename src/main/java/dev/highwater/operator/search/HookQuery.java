@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param since the earliest store timestamp, inclusive
  * @param until the latest store timestamp, inclusive
  * @param eventId the exact id
- * @param eventType in any case; {@code *} matches any text
+ * @param eventType one type, or several with commas, in any case; {@code *} matches any text
  * @param text to find in the body, in any case
  */
 public record HookQuery(

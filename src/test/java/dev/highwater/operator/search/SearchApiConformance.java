@@ -144,6 +144,43 @@ public abstract class SearchApiConformance {
   }
 
   @Test
+  void findsByAnyOfSeveralEventTypes() {
+    createSource("listed");
+    String paid = send("listed", "{\"id\":\"listed 1\",\"type\":\"invoice.paid\"}");
+    String failed = send("listed", "{\"id\":\"listed 2\",\"type\":\"charge.failed\"}");
+    String comma = send("listed", "{\"id\":\"listed 3\",\"type\":\"one,two\"}");
+
+    assertThat(found("source=listed&event-type=Invoice.*,+charge.failed"))
+        .containsExactly(failed, paid);
+    assertThat(found("source=listed&event-type=charge.failed,")).containsExactly(failed);
+    assertThat(found("source=listed&event-type=one,two")).containsExactly(comma);
+  }
+
+  @Test
+  void findsByAHeaderWrittenWithAColonOrAnEqualsSign() {
+    createSource("headed");
+    send("headed", "{}");
+    String id =
+        provider()
+            .call(
+                "POST",
+                "/webhooks/headed",
+                "{}",
+                "Authorization",
+                "Bearer canary",
+                "X-Kind",
+                "a=b:c")
+            .is(201)
+            .json()
+            .path("id")
+            .asString();
+
+    assertThat(found("source=headed&header=X-Kind:a%3Db:c")).containsExactly(id);
+    assertThat(found("source=headed&header=x-kind%3Da%3Db:c")).containsExactly(id);
+    assertThat(found("source=headed&header=x-kind%3Da")).isEmpty();
+  }
+
+  @Test
   void findsByEventIdTypeAndText() {
     createSource("find");
     String paid =
@@ -297,7 +334,8 @@ public abstract class SearchApiConformance {
     String document =
         """
         {"type": "bearer", "secrets": ["canary"], "dedupe": {"body": "0.id"}, "event-type": {"body": "0.type"},
-         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'bounce'"}]}]}"""
+         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'bounce'"}]}]}\
+        """
             .formatted(consumer().url("batched"));
     api().post(pathOf("batched"), document).is(201);
     String alone = send("batched", batch("m1:processed"));
@@ -347,7 +385,8 @@ public abstract class SearchApiConformance {
     String document =
         """
         {"type": "bearer", "secrets": ["canary"], "dedupe": {"body": "id"}, "event-type": {"body": "type"},
-         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'error'"}]}]}"""
+         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'error'"}]}]}\
+        """
             .formatted(consumer().url("lines"));
     api().post(pathOf("lines"), document).is(201);
     String first = "{\"id\":\"n1\",\"type\":\"info\",\"text\":\"" + "x".repeat(70_000) + "\"}\n";
@@ -410,8 +449,9 @@ public abstract class SearchApiConformance {
 
   private String document(String name, String idPath) {
     return """
-        {"type": "bearer", "secrets": ["canary"], "event-id": {"body": "%s"}, "event-type": {"body": "type"},
-         "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
+    {"type": "bearer", "secrets": ["canary"], "event-id": {"body": "%s"}, "event-type": {"body": "type"},
+     "sinks": [{"name": "out", "type": "http", "url": "%s"}]}\
+    """
         .formatted(idPath, consumer().url(name));
   }
 
