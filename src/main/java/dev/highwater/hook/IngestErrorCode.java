@@ -40,7 +40,8 @@ public enum IngestErrorCode {
       "store_unavailable", 503, "The store cannot write; the request was not stored."),
   BACKLOG_FULL(
       "backlog_full", 503, "This source's delivery backlog is full; the request was not stored."),
-  QUARANTINE_FULL("quarantine_full", 503, "The quarantine of this source is full."),
+  QUARANTINE_FULL(
+      "quarantine_full", 503, "The request does not fit into the quarantine of this source."),
   DEAD_LETTERS_FULL("dead_letters_full", 503, "This source has reached its dead-letter limit."),
   PROVIDER_UNAVAILABLE(
       "provider_unavailable",

@@ -1,6 +1,7 @@
 package dev.highwater.hook;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of submitting a hook to the write path. {@link Accepted} is returned only once the
@@ -35,10 +36,21 @@ public sealed interface IntakeResult {
    * Not stored.
    *
    * @param retryAfter when the provider should retry; at least one second
+   * @param exceededLimit the quarantine's limit in bytes, if the request alone is larger than that
    */
-  record Refused(IngestErrorCode code, Duration retryAfter) implements IntakeResult {
+  record Refused(IngestErrorCode code, Duration retryAfter, @Nullable Long exceededLimit)
+      implements IntakeResult {
+    public Refused(IngestErrorCode code, Duration retryAfter) {
+      this(code, retryAfter, null);
+    }
+
     public Refused(IngestErrorCode code) {
       this(code, Duration.ofSeconds(1));
+    }
+
+    /** Keeps the code of a full quarantine, since codes are stable API. */
+    public static Refused tooLargeForQuarantine(long limitBytes) {
+      return new Refused(IngestErrorCode.QUARANTINE_FULL, Duration.ofSeconds(1), limitBytes);
     }
   }
 }

@@ -96,7 +96,11 @@ final class RejectionAdvice {
       case RATE_LIMITED -> "Raise the rate limit, unless it is holding back unwanted requests.";
       case BACKLOG_FULL -> "Get the source's sinks delivering again, or raise the backlog limit.";
       case DEAD_LETTERS_FULL -> "Replay or discard the source's dead letters.";
-      case QUARANTINE_FULL -> "Correct the secret, then release or purge the quarantined requests.";
+      case QUARANTINE_FULL ->
+          reason.equals(Rejection.TOO_LARGE_FOR_QUARANTINE)
+              ? "Correct the secret. To keep requests of this size, raise"
+                  + " highwater.quarantine.max-bytes-per-source and max-bytes."
+              : "Correct the secret, then release or purge the quarantined requests.";
       case OVERLOAD -> "Give the node a faster disk or more memory, or add nodes.";
       case SOURCE_UNUSABLE -> "Open the source and correct the setting that its page names.";
       case INTERNAL ->

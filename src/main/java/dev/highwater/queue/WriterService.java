@@ -229,12 +229,14 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
       Hook.Content content, String reason, IntakeLimiter.Permit permit) {
     IntakeResult.Refused refusal = refusal();
     long quotaBytes = QuarantineCodec.sizeOf(content);
-    IngestErrorCode rejection =
-        refusal != null ? refusal.code() : quarantineQuota.reserve(content.source(), quotaBytes);
+    IntakeResult.Refused rejection =
+        refusal != null
+            ? new IntakeResult.Refused(refusal.code())
+            : quarantineQuota.reserve(content.source(), quotaBytes);
     if (rejection != null) {
       permit.close();
-      observer.refused(rejection);
-      return CompletableFuture.completedFuture(new IntakeResult.Refused(rejection));
+      observer.refused(rejection.code());
+      return CompletableFuture.completedFuture(rejection);
     }
     long now = nanoTime.getAsLong();
     var write =

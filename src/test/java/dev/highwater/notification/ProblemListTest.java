@@ -157,6 +157,29 @@ class ProblemListTest {
   }
 
   @Test
+  void aRequestTooLargeForTheQuarantineCallsForAHigherLimitAndNoPurge() {
+    ProblemMonitor node = rejecting();
+    log.record(
+        new Rejection.Details(
+            SHOP,
+            "::1",
+            "POST",
+            503,
+            "quarantine_full",
+            Rejection.TOO_LARGE_FOR_QUARANTINE,
+            "Too large."));
+    requests.counts.put("quarantine_full", 3L);
+    requests.failuresBeforeSuccess = 0;
+
+    assertThat(after(SECOND, node))
+        .extracting(Problem::action)
+        .singleElement()
+        .asString()
+        .contains("max-bytes-per-source")
+        .doesNotContain("purge");
+  }
+
+  @Test
   void hooksThatPassBetweenRejectionsDoNotClearThemAtOnce() {
     ProblemMonitor node = rejecting();
     reject(3, 401, "verification_failed", "One of two senders has an old secret.");

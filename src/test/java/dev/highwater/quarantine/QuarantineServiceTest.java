@@ -402,6 +402,8 @@ class QuarantineServiceTest {
     try (var rig = WritePathRig.fresh(directory, small)) {
       String body = "x".repeat(40_000);
       HookId kept = addEntry(rig, body);
+      assertThat(get(rig.quarantine(SOURCE, body + body, Headers.none())))
+          .isEqualTo(IntakeResult.Refused.tooLargeForQuarantine(64 << 10));
       assertThat(rig.quarantineQuota.fullSources()).isZero();
       assertThat(get(rig.quarantine(SOURCE, body, Headers.none()))).isEqualTo(FULL);
       addEntry(rig, OTHER, body);

@@ -108,7 +108,7 @@ final class QuarantineIntakeService implements QuarantineIntake, AutoCloseable {
             new Hook(0, content.receivedAt(), content, new int[0]),
             reason,
             QuarantineCodec.sizeOf(content));
-    IngestErrorCode refusal = admit(entry);
+    IntakeResult.Refused refusal = admit(entry);
     if (refusal != null) {
       permit.close();
       return CompletableFuture.completedFuture(refused(refusal));
@@ -154,12 +154,12 @@ final class QuarantineIntakeService implements QuarantineIntake, AutoCloseable {
   }
 
   /** Reserves the quota, or returns the refusal. */
-  private @Nullable IngestErrorCode admit(QuarantineEntry entry) {
+  private IntakeResult.@Nullable Refused admit(QuarantineEntry entry) {
     try {
       var _ = QuarantineCodec.encodeSplit(entry);
     } catch (IllegalArgumentException e) {
       log.error("Rejected {}: cannot encode it for quarantine", entry, e);
-      return IngestErrorCode.INTERNAL;
+      return new IntakeResult.Refused(IngestErrorCode.INTERNAL);
     }
     return admission.quota().reserve(entry.source(), entry.bytes());
   }
@@ -269,13 +269,13 @@ final class QuarantineIntakeService implements QuarantineIntake, AutoCloseable {
     }
   }
 
-  private IntakeResult refused(IngestErrorCode code) {
-    admission.observer().refused(code);
-    return new IntakeResult.Refused(code);
+  private IntakeResult refused(IntakeResult.Refused refusal) {
+    admission.observer().refused(refusal.code());
+    return refusal;
   }
 
   private void refuse(Request request, IngestErrorCode code) {
-    complete(request, refused(code), false);
+    complete(request, refused(new IntakeResult.Refused(code)), false);
   }
 
   private void complete(Request request, IntakeResult result, boolean charged) {

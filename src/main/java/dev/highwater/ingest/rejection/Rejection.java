@@ -17,12 +17,15 @@ public record Rejection(
   public static final Comparator<Rejection> NEWEST_FIRST =
       Comparator.comparingLong(Rejection::lastAt).thenComparingLong(Rejection::id).reversed();
 
+  public static final String TOO_LARGE_FOR_QUARANTINE = "too_large_for_quarantine";
+
   /**
    * What repeats have in common. Holds no body, query or secret.
    *
    * @param source the source that the URL names, which may not exist
    * @param code the response's error code
-   * @param reason why verification failed, or {@code sub_path_refused}; otherwise the code
+   * @param reason why verification failed, {@code sub_path_refused} or {@code
+   *     too_large_for_quarantine}; otherwise the code
    */
   public record Details(
       @Nullable SourceRef source,

@@ -1,6 +1,7 @@
 package dev.highwater.queue.admission;
 
 import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.QueueProperties;
 import dev.highwater.store.RowKind;
@@ -100,16 +101,20 @@ public final class QuarantineQuota {
    *
    * @return the refusal, or null on success, in which case {@link #settled} must follow
    */
-  public synchronized @Nullable IngestErrorCode reserve(SourceRef source, long bytes) {
+  public synchronized IntakeResult.@Nullable Refused reserve(SourceRef source, long bytes) {
+    long largest = Math.min(maxBytesPerSource, maxBytesPerTenant());
+    if (bytes > largest) {
+      return IntakeResult.Refused.tooLargeForQuarantine(largest);
+    }
     if (all.bytes() + bytes > maxBytes
         || of(byTenant, source.tenant()).bytes() + bytes > maxBytesPerTenant()
         || of(bySource, source).bytes() + bytes > maxBytesPerSource) {
       full.add(source);
-      return IngestErrorCode.QUARANTINE_FULL;
+      return new IntakeResult.Refused(IngestErrorCode.QUARANTINE_FULL);
     }
     if (exceedsInFlightLimit(totalInFlight, bytes, 1)
         || exceedsInFlightLimit(of(inFlightBySource, source), bytes, SOURCE_DIVISOR)) {
-      return IngestErrorCode.OVERLOAD;
+      return new IntakeResult.Refused(IngestErrorCode.OVERLOAD);
     }
     full.remove(source);
     add(source, 1, bytes);

@@ -193,7 +193,8 @@ class DeletionAndQuarantineTest {
               INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
               SELECT id, hw_now(), 0, 0, 1, 'default', 'github', '{out,unclaimed}', 'x' FROM entry)
             INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink, owner)
-            SELECT entry.id, 0, 1, 0, 'default/github/out', number FROM entry, hw_member WHERE name = 'a'""",
+            SELECT entry.id, 0, 1, 0, 'default/github/out', number FROM entry, hw_member WHERE name = 'a'\
+            """,
             entry);
     await()
         .untilAsserted(
@@ -277,8 +278,9 @@ class DeletionAndQuarantineTest {
         .database()
         .execute(
             """
-        INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
-        SELECT gen_random_uuid(), hw_now(), 0, 0, 1, 'many', 's', '{}', 'x' FROM generate_series(1, 260)""");
+            INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
+            SELECT gen_random_uuid(), hw_now(), 0, 0, 1, 'many', 's', '{}', 'x' FROM generate_series(1, 260)\
+            """);
     JsonNode first = erase(a, "?tenant=many");
     JsonNode second = erase(b, "?tenant=many&cursor=" + first.path("next").asString());
     assertThat(first.path("hooks").asInt()).isEqualTo(256);
@@ -358,7 +360,8 @@ class DeletionAndQuarantineTest {
     cluster
         .database()
         .execute(
-            "WITH lost AS (DELETE FROM hw_quarantine WHERE id = ?::uuid) UPDATE hw_quarantine_mirror SET version = 0",
+            "WITH lost AS (DELETE FROM hw_quarantine WHERE id = ?::uuid) UPDATE"
+                + " hw_quarantine_mirror SET version = 0",
             id);
     await().until(() -> rows("hw_quarantine", id) == 1);
   }
@@ -407,6 +410,21 @@ class DeletionAndQuarantineTest {
     assertThat(release(b, entry, false).path("id").asString()).isEqualTo(original);
     awaitRemoved(entry);
     erase(a, "/" + original);
+  }
+
+  @Test
+  void aRequestAboveTheWholeQuotaIsNotBlamedOnAFullQuarantine() {
+    var response = a.post("crowded", "x".repeat(70_000));
+
+    response.problem(503, "quarantine_full");
+    assertThat(response.body())
+        .contains("too large for the quarantine", "65536 bytes")
+        .doesNotContain("is full");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(a.api().get("/api/v1/rejections?source=crowded").body())
+                    .contains("too_large_for_quarantine", "65536 bytes"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.QueueProperties;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,9 @@ class QuarantinePropertiesTest {
     var noisy = new SourceRef("noisy", "a");
     assertThat(quota.reserve(noisy, 500_000)).isNull();
     assertThat(quota.reserve(new SourceRef("noisy", "b"), 500_000))
-        .isEqualTo(IngestErrorCode.QUARANTINE_FULL);
+        .isEqualTo(new IntakeResult.Refused(IngestErrorCode.QUARANTINE_FULL));
+    assertThat(quota.reserve(new SourceRef("quiet", "c"), 600_000))
+        .isEqualTo(IntakeResult.Refused.tooLargeForQuarantine(512 << 10));
     assertThat(quota.reserve(new SourceRef("quiet", "c"), 500_000)).isNull();
     quota.settled(noisy, 500_000, false);
     assertThat(quota.usage().bytes()).isEqualTo(500_000);
