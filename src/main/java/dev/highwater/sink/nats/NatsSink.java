@@ -91,10 +91,6 @@ final class NatsSink implements Sink {
       throw e;
     } finally {
       reply.cancel(false);
-      if (body.length > MessageClass.MAX_MEDIUM_BYTES) {
-        // The client copies a message into a buffer that it keeps as long as the connection.
-        loan.discard();
-      }
     }
   }
 

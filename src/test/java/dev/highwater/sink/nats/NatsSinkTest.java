@@ -168,18 +168,6 @@ class NatsSinkTest {
   }
 
   @Test
-  void theConnectionOfALargeMessageIsNotKeptWithItsBuffer() throws Exception {
-    try (FakeServer server = fake((subject, reply) -> message(reply, ACK));
-        Sink sink = sink(settings(server.port()))) {
-      for (int seq = 1; seq <= 2; seq++) {
-        assertThat(sink.deliver(TestAttempts.of(seq, new byte[5 << 20])))
-            .isInstanceOf(DeliveryOutcome.Delivered.class);
-      }
-      assertThat(server.accepted()).isEqualTo(2);
-    }
-  }
-
-  @Test
   void deniedPublishFailsFast() throws Exception {
     try (FakeServer server =
             fake((subject, reply) -> "-ERR 'Permissions Violation for Publish to \"hooks\"'\r\n");
@@ -223,8 +211,8 @@ class NatsSinkTest {
             TestTls.BUNDLES,
             EgressDialer.systemDefault("nats"),
             Duration.ofMinutes(1),
-            new NatsSendBuffers(600_000));
-    var large = TestAttempts.of(1, new byte[500_000]);
+            new NatsSendBuffers(6 << 20));
+    var large = TestAttempts.of(1, new byte[5 << 20]);
     try (FakeServer first = fake((subject, reply) -> message(reply, ACK));
         FakeServer second = fake((subject, reply) -> message(reply, ACK));
         Sink other = SinkConformance.sink(factory, settings(second.port()))) {
@@ -329,7 +317,8 @@ class NatsSinkTest {
     "subject, $JS.API.x, subject must not begin with $",
     "stream, a.b, stream is not a valid stream name",
     "username, canary, username and password must be set together",
-    "credentials, canary, 'credentials must be the contents of a credentials file, with a JWT and a seed'",
+    "credentials, canary, 'credentials must be the contents of a credentials file, with a JWT and a"
+        + " seed'",
     "timeout, 99ms, timeout must be 100ms to 10m"
   })
   void aSettingThatIsWrongIsNamed(String name, String value, String message) {
