@@ -2,19 +2,37 @@ package dev.highwater.config;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.boot.origin.TextResourceOrigin;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.Resource;
 
-/** Describes where a setting was written, for error messages. */
+/** Tells where and how a setting was written. */
 public final class SettingOrigin {
   private SettingOrigin() {}
 
   /** For example {@code " (application.yml, line 3)"}; empty if unknown. */
   public static String inParentheses(@Nullable Origin origin) {
     return origin == null ? "" : " (" + describe(origin) + ")";
+  }
+
+  /**
+   * Whether somebody wrote an empty text. An empty variable, an empty file of a config tree and a
+   * YAML name without a value do not count, because a missing value looks the same.
+   */
+  public static boolean isWrittenAsEmpty(ConfigurationProperty property) {
+    Origin origin = property.getOrigin();
+    Origin own = origin instanceof PropertySourceOrigin outer ? outer.getOrigin() : origin;
+    ConfigurationPropertySource source = property.getSource();
+    // A config tree's values are not Strings.
+    return "".equals(property.getValue())
+        && !(own instanceof YamlFlattener.NullOrigin)
+        && !(source != null
+            && source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource);
   }
 
   private static String describe(Origin origin) {

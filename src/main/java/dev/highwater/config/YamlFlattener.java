@@ -171,7 +171,8 @@ final class YamlFlattener {
             + YamlFileLoader.at(key.getStartMark())
             + (key.getValue().contains(":")
                 ? "; a space is missing after the colon, or a value with a comma needs quotes"
-                : "; a colon is missing, or a value that contains a comma or starts with { needs quotes"),
+                : "; a colon is missing, or a value that contains a comma or starts with { needs"
+                    + " quotes"),
         null);
   }
 
@@ -197,7 +198,9 @@ final class YamlFlattener {
     var origin =
         node.getTag().equals(Tag.FLOAT)
             ? new FloatOrigin(file, location)
-            : new TextResourceOrigin(file, location);
+            : node.getTag().equals(Tag.NULL)
+                ? new NullOrigin(file, location)
+                : new TextResourceOrigin(file, location);
     properties.put(MapKeyEscaper.protect(path), OriginTrackedValue.of(value, origin));
   }
 
@@ -223,6 +226,13 @@ final class YamlFlattener {
   /** Marks an unquoted decimal number, which an integer setting accepts by truncating it. */
   static final class FloatOrigin extends TextResourceOrigin {
     FloatOrigin(Resource file, TextResourceOrigin.Location location) {
+      super(file, location);
+    }
+  }
+
+  /** Marks a name without a value, which is bound like an empty text. */
+  static final class NullOrigin extends TextResourceOrigin {
+    NullOrigin(Resource file, TextResourceOrigin.Location location) {
       super(file, location);
     }
   }

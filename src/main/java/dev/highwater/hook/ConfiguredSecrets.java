@@ -21,14 +21,20 @@ public final class ConfiguredSecrets {
   public ConfiguredSecrets(List<String> secrets) {
     values =
         secrets.stream()
-            // A sender may use the password of a Basic login alone.
-            .flatMap(
-                secret -> Stream.of(secret, secret.substring(secret.indexOf(':') + 1)).distinct())
+            // A sender may use the secret half of a Basic login alone.
+            .flatMap(secret -> Stream.of(secret, secretHalfOf(secret)).distinct())
             // The key is what follows this prefix, and senders may use it alone.
             .map(secret -> secret.replaceFirst("^whsec_(?=.{" + MIN_LENGTH + "})", ""))
             .filter(secret -> SecretText.decode(secret.strip()).length() >= MIN_LENGTH)
             .map(secret -> new String(secret.getBytes(UTF_8), ISO_8859_1))
             .toList();
+  }
+
+  /** The password, or the user name if that is a key with no password or a placeholder. */
+  static String secretHalfOf(String login) {
+    String[] parts = login.split(":", 2);
+    String password = parts[parts.length - 1];
+    return password.length() > 1 ? password : parts[0];
   }
 
   List<String> values() {

@@ -162,10 +162,8 @@ public final class RequestSecrets {
   /** Relays repeat a Basic password in clear text, as PHP does in {@code php-auth-pw}. */
   private void collectPassword(String base64) {
     try {
-      String[] login = new String(Base64.getDecoder().decode(base64), ISO_8859_1).split(":", 2);
-      String password = login[login.length - 1];
-      // Some senders have their key as the user name, with no password or a placeholder.
-      text.add(password.length() > 1 ? password : login[0]);
+      String login = new String(Base64.getDecoder().decode(base64), ISO_8859_1);
+      text.add(ConfiguredSecrets.secretHalfOf(login));
     } catch (IllegalArgumentException e) {
       // Not Base64, so it has no other form.
     }

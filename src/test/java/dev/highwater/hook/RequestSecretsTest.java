@@ -67,6 +67,16 @@ class RequestSecretsTest {
         .isEqualTo("/webhooks/default/shop?user=alice&pw=(hidden)");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a-long-api-key:", "a-long-api-key:X"})
+  void theUserOfAConfiguredLoginWithoutARealPasswordIsMaskedAlone(String login) {
+    var configured = new ConfiguredSecrets(List.of(login));
+    var misplaced = hook(VERIFIED, "/webhooks/default/shop?user=a-long-api-key");
+
+    assertThat(RequestSecrets.of(CUSTOM, configured, misplaced).masked().target())
+        .isEqualTo("/webhooks/default/shop?user=(hidden)");
+  }
+
   @Test
   void aConfiguredSecretIsComparedOnlyIfItIsTooLongToGuess() {
     var configured = new ConfiguredSecrets(List.of("elevenchars", "twelve&chars"));

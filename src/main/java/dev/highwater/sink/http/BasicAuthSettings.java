@@ -7,7 +7,9 @@ import dev.highwater.sink.SharedSetting;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Credentials for HTTP Basic authentication. */
+/**
+ * Credentials for HTTP Basic authentication. With an empty password, the user name is the secret.
+ */
 public record BasicAuthSettings(
     @SharedSetting.Username @Nullable String username,
     @SharedSetting.Password @Nullable String password)
@@ -23,7 +25,8 @@ public record BasicAuthSettings(
           "basic.username must not contain a colon or control character");
     }
     if (password == null) {
-      throw new IllegalArgumentException("basic.password is required with basic.username");
+      throw new IllegalArgumentException(
+          "basic.password is required with basic.username; write \"\" to send no password");
     }
     if (password.chars().anyMatch(Character::isISOControl)) {
       throw new IllegalArgumentException("basic.password must not contain a control character");

@@ -64,7 +64,9 @@ public record HttpSinkSettings(
         @Nullable String bearerToken,
     @Setting(
             title = "Basic authentication",
-            help = "Sent with every request.",
+            help =
+                "Sent with every request. For an API key as the user name, set the password to"
+                    + " `\"\"` in the JSON or YAML.",
             group = "Authentication")
         @Nullable BasicAuthSettings basic,
     @Setting(

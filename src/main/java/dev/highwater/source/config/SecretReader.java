@@ -42,7 +42,8 @@ final class SecretReader {
     if (!readsFiles && SecretResolver.namesFile(configured)) {
       throw new SourceConfigurationException(
           key,
-          "is a file of this machine, which only the configuration may name; write the secret itself");
+          "is a file of this machine, which only the configuration may name; write the secret"
+              + " itself");
     }
     String secret;
     try {
@@ -51,7 +52,11 @@ final class SecretReader {
       throw new SourceConfigurationException(key, e.problem());
     }
     if (secret.isBlank()) {
-      throw new SourceConfigurationException(key, "is empty; an empty secret verifies anything");
+      throw new SourceConfigurationException(
+          key,
+          SecretResolver.namesFile(configured)
+              ? "the file it names is empty"
+              : "is empty; a secret must have a value");
     }
     return secret;
   }

@@ -101,7 +101,13 @@ final class SinkDefinitionParser {
     if (setting == null) {
       setting = SettingDescription.find(DeclaredSettings.describe(CommonSinkSettings.class), key);
     }
-    if (setting == null || setting.kind() != Setting.Kind.SECRET) {
+    if (setting != null && SettingDescription.uniform(key).equals("basic.username")) {
+      // It may be an API key. No user name has a colon, so none is mistaken for a file.
+      return SecretResolver.namesFile(value);
+    }
+    if (setting == null
+        || setting.kind() != Setting.Kind.SECRET
+        || isEmptyBasicPassword(key, value)) {
       return false;
     }
     if (setting.lenient()) {
@@ -113,6 +119,11 @@ final class SinkDefinitionParser {
     boolean whole =
         (setting.list() || setting.map()) && key.toLowerCase(Locale.ROOT).endsWith(setting.name());
     return !(whole && value.isEmpty());
+  }
+
+  /** The one secret that may be empty, as far as {@link EmptyPasswordCheck} allows. */
+  static boolean isEmptyBasicPassword(String key, String value) {
+    return value.isEmpty() && SettingDescription.uniform(key).equals("basic.password");
   }
 
   private static String name(String key, String text) {

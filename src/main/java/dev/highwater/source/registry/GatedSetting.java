@@ -42,6 +42,17 @@ public record GatedSetting(
                       "the variable envelope",
                       DELIVERY_REQUESTS,
                       settings -> settings.hasExpressionWith("envelope")),
+                  when(
+                      "a Basic login that ends in a colon",
+                      DELIVERY_REQUESTS,
+                      settings ->
+                          settings.has("type", "basic")
+                              && settings.values("secrets").stream()
+                                  .anyMatch(login -> login.strip().endsWith(":"))),
+                  when(
+                      "an empty basic.password",
+                      DELIVERY_REQUESTS,
+                      settings -> settings.values("sinks.basic.password").contains("")),
                   value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS)))
           .toList();
 
@@ -53,7 +64,8 @@ public record GatedSetting(
           docusign dropbox forgejo gitea github gitlab google-pubsub http-signature hubspot intercom
           jira jwt linear mailgun meta msgraph mtls none okta openai paddle pagerduty paypal resend
           sendgrid sentry shopify slack square standard-webhooks stripe svix telegram trello twilio
-          twitch woocommerce x zendesk zoom"""
+          twitch woocommerce x zendesk zoom\
+          """
               .split("\\s"));
 
   private static Stream<GatedSetting> declared() {

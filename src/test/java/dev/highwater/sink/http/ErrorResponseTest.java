@@ -66,9 +66,9 @@ class ErrorResponseTest {
     }
   }
 
-  @Test
-  void hidesAKeyThatIsSentAsTheUserName() throws Exception {
-    String key = "4f9c2e7ab1d04c58";
+  @ParameterizedTest
+  @CsvSource({"4f9c2e7ab1d04c58, api_token", "onlylowercasekey, ''"})
+  void hidesAKeyThatIsSentAsTheUserName(String key, String password) throws Exception {
     try (var peer =
         new FakeServer(
             socket -> {
@@ -88,7 +88,7 @@ class ErrorResponseTest {
                   "basic.username",
                   key,
                   "basic.password",
-                  "api_token"));
+                  password));
       assertThat(new String(response.body(), UTF_8)).isEqualTo("bad (hidden)");
     }
   }

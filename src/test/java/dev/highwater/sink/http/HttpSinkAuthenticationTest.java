@@ -80,6 +80,13 @@ class HttpSinkAuthenticationTest {
   }
 
   @Test
+  void sendsAKeyWithAnEmptyPassword() throws Exception {
+    ScriptedHttp1Server peer = peer((request, wire) -> wire.status(200));
+    deliver(sink(peer, "basic.username", "key", "basic.password", ""));
+    assertThat(peer.requests().getFirst().header("authorization")).isEqualTo("Basic a2V5Og==");
+  }
+
+  @Test
   void dropsProviderAuthorizationHeader() throws Exception {
     ScriptedHttp1Server peer = peer((request, wire) -> wire.status(200));
     sink(peer, "bearer-token", "ours")
@@ -235,7 +242,8 @@ class HttpSinkAuthenticationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "400 | {\"error\":\"invalid_scope\",\"error_description\":\"canary\"} | HTTP 400, invalid_scope",
+        "400 | {\"error\":\"invalid_scope\",\"error_description\":\"canary\"} | HTTP 400,"
+            + " invalid_scope",
         "401 | {\"error\":\"canary\"} | HTTP 401",
         "500 | canary | HTTP 500",
         "302 | {\"access_token\":\"canary\"} | HTTP 302",
@@ -247,7 +255,9 @@ class HttpSinkAuthenticationTest {
         "200 | {\"access_token\":7} | the token response has no valid access_token",
         "200 | {\"access_token\":\"\"} | the token response has no valid access_token",
         "200 | {\"access_token\":\"can ary\"} | the token response has no valid access_token",
-        "200 | {\"access_token\":\"canary\\r\\nx: y\"} | the token response has no valid access_token",
+        "200 | {\"access_token\":\"canary\\r"
+            + "\\n"
+            + "x: y\"} | the token response has no valid access_token",
         "200 | {\"access_token\":\"canary\",\"token_type\":\"mac\"} | the token_type is not Bearer",
       })
   void tokenEndpointFailureIsTransientAndNotQuoted(

@@ -220,7 +220,13 @@ class ConfiguredSourcesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"bearer-token", "basic.password", "oauth2.client-secret", "oauth2.clientSecret"})
+      strings = {
+        "bearer-token",
+        "basic.username",
+        "basic.password",
+        "oauth2.client-secret",
+        "oauth2.clientSecret"
+      })
   void secretSinkSettingsMayBeFilesAndMustNotBeEmpty(String key) throws IOException {
     Path file = Files.writeString(directory.resolve("secret"), "former\n");
     source("sinks[0]." + key, "file:" + file);

@@ -37,6 +37,10 @@ class GatedSettingTest {
           {'jwt':{'audience':'*'}}                          | the value * of jwt.audience
           {'sinks':[{'type':'postgres','table':'inbox'}]}   | the sink setting table
           {'methods.0':'GET'}                               | the value GET of methods
+          {'type':'Basic','secrets':['a:b','key:']}         | a Basic login that ends in a colon
+          {'type':'basic','secrets':'a:b: '}                | a Basic login that ends in a colon
+          {'sinks':[{'basic':{'Password':''}}]}             | an empty basic.password
+          {'sinks':[{'basic.password':''}]}                 | an empty basic.password
           {'split':true}                                    | the setting split
           {'sinks':[{'transform':{'body':'envelope.a'}}]}   | the variable envelope
           {'scheme':{'timestamp.unit':'RFC3339'}}           | the value rfc3339 of scheme.timestamp.unit
@@ -53,6 +57,8 @@ class GatedSettingTest {
         "{'type':'custom','scheme':{'timestamp':{'unit':'ms'}}}",
         "{'type':'none','sinks':[{'headers':{'success':'GET'}}]}",
         "{'type':'jwt','jwt':{'body-hash-claim':'h','claims':{'body':'*'}}}",
+        "{'type':'github','secrets':['key:'],'sinks':[{'basic':{'password':'a,'}}]}",
+        "{'type':'basic','secrets':['a:,b']}",
         "not JSON"
       })
   void findsNothingInWhatTheReleaseKnows(String document) {

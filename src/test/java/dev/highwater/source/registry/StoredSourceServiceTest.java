@@ -251,7 +251,10 @@ class StoredSourceServiceTest {
       assertInvalid(
           rig, "{'type': 'none', 'max-body': 'large'}", "max-body", "must be a size such as");
       assertInvalid(
-          rig, "{'type': 'github', 'secrets': ['']}", "secrets[0]", "is empty; an empty secret");
+          rig,
+          "{'type': 'github', 'secrets': ['']}",
+          "secrets[0]",
+          "is empty; a secret must have a value");
       assertInvalid(
           rig,
           "{'type': 'none', 'sinks': [{'name': 'a', 'type': 'log'}]}",

@@ -49,9 +49,14 @@ public final class DocumentSettings {
     return keywords(path).contains(SettingValueParser.keyword(keyword));
   }
 
+  /** Returns the setting's values as written. */
+  public List<String> values(String path) {
+    return valuesByPath.getOrDefault(pathOf(path), List.of());
+  }
+
   /** Returns the setting's values in lower case. A list may be written as text with commas. */
   public List<String> keywords(String path) {
-    return valuesByPath.getOrDefault(pathOf(path), List.of()).stream()
+    return values(path).stream()
         .flatMap(value -> List.of(value.split(",", -1)).stream())
         .map(SettingValueParser::keyword)
         .toList();

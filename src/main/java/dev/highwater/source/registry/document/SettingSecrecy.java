@@ -29,10 +29,11 @@ final class SettingSecrecy implements SecretNames.Declarations {
   private static final Set<String> SHOWN =
       Set.of(
           """
-      name type topic subject exchange stream routingkey region orderby httpversion forward
-      oauth2.clientauthentication retry.attempts retry.delays renewsignature success.statuses
-      table success.when filter.body filter.header filter.notin filter.when version
-      sentinelmaster sslbundle oauth2.scope"""
+          name type topic subject exchange stream routingkey region orderby httpversion forward
+          oauth2.clientauthentication retry.attempts retry.delays renewsignature success.statuses
+          table success.when filter.body filter.header filter.notin filter.when version
+          sentinelmaster sslbundle oauth2.scope\
+          """
               .split("\\s"));
 
   /** What says who calls, but is not declared secret. */
@@ -74,13 +75,15 @@ final class SettingSecrecy implements SecretNames.Declarations {
   }
 
   /**
-   * Whether the key is, or is below, a declared secret. An unknown key is judged by its name: a
-   * newer node may have stored it.
+   * Whether the key is, or is below, a declared secret or a Basic user name. An unknown key is
+   * judged by its name: a newer node may have stored it.
    */
   static boolean isSecret(String key) {
     String path = DocumentSettings.pathOf(key);
     String known = declaredPrefix(path);
     return any(known, setting -> setting.kind() == Kind.SECRET)
+        // An API key is sent as the user name, and may look like a number.
+        || known.equals("sinks.basic.username")
         || (!any(known, setting -> setting.map() && !isInSinks(path))
             && SecretNames.suggestsSecret(path.substring(known.length())));
   }

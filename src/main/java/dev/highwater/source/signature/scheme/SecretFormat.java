@@ -41,11 +41,11 @@ public enum SecretFormat {
     }
   },
 
-  /** {@code user:password}, as in Basic authentication. */
-  USER_AND_PASSWORD("a user, a colon and a password") {
+  /** {@code user:password}, as in Basic authentication. An API key has no password. */
+  USER_AND_PASSWORD("a user, a colon and a password, or a key and a colon") {
     @Override
     byte @Nullable [] read(String secret) {
-      return secret.indexOf(':') > 0 && !secret.endsWith(":") ? RAW.read(secret) : null;
+      return secret.indexOf(':') > 0 ? RAW.read(secret) : null;
     }
   },
 

@@ -25,14 +25,14 @@ class SourceSecretMaskerTest {
       quoteCharacter = '`',
       textBlock =
           """
-      Authorization | "Bearer s3cret" | true
-      Cookie | 'session=s3cret;user=' + body.user | true
-      X-Functions-Key | ["s3cret"][0] | true
-      X-Pin | 73914 | true
-      X-Event | headers["X-GitHub-Event"] | false
-      X-Page-Token | string(body.pages[0]) | false
-      Content-Type | "text/csv" | false
-      """)
+          Authorization | "Bearer s3cret" | true
+          Cookie | 'session=s3cret;user=' + body.user | true
+          X-Functions-Key | ["s3cret"][0] | true
+          X-Pin | 73914 | true
+          X-Event | headers["X-GitHub-Event"] | false
+          X-Page-Token | string(body.pages[0]) | false
+          Content-Type | "text/csv" | false
+          """)
   void aComputedHeaderIsMaskedIfItHasFixedText(String name, String expression, boolean masked)
       throws Exception {
     var stored = new SourceDocument(computing(name, expression));
@@ -49,6 +49,17 @@ class SourceSecretMaskerTest {
     Map<String, Object> shown = SourceSecretMasker.of(stored);
 
     assertThat(shown).isEqualTo(repeating("(hidden)"));
+    assertThat(MaskedSecretMerger.apply(new SourceDocument(shown), stored)).isEqualTo(stored);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sk_live_abc", "739140582211"})
+  void aKeyThatIsTheBasicUserNameIsMaskedAndKept(String key) throws Exception {
+    var basic = Map.of("username", key, "password", "");
+    var stored = new SourceDocument(Map.of("sinks", List.of(Map.of("name", "a", "basic", basic))));
+    Map<String, Object> shown = SourceSecretMasker.of(stored);
+
+    assertThat(shown.toString()).doesNotContain(key);
     assertThat(MaskedSecretMerger.apply(new SourceDocument(shown), stored)).isEqualTo(stored);
   }
 

@@ -337,11 +337,21 @@ class ProviderRulesTest {
 
   @Test
   void aBasicSecretIsAUserAndAPassword() {
-    for (String secret : List.of("password", ":password", "user:")) {
+    for (String secret : List.of("password", ":password", ":")) {
       assertThatThrownBy(() -> verifier("basic", secret, null))
           .isInstanceOf(InvalidSecretException.class)
           .hasMessageContaining("a user, a colon and a password");
     }
+  }
+
+  @Test
+  void aBasicPasswordMayBeEmptyOrEndInAColon() {
+    RequestVerifier verifier = verifier("basic", "key:", null);
+    var withPassword = request("/a", "", "Authorization", "Basic a2V5Ong6");
+
+    verified(verifier.verify(request("/a", "", "Authorization", "Basic a2V5Og==")));
+    assertThat(verifier.verify(withPassword)).isEqualTo(NO_MATCH);
+    verified(verifier("basic", "key:x:", null).verify(withPassword));
   }
 
   @Test
