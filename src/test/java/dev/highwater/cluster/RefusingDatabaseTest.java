@@ -114,8 +114,7 @@ class RefusingDatabaseTest {
   @ParameterizedTest
   @CsvSource({
     "ALTER DATABASE {db} RENAME TO {db}_x, ALTER DATABASE {db}_x RENAME TO {db}, does not exist",
-    "ALTER USER {user} PASSWORD 'x', ALTER USER {user} PASSWORD '{password}', authentication"
-        + " failed",
+    "ALTER USER {user} PASSWORD 'x', ALTER USER {user} PASSWORD '{password}', authentication failed",
     "ALTER USER {user} NOLOGIN, ALTER USER {user} LOGIN, not permitted to log in",
     "ALTER USER {user} CONNECTION LIMIT 0, ALTER USER {user} CONNECTION LIMIT -1, too many"
   })
@@ -138,6 +137,17 @@ class RefusingDatabaseTest {
       administer(repair);
     }
     await().until(() -> database.strings("SELECT id FROM hw_hook").contains(id));
+  }
+
+  @Test
+  void aMemberDoesNotStartWithChangedSettingsThatTheDatabaseRefuses() {
+    node.stop();
+    try {
+      assertThatThrownBy(node.set("highwater.cluster.password=mistyped")::start)
+          .hasStackTraceContaining("authentication failed");
+    } finally {
+      node.set("highwater.cluster.password=" + TestPostgres.PASSWORD).start();
+    }
   }
 
   private void administer(String sql) {

@@ -20,7 +20,7 @@ final class ConnectionPool implements AutoCloseable {
   private static final long RETRY_MILLIS = 200;
   private static final long POLL_MILLIS = 100;
 
-  /** The first attempt loads the driver, and startup must name the cause of a failure. */
+  /** The first attempt loads the driver, and startup must tell a wrong password from an outage. */
   private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
 
   private final PrimaryConnector connector;

@@ -23,7 +23,8 @@ class DatabaseConfiguration {
 
   @Bean
   @Order(0)
-  FirstStartDatabaseCheck firstStartDatabaseCheck(SchemaMigrator schema, StoreSettings store) {
-    return new FirstStartDatabaseCheck(schema, store.directory());
+  DatabaseStartCheck databaseStartCheck(
+      SchemaMigrator schema, ClusterProperties properties, StoreSettings store) {
+    return new DatabaseStartCheck(schema, properties, store.directory());
   }
 }

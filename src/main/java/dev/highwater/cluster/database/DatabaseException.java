@@ -11,6 +11,7 @@ public final class DatabaseException extends StoreException {
 
   static final String CANNOT_CONNECT = "08001";
   static final String NO_CONNECTION_YET = "08000";
+  static final String REJECTED = "08004";
   static final String CANCELLED = "57014";
 
   private final String sqlState;
@@ -67,7 +68,12 @@ public final class DatabaseException extends StoreException {
 
   /** Whether no connection could be opened. */
   public boolean isConnectFailure() {
-    return sqlState.equals(CANNOT_CONNECT);
+    return sqlState.equals(CANNOT_CONNECT) || isLoginRefused();
+  }
+
+  /** Whether the server answered, but the settings do not fit it. */
+  boolean isLoginRefused() {
+    return sqlState.equals(REJECTED);
   }
 
   boolean isServerLost() {

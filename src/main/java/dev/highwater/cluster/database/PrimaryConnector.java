@@ -4,12 +4,15 @@ import dev.highwater.cluster.ClusterProperties;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
@@ -23,6 +26,10 @@ import org.postgresql.PGConnection;
 final class PrimaryConnector {
   /** The driver's default. */
   private static final int PREPARE_THRESHOLD = 5;
+
+  /** PgBouncer reports these with the same state as an outage. */
+  private static final Pattern POOLER_REJECTION =
+      Pattern.compile("authentication failed|no such (database|user)|unsupported startup");
 
   private final DatabaseUrl url;
   private final Properties properties = new Properties();
@@ -62,12 +69,10 @@ final class PrimaryConnector {
     }
   }
 
-  /**
-   * Tries each host once, starting with the last known primary. A refused login counts as an outage
-   * too, because a password or a database can be taken from a member whose settings were right.
-   */
+  /** Tries each host once, starting with the last known primary. */
   Connection connect() throws SQLException {
     Set<String> reasons = new TreeSet<>();
+    String state = DatabaseException.CANNOT_CONNECT;
     int first = lastPrimary;
     for (int i = 0; i < url.hosts().size(); i++) {
       int index = (first + i) % url.hosts().size();
@@ -78,10 +83,12 @@ final class PrimaryConnector {
         return connection;
       } catch (SQLException e) {
         reasons.add(host + " (" + reason(e) + ")");
+        if (isRejection(e)) {
+          state = DatabaseException.REJECTED;
+        }
       }
     }
-    throw new SQLException(
-        "cannot connect to " + String.join(" or ", reasons), DatabaseException.CANNOT_CONNECT);
+    throw new SQLException("cannot connect to " + String.join(" or ", reasons), state);
   }
 
   private Connection connectTo(String host) throws SQLException {
@@ -107,6 +114,14 @@ final class PrimaryConnector {
         .exists(
             "SELECT WHERE pg_backend_pid() = ?",
             connection.unwrap(PGConnection.class).getBackendPID());
+  }
+
+  /** Whether the settings are wrong, or the database has changed since they were right. */
+  private static boolean isRejection(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("(22|28|3D|42)...|08004")
+        || POOLER_REJECTION.matcher(String.valueOf(failure.getMessage())).find()
+        || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+            .anyMatch(CertificateException.class::isInstance);
   }
 
   private static String reason(SQLException failure) {

@@ -69,7 +69,7 @@ class DatabaseTest {
           .hasMessageContaining(reason)
           .hasMessageNotContainingAny("hunter", "\n")
           .isInstanceOfSatisfying(
-              DatabaseException.class, e -> assertThat(e.isConnectFailure()).isTrue());
+              DatabaseException.class, e -> assertThat(e.isLoginRefused()).isTrue());
     }
   }
 

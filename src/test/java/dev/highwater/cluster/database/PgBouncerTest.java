@@ -42,7 +42,7 @@ class PgBouncerTest {
       assertThatThrownBy(() -> select(rejected, "1"))
           .hasMessageContaining("authentication failed")
           .isInstanceOfSatisfying(
-              DatabaseException.class, e -> assertThat(e.isConnectFailure()).isTrue());
+              DatabaseException.class, e -> assertThat(e.isLoginRefused()).isTrue());
     } finally {
       pooler.destroyForcibly().waitFor();
     }
