@@ -171,8 +171,7 @@ final class YamlFlattener {
             + YamlFileLoader.at(key.getStartMark())
             + (key.getValue().contains(":")
                 ? "; a space is missing after the colon, or a value with a comma needs quotes"
-                : "; a colon is missing, or a value that contains a comma or starts with { needs"
-                    + " quotes"),
+                : "; a colon is missing, or a value that contains a comma or starts with { needs quotes"),
         null);
   }
 

@@ -170,17 +170,14 @@ public record ProblemResponse(
       case INVALID_HANDSHAKE -> "Send one short challenge of printable characters.";
       case INVALID_PULL_REQUEST -> "Send a JSON object, or no body for the defaults.";
       case INVALID_TOKEN ->
-          "Send the token of the sink as Authorization: Bearer TOKEN to"
-              + " /pull/{tenant}/{source}/{sink}. The tenant is default unless the source has"
-              + " another.";
+          "Send the token of the sink as Authorization: Bearer TOKEN to /pull/{tenant}/{source}/{sink}. The tenant is default unless the source has another.";
       case VERIFICATION_FAILED ->
           "Check the signature or token. The operator can see the cause under Rejections.";
       case CLIENT_REFUSED -> "Ask the operator to add the address to the source's allow list.";
       case HANDSHAKE_REFUSED -> "Check the verify token and that the handshake is enabled.";
       case UNKNOWN_SOURCE, NOT_FOUND ->
-          "Send hooks to /webhooks/{source}, /webhooks/{tenant}/{source} or /in/{token}. Paths are"
-              + " case-sensitive. A sub-path needs the tenant, as in"
-              + " /webhooks/default/{source}/{path}.";
+          "Send hooks to /webhooks/{source}, /webhooks/{tenant}/{source} or /in/{token}. "
+              + "Paths are case-sensitive. A sub-path needs the tenant, as in /webhooks/default/{source}/{path}.";
       case UNKNOWN_CLAIM -> "Use the claim URL exactly as given in the message.";
       case CLAIM_GONE -> "Download the body before the hook's retention period ends.";
       case RANGE_NOT_SATISFIABLE -> "See Content-Range for the length of the body.";

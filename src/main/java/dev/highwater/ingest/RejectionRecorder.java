@@ -76,8 +76,7 @@ final class RejectionRecorder {
         DIAGNOSIS,
         new Diagnosis(
             IngestErrorCode.UNKNOWN_SOURCE.code(),
-            "There is no such source. Its name in the URL looks like a secret, so it is not"
-                + " shown."));
+            "There is no such source. Its name in the URL looks like a secret, so it is not shown."));
   }
 
   /** Records a request whose URL names {@code source}, which need not exist. */
@@ -126,8 +125,7 @@ final class RejectionRecorder {
           problem.isCausedByHeap() ? problem.detail() : problem.detail() + " Raise max-body.";
       case CLIENT_REFUSED ->
           isFromUntrustedProxy(request)
-              ? "X-Forwarded-For was ignored. If this address is your proxy, add it to"
-                  + " trusted-proxies."
+              ? "X-Forwarded-For was ignored. If this address is your proxy, add it to trusted-proxies."
               : "The address is not in the source's allow-from.";
       case HANDSHAKE_REFUSED -> problem.code().title() + " " + problem.detail();
       case PROVIDER_UNAVAILABLE ->

@@ -237,8 +237,7 @@ public abstract class SplitConformance extends OperatorConformance {
         """
         {'name':'one','type':'http','url':'%s','order-by':'body:$.group',
          'filter':[{'when':'body.id != 3 && envelope.total > 0'}],
-         'transform':{'body':'[envelope.group, body.id]'}}\
-        """
+         'transform':{'body':'[envelope.group, body.id]'}}"""
             .formatted(consumer.url(source)));
     String id =
         send(0, "{\"items\":[{\"id\":1},{\"id\":2},{\"id\":3}],\"group\":\"é\",\"total\":3}");
@@ -262,8 +261,7 @@ public abstract class SplitConformance extends OperatorConformance {
         """
         {'name':'one','type':'http','url':'%s','order-by':'body:$.group',
          'filter':[{'when':'body.id != 3 || size(envelope.text) < 9'}],
-         'transform':{'body':'[body.id, size(envelope.text)]'}}\
-        """
+         'transform':{'body':'[body.id, size(envelope.text)]'}}"""
             .formatted(consumer.url(source)));
 
     String id = send(0, enclosed(items(1, 3), 1_000_000));

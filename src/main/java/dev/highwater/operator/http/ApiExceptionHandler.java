@@ -111,8 +111,7 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
   ResponseEntity<Object> outOfBudget(ReadBudgetExceededException e) {
     return problem(
         ApiException.busy(
-            "Other calls are using this node's memory for reading bodies. Try again, or make fewer"
-                + " calls at once."));
+            "Other calls are using this node's memory for reading bodies. Try again, or make fewer calls at once."));
   }
 
   @ExceptionHandler

@@ -42,8 +42,7 @@ final class SecretReader {
     if (!readsFiles && SecretResolver.namesFile(configured)) {
       throw new SourceConfigurationException(
           key,
-          "is a file of this machine, which only the configuration may name; write the secret"
-              + " itself");
+          "is a file of this machine, which only the configuration may name; write the secret itself");
     }
     String secret;
     try {

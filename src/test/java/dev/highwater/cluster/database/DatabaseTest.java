@@ -209,8 +209,7 @@ class DatabaseTest {
               () ->
                   admin
                       .strings(
-                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event ="
-                              + " 'SyncRep'")
+                          "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
                       .contains("t"));
 
       assertThatThrownBy(commit::get)

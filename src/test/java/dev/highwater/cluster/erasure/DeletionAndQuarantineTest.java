@@ -193,8 +193,7 @@ class DeletionAndQuarantineTest {
               INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
               SELECT id, hw_now(), 0, 0, 1, 'default', 'github', '{out,unclaimed}', 'x' FROM entry)
             INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink, owner)
-            SELECT entry.id, 0, 1, 0, 'default/github/out', number FROM entry, hw_member WHERE name = 'a'\
-            """,
+            SELECT entry.id, 0, 1, 0, 'default/github/out', number FROM entry, hw_member WHERE name = 'a'""",
             entry);
     await()
         .untilAsserted(
@@ -278,9 +277,8 @@ class DeletionAndQuarantineTest {
         .database()
         .execute(
             """
-            INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
-            SELECT gen_random_uuid(), hw_now(), 0, 0, 1, 'many', 's', '{}', 'x' FROM generate_series(1, 260)\
-            """);
+        INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
+        SELECT gen_random_uuid(), hw_now(), 0, 0, 1, 'many', 's', '{}', 'x' FROM generate_series(1, 260)""");
     JsonNode first = erase(a, "?tenant=many");
     JsonNode second = erase(b, "?tenant=many&cursor=" + first.path("next").asString());
     assertThat(first.path("hooks").asInt()).isEqualTo(256);
@@ -360,8 +358,7 @@ class DeletionAndQuarantineTest {
     cluster
         .database()
         .execute(
-            "WITH lost AS (DELETE FROM hw_quarantine WHERE id = ?::uuid) UPDATE"
-                + " hw_quarantine_mirror SET version = 0",
+            "WITH lost AS (DELETE FROM hw_quarantine WHERE id = ?::uuid) UPDATE hw_quarantine_mirror SET version = 0",
             id);
     await().until(() -> rows("hw_quarantine", id) == 1);
   }

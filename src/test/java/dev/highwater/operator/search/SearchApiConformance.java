@@ -334,8 +334,7 @@ public abstract class SearchApiConformance {
     String document =
         """
         {"type": "bearer", "secrets": ["canary"], "dedupe": {"body": "0.id"}, "event-type": {"body": "0.type"},
-         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'bounce'"}]}]}\
-        """
+         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'bounce'"}]}]}"""
             .formatted(consumer().url("batched"));
     api().post(pathOf("batched"), document).is(201);
     String alone = send("batched", batch("m1:processed"));
@@ -385,8 +384,7 @@ public abstract class SearchApiConformance {
     String document =
         """
         {"type": "bearer", "secrets": ["canary"], "dedupe": {"body": "id"}, "event-type": {"body": "type"},
-         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'error'"}]}]}\
-        """
+         "sinks": [{"name": "out", "type": "http", "url": "%s", "filter": [{"when": "event.type == 'error'"}]}]}"""
             .formatted(consumer().url("lines"));
     api().post(pathOf("lines"), document).is(201);
     String first = "{\"id\":\"n1\",\"type\":\"info\",\"text\":\"" + "x".repeat(70_000) + "\"}\n";
@@ -449,9 +447,8 @@ public abstract class SearchApiConformance {
 
   private String document(String name, String idPath) {
     return """
-    {"type": "bearer", "secrets": ["canary"], "event-id": {"body": "%s"}, "event-type": {"body": "type"},
-     "sinks": [{"name": "out", "type": "http", "url": "%s"}]}\
-    """
+        {"type": "bearer", "secrets": ["canary"], "event-id": {"body": "%s"}, "event-type": {"body": "type"},
+         "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
         .formatted(idPath, consumer().url(name));
   }
 

@@ -242,8 +242,7 @@ class HttpSinkAuthenticationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "400 | {\"error\":\"invalid_scope\",\"error_description\":\"canary\"} | HTTP 400,"
-            + " invalid_scope",
+        "400 | {\"error\":\"invalid_scope\",\"error_description\":\"canary\"} | HTTP 400, invalid_scope",
         "401 | {\"error\":\"canary\"} | HTTP 401",
         "500 | canary | HTTP 500",
         "302 | {\"access_token\":\"canary\"} | HTTP 302",
@@ -255,9 +254,7 @@ class HttpSinkAuthenticationTest {
         "200 | {\"access_token\":7} | the token response has no valid access_token",
         "200 | {\"access_token\":\"\"} | the token response has no valid access_token",
         "200 | {\"access_token\":\"can ary\"} | the token response has no valid access_token",
-        "200 | {\"access_token\":\"canary\\r"
-            + "\\n"
-            + "x: y\"} | the token response has no valid access_token",
+        "200 | {\"access_token\":\"canary\\r\\nx: y\"} | the token response has no valid access_token",
         "200 | {\"access_token\":\"canary\",\"token_type\":\"mac\"} | the token_type is not Bearer",
       })
   void tokenEndpointFailureIsTransientAndNotQuoted(

@@ -317,8 +317,7 @@ class NatsSinkTest {
     "subject, $JS.API.x, subject must not begin with $",
     "stream, a.b, stream is not a valid stream name",
     "username, canary, username and password must be set together",
-    "credentials, canary, 'credentials must be the contents of a credentials file, with a JWT and a"
-        + " seed'",
+    "credentials, canary, 'credentials must be the contents of a credentials file, with a JWT and a seed'",
     "timeout, 99ms, timeout must be 100ms to 10m"
   })
   void aSettingThatIsWrongIsNamed(String name, String value, String message) {

@@ -56,8 +56,7 @@ class ConfiguredSourcesTest {
         "secrets[0]            | ''              | is empty",
         "secrets[0]            | '   '           | is empty",
         "secrets[1]            | ''              | is empty",
-        "secrets[0]            | ${NOT_SET_HERE} | the environment variable NOT_SET_HERE is not"
-            + " set",
+        "secrets[0]            | ${NOT_SET_HERE} | the environment variable NOT_SET_HERE is not set",
         "secrets[1]            | a${b            | ${…}",
         "secrets[1]            | file:/no/file   | does not exist",
         "secrets[1]            | file:/          | cannot be read",

@@ -29,11 +29,10 @@ final class SettingSecrecy implements SecretNames.Declarations {
   private static final Set<String> SHOWN =
       Set.of(
           """
-          name type topic subject exchange stream routingkey region orderby httpversion forward
-          oauth2.clientauthentication retry.attempts retry.delays renewsignature success.statuses
-          table success.when filter.body filter.header filter.notin filter.when version
-          sentinelmaster sslbundle oauth2.scope\
-          """
+      name type topic subject exchange stream routingkey region orderby httpversion forward
+      oauth2.clientauthentication retry.attempts retry.delays renewsignature success.statuses
+      table success.when filter.body filter.header filter.notin filter.when version
+      sentinelmaster sslbundle oauth2.scope"""
               .split("\\s"));
 
   /** What says who calls, but is not declared secret. */
