@@ -1,5 +1,8 @@
 package dev.highwater.notification;
 
+import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.Set;
 import dev.highwater.sink.DeliveryOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The notifications that wait for one target, sent one at a time and retried in order. Those about
- * the node itself go first, so that a thousand failing sinks cannot hide a failing disk.
+ * the node itself go first, so that a thousand failing sinks cannot hide a failing disk. One that
+ * the target keeps refusing is set aside, and then holds back only those about the same problem.
  *
  * <p>This object's lock guards all state and is not held during a request.
  */
@@ -24,6 +28,7 @@ final class NotificationQueue {
   static final int MAX_WAITING = 100;
 
   static final Duration MAX_AGE = Duration.ofHours(6);
+  private static final int ATTEMPTS_IN_PLACE = 3;
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
   private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
@@ -35,17 +40,32 @@ final class NotificationQueue {
   private final ArrayDeque<Moment> requestsInLastMinute = new ArrayDeque<>();
 
   private volatile NotificationTarget target;
-  private @Nullable Waiting current;
-  private int attempts;
   private boolean sending;
   private Moment retryAt = Moment.MIN;
+
+  /** Shared by all that are set aside, so that they leave the rate limit to new ones. */
+  private Moment asideRetryAt = Moment.MIN;
+
+  private long timesSetAside;
   private long sent;
   private long failed;
   private long dropped;
   private @Nullable Instant lastSentAt;
   private @Nullable String problem;
 
-  private record Waiting(Notification notification, Moment since) {}
+  private static final class Waiting {
+    final Notification notification;
+    final Moment since;
+    int attempts;
+
+    /** Its place among those that are set aside, or 0. */
+    long turn;
+
+    Waiting(Notification notification, Moment since) {
+      this.notification = notification;
+      this.since = since;
+    }
+  }
 
   NotificationQueue(
       NotificationTarget target, String node, Supplier<Moment> clock, Executor executor) {
@@ -59,6 +79,7 @@ final class NotificationQueue {
   synchronized void retarget(NotificationTarget reloaded) {
     target = reloaded;
     retryAt = Moment.MIN;
+    asideRetryAt = Moment.MIN;
   }
 
   synchronized void add(Notification notification) {
@@ -80,36 +101,39 @@ final class NotificationQueue {
     if (sending || now.isBefore(retryAt)) {
       return;
     }
-    if (current == null) {
-      current = takeNext(now);
-      attempts = 0;
-    }
-    Waiting next = current;
+    Waiting next = chooseNext(now);
     if (next != null && tryAcquire(maxPerMinute)) {
       sending = true;
-      int attempt = ++attempts;
-      executor.execute(() -> attemptEnded(next, target.send(next.notification(), attempt)));
+      int attempt = ++next.attempts;
+      executor.execute(() -> attemptEnded(next, target.send(next.notification, attempt)));
     }
   }
 
-  private @Nullable Waiting takeNext(Moment now) {
-    Waiting next = urgent.isEmpty() ? ordinary.poll() : urgent.poll();
-    if (next == null && dropped > 0) {
-      next =
-          new Waiting(
-              Notification.of(
-                  "notifications.dropped",
-                  now.shown(),
-                  node,
-                  null,
-                  null,
-                  "Too many notifications were waiting. Dropped: "
-                      + dropped
-                      + ". See the console."),
-              now);
-      dropped = 0;
+  private @Nullable Waiting chooseNext(Moment now) {
+    Set<String> problems = new HashSet<>();
+    Waiting aside = null;
+    for (Waiting next : Stream.concat(urgent.stream(), ordinary.stream()).toList()) {
+      String problemId = next.notification.problem();
+      if (problemId != null && !problems.add(problemId)) {
+        continue;
+      }
+      if (next.turn == 0) {
+        return next;
+      }
+      aside = aside == null || next.turn < aside.turn ? next : aside;
     }
-    return next;
+    if (dropped > 0 && ordinary.size() < MAX_WAITING) {
+      String message =
+          "Too many notifications were waiting. Dropped: " + dropped + ". See the console.";
+      dropped = 0;
+      var notice =
+          new Waiting(
+              Notification.of("notifications.dropped", now.shown(), node, null, null, message),
+              now);
+      ordinary.add(notice);
+      return notice;
+    }
+    return now.isBefore(asideRetryAt) ? null : aside;
   }
 
   private synchronized boolean tryAcquire(int maxPerMinute) {
@@ -123,18 +147,29 @@ final class NotificationQueue {
     record(outcome);
     Moment now = clock.get();
     if (outcome instanceof DeliveryOutcome.Transient failure) {
-      retryAt = now.plus(Duration.ofMillis(delayMillis(failure.retryAfter())));
-      if (now.isBefore(attempted.since().plus(MAX_AGE))) {
+      Moment due =
+          now.plus(Duration.ofMillis(delayMillis(attempted.attempts, failure.retryAfter())));
+      if (attempted.attempts < ATTEMPTS_IN_PLACE
+          || failure.looksLikeOutage()
+          || failure.retryAfter() != null) {
+        retryAt = due;
+      } else {
+        attempted.turn = ++timesSetAside;
+        asideRetryAt = due;
+      }
+      if (now.isBefore(attempted.since.plus(MAX_AGE))) {
         return;
       }
     }
-    current = null;
-    if (!(outcome instanceof DeliveryOutcome.Delivered)) {
+    boolean wasWaiting = urgent.remove(attempted) || ordinary.remove(attempted);
+    if (outcome instanceof DeliveryOutcome.Delivered) {
+      asideRetryAt = Moment.MIN;
+    } else if (wasWaiting) {
       failed++;
     }
   }
 
-  private long delayMillis(@Nullable Duration retryAfter) {
+  private static long delayMillis(int attempts, @Nullable Duration retryAfter) {
     long backoff = Math.min(1000L * attempts * attempts, MAX_BACKOFF.toMillis());
     return retryAfter == null
         ? backoff
@@ -166,7 +201,7 @@ final class NotificationQueue {
   }
 
   synchronized NotificationStatus.Target status() {
-    int waiting = urgent.size() + ordinary.size() + (current == null ? 0 : 1);
+    int waiting = urgent.size() + ordinary.size();
     return new NotificationStatus.Target(
         target.name(),
         node,

@@ -21,12 +21,13 @@ class NotificationQueueTest {
   private Moment now = Moments.START;
   private DeliveryOutcome response = new DeliveryOutcome.Delivered("200");
   private final List<String> types = new ArrayList<>();
+  private final List<String> refused = new ArrayList<>();
   private final NotificationQueue queue =
       new NotificationQueue(
           new NotificationTarget(
               "ops",
               NotificationFormat.JSON,
-              List.of("breaker.opened", "breaker.closed", "disk.low"),
+              List.of("breaker.opened", "breaker.closed", "disk.low", "disk.full"),
               Receiver::new),
           "a",
           () -> now,
@@ -37,7 +38,9 @@ class NotificationQueueTest {
     public DeliveryOutcome deliver(DeliveryAttempt attempt) {
       types.add(
           JsonMapper.shared().readTree(attempt.hook().content().body()).path("type").asString());
-      return response;
+      return refused.contains(types.getLast())
+          ? new DeliveryOutcome.Transient("HTTP 500", null)
+          : response;
     }
 
     @Override
@@ -52,7 +55,7 @@ class NotificationQueueTest {
             "a",
             type.startsWith("breaker") ? SourceRef.of("shop") : null,
             null,
-            "text"));
+            "text").about(type.startsWith("breaker") ? "sink_down" : type, null));
   }
 
   private void run(long seconds) {
@@ -87,6 +90,40 @@ class NotificationQueueTest {
     run(2);
     assertThat(types).containsExactly("breaker.opened", "breaker.opened", "breaker.closed");
     assertThat(queue.status().problem()).isNull();
+  }
+
+  @Test
+  void oneThatIsRefusedHoldsBackOnlyThoseAboutItsProblem() {
+    refused.addAll(List.of("breaker.opened", "disk.low"));
+    List.of("breaker.opened", "breaker.closed", "disk.low").forEach(this::add);
+    run(600);
+    assertThat(types).doesNotContain("breaker.closed").hasSizeLessThan(30);
+
+    types.clear();
+    add("disk.full");
+    run(1);
+    assertThat(types).containsExactly("disk.full");
+
+    refused.remove("breaker.opened");
+    types.clear();
+    run(180);
+    assertThat(types)
+        .filteredOn(type -> type.startsWith("breaker"))
+        .containsExactly("breaker.opened", "breaker.closed");
+    assertThat(queue.status().waiting()).isOne();
+  }
+
+  @Test
+  void afterAnOutageThoseAboutTheNodeGoFirst() {
+    response = new DeliveryOutcome.Transient("HTTP 503", null);
+    add("breaker.opened");
+    run(100);
+    add("disk.full");
+    response = new DeliveryOutcome.Delivered("200");
+    types.clear();
+    run(100);
+
+    assertThat(types).containsExactly("disk.full", "breaker.opened");
   }
 
   @ParameterizedTest
