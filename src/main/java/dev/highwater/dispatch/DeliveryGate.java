@@ -32,6 +32,11 @@ public interface DeliveryGate {
     return hook.at();
   }
 
+  /** When the hook arrived, on the clock that dates ids. Its own id may have been a guess. */
+  default long arrivedAt(Hook hook) {
+    return hook.content().arrivedAt();
+  }
+
   /**
    * When a hook was stored that had been in quarantine or on another node, on the clock that dates
    * ids. Returns its time of arrival if it was not late, or a step of that clock may explain it.

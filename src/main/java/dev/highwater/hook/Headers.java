@@ -29,6 +29,11 @@ public final class Headers {
     return NONE;
   }
 
+  /** Whether Highwater added a stored header for its own use. HTTP forbids a colon in a name. */
+  public static boolean isInternal(String name) {
+    return name.startsWith("highwater:");
+  }
+
   /**
    * Headers from alternating names and values.
    *

@@ -30,8 +30,8 @@ public record HookPart(
   private static final String ENVELOPE = "highwater:envelope";
   private static final String STORED_ENVELOPE = "highwater:envelope-id";
   private static final String SECRET = "highwater:secret";
-  private static final Set<String> RECORDS =
-      Set.of(POSITION, LIST_STEP, ENVELOPE, STORED_ENVELOPE, SECRET);
+  private static final Set<String> REPLACED =
+      Set.of(POSITION, LIST_STEP, ENVELOPE, STORED_ENVELOPE);
 
   /** The bits of an id that are random and follow the UUID's variant. */
   private static final long COUNTED_BITS = -1L >>> 2;
@@ -60,11 +60,6 @@ public record HookPart(
 
   public static boolean isPart(Headers hook) {
     return hook.first(POSITION) != null;
-  }
-
-  /** Whether a stored header belongs to this record, and not to the request. */
-  public static boolean isRecord(String header) {
-    return RECORDS.contains(header);
   }
 
   /** The id of a request's part. The first has the request's own, and the others count on. */
@@ -112,7 +107,7 @@ public record HookPart(
     List<String> pairs = new ArrayList<>();
     headers.forEach(
         (name, value) -> {
-          if (!isRecord(name) || name.equals(SECRET)) {
+          if (!REPLACED.contains(name)) {
             Collections.addAll(pairs, name, value);
           }
         });

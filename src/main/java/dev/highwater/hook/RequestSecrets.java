@@ -234,7 +234,7 @@ public final class RequestSecrets {
     hook.headers()
         .forEach(
             (name, value) -> {
-              if (HookPart.isRecord(name)) {
+              if (Headers.isInternal(name)) {
                 // Not forwarded, but a sink's order key may be an enclosing field.
                 if (!masks) {
                   Collections.addAll(pairs, name, value);

@@ -1,15 +1,15 @@
 package dev.highwater.notification;
 
-import java.util.stream.Stream;
-import java.util.HashSet;
-import java.util.Set;
 import dev.highwater.sink.DeliveryOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +58,9 @@ final class NotificationQueue {
     final Moment since;
     int attempts;
 
+    /** How many notifications are lost with it. More than one if it reports dropped ones. */
+    long weight = 1;
+
     /** Its place among those that are set aside, or 0. */
     long turn;
 
@@ -88,8 +91,7 @@ final class NotificationQueue {
     }
     ArrayDeque<Waiting> queue = notification.source() == null ? urgent : ordinary;
     if (queue.size() == MAX_WAITING) {
-      queue.remove();
-      dropped++;
+      dropped += queue.remove().weight;
       failed++;
     }
     queue.add(new Waiting(notification, clock.get()));
@@ -125,11 +127,12 @@ final class NotificationQueue {
     if (dropped > 0 && ordinary.size() < MAX_WAITING) {
       String message =
           "Too many notifications were waiting. Dropped: " + dropped + ". See the console.";
-      dropped = 0;
       var notice =
           new Waiting(
               Notification.of("notifications.dropped", now.shown(), node, null, null, message),
               now);
+      notice.weight = dropped;
+      dropped = 0;
       ordinary.add(notice);
       return notice;
     }

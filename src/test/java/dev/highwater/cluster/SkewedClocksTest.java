@@ -77,6 +77,7 @@ class SkewedClocksTest extends TwoNodeFixture {
           .set(
               "highwater.intake.read-timeout=5m",
               "highwater.tenants.acme.sources.acme.on-outage=local",
+              "highwater.sources.delayed.on-outage=local",
               "highwater.sources.brief.on-outage=local",
               "highwater.sources.brief.dedupe.header=x-id",
               "highwater.sources.brief.dedupe.window=1s",
@@ -414,6 +415,38 @@ class SkewedClocksTest extends TwoNodeFixture {
     String range = "'since':'%s','until':'%s'".formatted(since, until);
     replay(a, "'kind':'stored','source':'impatient'," + range, 1);
     assertThat(b.send("impatient", "{}", "x-id", "ranged")).isEqualTo(id);
+  }
+
+  @Test
+  @Order(14)
+  void debounceAndDelayCountFromTheTrueArrivalOfAHookWhoseIdWasGuessedTooEarly()
+      throws StoreException {
+    b.stop().proxy().cut();
+    stepDatabase(Duration.ofDays(20), a);
+    String old = a.send("debounced", "old");
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", old);
+    stepDatabase(Duration.ofDays(21), a);
+    b.start();
+    long sent = database.number("SELECT hw_now()");
+    String newest = b.send("debounced", "new");
+    String delayed = b.send("delayed", "{}");
+    assertThat(HookId.parse(newest).unixMillis()).isLessThan(HookId.parse(old).unixMillis());
+
+    reconnect(b);
+
+    assertThat(consumer.awaitDelivery(newest).headers().keySet())
+        .noneMatch(name -> name.contains("arrival"));
+    assertThat(a.api().get("/api/v1/hooks/" + newest).is(200).body()).doesNotContain("arrival");
+    await()
+        .ignoreExceptions()
+        .until(
+            () ->
+                Instant.parse(
+                    b.api().get("/api/v1/hooks/" + delayed).json().findValue("until").asString()),
+            until -> until.toEpochMilli() > sent + HOUR.toMillis() - FIRST_ERROR_MILLIS);
+    assertThat(consumer.attemptsOf(delayed)).isEmpty();
+    b.api().post("/api/v1/hooks/" + delayed + "/redeliver", null).is(202);
+    consumer.awaitDelivery(delayed);
   }
 
   private long storedSkewOfB() throws StoreException {

@@ -50,12 +50,13 @@ class NotificationQueueTest {
   private void add(String type) {
     queue.add(
         Notification.of(
-            type,
-            now.shown(),
-            "a",
-            type.startsWith("breaker") ? SourceRef.of("shop") : null,
-            null,
-            "text").about(type.startsWith("breaker") ? "sink_down" : type, null));
+                type,
+                now.shown(),
+                "a",
+                type.startsWith("breaker") ? SourceRef.of("shop") : null,
+                null,
+                "text")
+            .about(type.startsWith("breaker") ? "sink_down" : type, null));
   }
 
   private void run(long seconds) {

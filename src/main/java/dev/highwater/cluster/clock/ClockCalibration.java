@@ -1,5 +1,7 @@
 package dev.highwater.cluster.clock;
 
+import dev.highwater.hook.ArrivalLag;
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.DurableMarks;
 import dev.highwater.queue.UnsyncedWriter;
@@ -128,6 +130,14 @@ public final class ClockCalibration {
   /** The same for the time in its id, which is early only if the node's clock was slow. */
   public long idLagOf(long seq) {
     return Math.max(0, guessed.of(seq).idLag());
+  }
+
+  /**
+   * When a hook of any member arrived, by the database's clock. The lock keeps a caller that has
+   * seen the clock move at its first measurement from missing the correction.
+   */
+  public synchronized long arrivedAt(Hook hook) {
+    return hook.content().arrivedAt() + idLagOf(hook.seq()) + ArrivalLag.of(hook.content());
   }
 
   /** Whether the database's clock may have shown that time twice, around its last step back. */

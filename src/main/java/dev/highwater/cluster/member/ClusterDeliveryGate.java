@@ -111,12 +111,17 @@ public final class ClusterDeliveryGate implements DeliveryGate {
 
   @Override
   public long arrivalOf(Hook hook) {
-    return times.arrival(hook.at(), hook.content().arrivedAt());
+    return times.arrival(hook.at(), arrivedAt(hook));
+  }
+
+  @Override
+  public long arrivedAt(Hook hook) {
+    return clock.arrivedAt(hook);
   }
 
   @Override
   public long lateUntil(Hook hook) {
-    long arrived = hook.content().arrivedAt();
+    long arrived = arrivedAt(hook);
     return clock.wasRepeated(arrived) ? arrived : hook.at() - times.lead();
   }
 

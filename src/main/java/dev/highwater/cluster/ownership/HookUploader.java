@@ -16,6 +16,7 @@ import dev.highwater.cluster.rows.InstalledSinks;
 import dev.highwater.cluster.rows.LocalCopyUpdate;
 import dev.highwater.cluster.rows.LocalHookReader;
 import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.ArrivalLag;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Hook;
@@ -139,16 +140,20 @@ final class HookUploader {
             && database
                 .transaction(transaction -> table.lockExisting(transaction, List.of(content.id())))
                 .isEmpty()) {
-          staged.send(database, content.id(), table.encodeLarge(content));
+          staged.send(database, content.id(), table.encodeLarge(withArrivalLag(hook)));
         }
       }
       return batchSize.measure(batch);
     }
   }
 
-  private byte[] encode(Hook.Content content) throws StoreException {
-    byte[] reference = staged.referenceTo(content.id());
-    return reference != null ? reference : table.encode(content);
+  private byte[] encode(Hook hook) throws StoreException {
+    byte[] reference = staged.referenceTo(hook.content().id());
+    return reference != null ? reference : table.encode(withArrivalLag(hook));
+  }
+
+  private Hook.Content withArrivalLag(Hook hook) {
+    return ArrivalLag.recordIn(hook.content(), clock.idLagOf(hook.seq()));
   }
 
   /**
@@ -197,7 +202,7 @@ final class HookUploader {
       }
       // Read inside the transaction, so that no outcome is reported between this and the insert.
       LocalHook local = read(hook, member);
-      long arrivedAt = content.arrivedAt() + clock.idLagOf(hook.seq());
+      long arrivedAt = clock.arrivedAt(hook);
       boolean expired =
           arrivedAt < purgedBefore
               && local.deliveries().stream().noneMatch(DeliveryRow::isOpen)
@@ -205,7 +210,7 @@ final class HookUploader {
       if (!expired && present.add(content.id())) {
         EventKey key = sinks.sources().eventRuleOf(content.source()).keyOf(content);
         var row = new HookRow(content.with(key), local.row().sinks());
-        missing.add(new HookTable.NewHook(row, encode(content), List.of()));
+        missing.add(new HookTable.NewHook(row, encode(hook), List.of()));
         arrivals.add(arrivedAt);
       }
       deliveries.addAll(local.deliveries());

@@ -1,6 +1,8 @@
 package dev.highwater.dispatch.newest;
 
 import dev.highwater.dispatch.SinkInstance;
+import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.StateVersion;
 import org.jspecify.annotations.Nullable;
@@ -35,22 +37,28 @@ public record Burst(
    * A parked hook that may supersede others.
    *
    * @param version null if it is unreadable, or the sink has no such rule
+   * @param arrivedAt see {@link dev.highwater.dispatch.DeliveryGate#arrivedAt}
    * @param lateUntil see {@link dev.highwater.dispatch.DeliveryGate#lateUntil}
    */
-  public record Candidate(long seq, HookId id, @Nullable StateVersion version, long lateUntil) {
+  public record Candidate(
+      long seq, HookId id, @Nullable StateVersion version, long arrivedAt, long lateUntil) {
 
     /** Members' clocks differ, so hooks that are closer than this count in their stored order. */
     private static final long MIN_GAP_MILLIS = 10;
 
-    /** Whether the other hook arrived after this one had, but before this one was stored. */
-    boolean wasOvertakenBy(HookId other) {
-      return other.unixMillis() - id.unixMillis() >= MIN_GAP_MILLIS
-          && other.unixMillis() <= lateUntil;
+    static Candidate of(Hook hook, @Nullable StateVersion version, DeliveryGateEnforcer gate) {
+      return new Candidate(
+          hook.seq(), hook.content().id(), version, gate.arrivedAt(hook), gate.lateUntil(hook));
+    }
+
+    /** Whether a hook of that time arrived after this one had, but before this one was stored. */
+    boolean wasOvertakenAt(long otherArrival) {
+      return otherArrival - arrivedAt >= MIN_GAP_MILLIS && otherArrival <= lateUntil;
     }
 
     /** Whether a hook that was stored before that time can have overtaken this one. */
     boolean mayBeOvertakenBefore(long time) {
-      return time - id.unixMillis() >= MIN_GAP_MILLIS;
+      return time - arrivedAt >= MIN_GAP_MILLIS;
     }
   }
 }

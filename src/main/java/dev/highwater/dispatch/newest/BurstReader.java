@@ -114,7 +114,7 @@ final class BurstReader {
       }
       lastSeq = Math.max(lastSeq, row.seq());
       bytes += row.length();
-      Burst.Candidate next = hook == null ? null : comparable(row.seq(), hook, sink, kind);
+      Burst.Candidate next = hook == null ? null : comparable(hook, sink, kind);
       if (next != null && next.version() == null) {
         versionless = newerOf(next, versionless);
       } else if (next != null) {
@@ -135,11 +135,11 @@ final class BurstReader {
 
   /** Returns null if the hook's version is of another kind. */
   private Burst.@Nullable Candidate comparable(
-      long seq, Hook hook, SinkInstance sink, @Nullable StateVersion kind) {
+      Hook hook, SinkInstance sink, @Nullable StateVersion kind) {
     VersionRule rule = sink.newest().version();
     StateVersion version = rule == null ? null : rule.of(hook.content(), sink.eventLists());
     return version == null || kind == null || kind.isTime() == version.isTime()
-        ? new Burst.Candidate(seq, hook.content().id(), version, gate.lateUntil(hook))
+        ? Burst.Candidate.of(hook, version, gate)
         : null;
   }
 
@@ -149,7 +149,9 @@ final class BurstReader {
 
   private static boolean isNewer(Burst.Candidate one, Burst.Candidate other) {
     boolean isLater =
-        one.seq() > other.seq() ? !one.wasOvertakenBy(other.id()) : other.wasOvertakenBy(one.id());
+        one.seq() > other.seq()
+            ? !one.wasOvertakenAt(other.arrivedAt())
+            : other.wasOvertakenAt(one.arrivedAt());
     StateVersion version = one.version();
     StateVersion others = other.version();
     if (version == null || others == null) {

@@ -117,15 +117,14 @@ public final class NewestJudge {
     return delivery.isRepeat() && delivery.lastAttemptAt() == 0;
   }
 
-  private static StateVersion arrivalAsVersion(Hook hook) {
-    return new StateVersion(true, BigDecimal.valueOf(hook.content().arrivedAt(), 3));
+  private StateVersion arrivalAsVersion(Hook hook) {
+    return new StateVersion(true, BigDecimal.valueOf(gate.arrivedAt(hook), 3));
   }
 
   /** Whether the consumer has a hook that arrived later, and whose version is as high. */
   private boolean wasOvertaken(Hook hook, @Nullable StateVersion version, RememberedVersion known) {
     return (version == null || known.version().isAtLeast(version))
-        && new Burst.Candidate(hook.seq(), hook.content().id(), version, gate.lateUntil(hook))
-            .wasOvertakenBy(known.hook());
+        && Burst.Candidate.of(hook, version, gate).wasOvertakenAt(known.hook().unixMillis());
   }
 
   private static @Nullable StateVersion versionOf(
@@ -206,10 +205,10 @@ public final class NewestJudge {
    * released from quarantine, or uploaded after an outage. A clock that stepped back can only cause
    * an extra delivery.
    */
-  private static boolean isNewerOnlyBySeq(
+  private boolean isNewerOnlyBySeq(
       Burst.Candidate newer, Hook hook, @Nullable StateVersion version) {
     StateVersion higher = newer.version();
-    return newer.id().unixMillis() < hook.content().arrivedAt()
+    return newer.arrivedAt() < gate.arrivedAt(hook)
         && (version == null || higher == null || !version.isOlderThan(higher));
   }
 

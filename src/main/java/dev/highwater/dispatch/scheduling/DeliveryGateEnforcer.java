@@ -38,6 +38,10 @@ public final class DeliveryGateEnforcer {
     return gate.arrivalOf(hook);
   }
 
+  public long arrivedAt(Hook hook) {
+    return gate.arrivedAt(hook);
+  }
+
   public long lateUntil(Hook hook) {
     return gate.lateUntil(hook);
   }

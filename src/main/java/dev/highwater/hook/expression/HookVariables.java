@@ -1,8 +1,8 @@
 package dev.highwater.hook.expression;
 
 import dev.highwater.hook.HeaderCharsetConverter;
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.BodyText;
@@ -83,7 +83,7 @@ final class HookVariables {
     hook.headers()
         .forEach(
             (name, value) -> {
-              if (!SecretLocations.isNeverReadable(name) && !HookPart.isRecord(name)) {
+              if (!SecretLocations.isNeverReadable(name) && !Headers.isInternal(name)) {
                 headers.putIfAbsent(
                     name.toLowerCase(Locale.ROOT), HeaderCharsetConverter.text(value));
               }
