@@ -1,9 +1,10 @@
 package dev.highwater.hook;
 
 /**
- * How much later a hook arrived than its id says. A member that starts without the database must
- * guess the time, and learns its error too late to change the id. It records the error among the
- * headers of the uploaded hook, as a {@link HookPart} is, for the member that delivers it.
+ * How much later a hook arrived than its id says; negative if earlier. A member that starts without
+ * the database must guess the time, and learns its error too late to change the id. It records the
+ * error among the headers of the uploaded hook, as a {@link HookPart} is, for the member that
+ * delivers it.
  */
 public final class ArrivalLag {
   private static final String HEADER = "highwater:arrival-lag";
@@ -20,7 +21,7 @@ public final class ArrivalLag {
   }
 
   public static Hook.Content recordIn(Hook.Content hook, long millis) {
-    return millis < MIN_MILLIS
+    return Math.abs(millis) < MIN_MILLIS
         ? hook
         : hook.with(hook.headers().plus(HEADER, Long.toString(millis)));
   }

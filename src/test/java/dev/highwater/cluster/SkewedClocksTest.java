@@ -449,6 +449,25 @@ class SkewedClocksTest extends TwoNodeFixture {
     consumer.awaitDelivery(delayed);
   }
 
+  @Test
+  @Order(15)
+  void aHookWhoseIdWasGuessedTooLateSupersedesNoNewerOne() {
+    b.stop().proxy().cut();
+    b.skewClock(Duration.ofDays(30)).start();
+    String old = b.send("debounced", "old");
+    long sent = database.number("SELECT hw_now()");
+    await().until(() -> a.bean(ClusterClock.class).millis() > sent + FIRST_ERROR_MILLIS);
+    a.api().post("/api/v1/sinks/default/debounced/out/pause", null).is(200);
+    String newest = a.send("debounced", "new");
+    reconnect(b);
+    awaitCount(2, "hw_delivery JOIN hw_lease USING (sink) WHERE state = 0 AND owner = member");
+
+    a.api().post("/api/v1/sinks/default/debounced/out/resume", null).is(200);
+
+    consumer.awaitDelivery(newest);
+    assertThat(HookId.parse(old).unixMillis()).isGreaterThan(HookId.parse(newest).unixMillis());
+  }
+
   private long storedSkewOfB() throws StoreException {
     try (StoreHandle handle = b.bean(Store.class).acquire()) {
       byte[] value = handle.get(ColumnFamily.DEFAULT, ClusterKeyCodec.clock());

@@ -132,12 +132,19 @@ public final class ClockCalibration {
     return Math.max(0, guessed.of(seq).idLag());
   }
 
+  /** The hook with the error of its id, for the members that cannot know it. */
+  public Hook.Content withArrivalLag(Hook hook) {
+    return ArrivalLag.recordIn(hook.content(), guessed.of(hook.seq()).idLag());
+  }
+
   /**
    * When a hook of any member arrived, by the database's clock. The lock keeps a caller that has
    * seen the clock move at its first measurement from missing the correction.
    */
   public synchronized long arrivedAt(Hook hook) {
-    return hook.content().arrivedAt() + idLagOf(hook.seq()) + ArrivalLag.of(hook.content());
+    return hook.content().arrivedAt()
+        + guessed.of(hook.seq()).idLag()
+        + ArrivalLag.of(hook.content());
   }
 
   /** Whether the database's clock may have shown that time twice, around its last step back. */

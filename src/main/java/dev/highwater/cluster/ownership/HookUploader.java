@@ -16,7 +16,6 @@ import dev.highwater.cluster.rows.InstalledSinks;
 import dev.highwater.cluster.rows.LocalCopyUpdate;
 import dev.highwater.cluster.rows.LocalHookReader;
 import dev.highwater.cluster.rows.SinkPath;
-import dev.highwater.hook.ArrivalLag;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Hook;
@@ -140,7 +139,7 @@ final class HookUploader {
             && database
                 .transaction(transaction -> table.lockExisting(transaction, List.of(content.id())))
                 .isEmpty()) {
-          staged.send(database, content.id(), table.encodeLarge(withArrivalLag(hook)));
+          staged.send(database, content.id(), table.encodeLarge(clock.withArrivalLag(hook)));
         }
       }
       return batchSize.measure(batch);
@@ -149,11 +148,7 @@ final class HookUploader {
 
   private byte[] encode(Hook hook) throws StoreException {
     byte[] reference = staged.referenceTo(hook.content().id());
-    return reference != null ? reference : table.encode(withArrivalLag(hook));
-  }
-
-  private Hook.Content withArrivalLag(Hook hook) {
-    return ArrivalLag.recordIn(hook.content(), clock.idLagOf(hook.seq()));
+    return reference != null ? reference : table.encode(clock.withArrivalLag(hook));
   }
 
   /**
@@ -202,7 +197,7 @@ final class HookUploader {
       }
       // Read inside the transaction, so that no outcome is reported between this and the insert.
       LocalHook local = read(hook, member);
-      long arrivedAt = clock.arrivedAt(hook);
+      long arrivedAt = content.arrivedAt() + clock.idLagOf(hook.seq());
       boolean expired =
           arrivedAt < purgedBefore
               && local.deliveries().stream().noneMatch(DeliveryRow::isOpen)
