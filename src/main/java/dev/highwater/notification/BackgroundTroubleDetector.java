@@ -111,8 +111,10 @@ public final class BackgroundTroubleDetector implements TroubleDetector {
       return "Remove the cause and restart the node. No backup is attempted until then.";
     }
     Instant next = backups.nextAttempt();
-    return "Make the backup location reachable and writable, or correct highwater.backup and"
-        + " restart. This stays listed until a backup succeeds, and "
+    return (backups.isDiskFull()
+            ? "Free space on the data volume, or enlarge it."
+            : "Make the backup location reachable and writable, or correct highwater.backup and restart.")
+        + " This stays listed until a backup succeeds, and "
         + (next == null
             ? "an attempt is running now."
             : "the next attempt begins at " + next.truncatedTo(ChronoUnit.SECONDS) + ".");

@@ -377,6 +377,8 @@ class ProblemListTest {
     assertThat(actionFor(new BackupTrouble("HTTP 403", Instant.ofEpochMilli(300_250), false)))
         .endsWith("the next attempt begins at 1970-01-01T00:05:00Z.");
     assertThat(actionFor(new BackupTrouble("HTTP 403", null, false))).endsWith("is running now.");
+    assertThat(actionFor(new BackupTrouble(BackupTrouble.DISK_FULL, null, false)))
+        .startsWith("Free space on the data volume");
     assertThat(actionFor(new BackupTrouble("taken", null, true))).contains("restart the node");
   }
 

@@ -321,8 +321,7 @@ public final class BackupScheduler implements AutoCloseable {
     /** A checkpoint pins deleted files, so it is abandoned when the disk is full. */
     private void checkMayContinue() throws IOException {
       if (!hasFreeSpace.getAsBoolean()) {
-        throw new IOException(
-            "the disk is nearly full, and a checkpoint would keep old files on it");
+        throw new IOException(BackupTrouble.DISK_FULL);
       }
       if (checkpointRevoked.getAsBoolean()) {
         throw new IOException(

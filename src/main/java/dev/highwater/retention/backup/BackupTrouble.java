@@ -9,4 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param nextAttempt by this node's clock; null while one is running, or if backups have stopped
  * @param hasStopped whether there is no further attempt until a restart
  */
-public record BackupTrouble(String cause, @Nullable Instant nextAttempt, boolean hasStopped) {}
+public record BackupTrouble(String cause, @Nullable Instant nextAttempt, boolean hasStopped) {
+  public static final String DISK_FULL =
+      "the disk is nearly full, and a checkpoint would keep old files on it";
+
+  /** Whether the node's own disk is at fault, and not the location. */
+  public boolean isDiskFull() {
+    return cause.contains(DISK_FULL);
+  }
+}
