@@ -3,6 +3,9 @@ package dev.highwater.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.cluster.member.ClusterDeliveryGate;
+import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.ownership.OwnershipCoordinator;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
@@ -68,6 +71,38 @@ class LostOwnerAndDatabaseTest extends TwoNodeFixture {
     await()
         .until(() -> holder.api().post("/api/v1/hooks/" + id + "/redeliver", null).status() < 300);
     awaitWatched(peer, 0);
+  }
+
+  @Test
+  void aNodeThatWasTakenOverSendsNothingThatItsPeerHasSeenGivenUpOrErased() {
+    consumer.respondWith("shop", 500);
+    String givenUp = b.send("shop", "given up at the peer");
+    String erased = b.send("shop", "erased");
+    String kept = b.send("shop", "kept");
+    b.stop();
+    revoke("b");
+    List.of(givenUp, erased, kept).forEach(id -> awaitOwner(id, "a"));
+    await().until(() -> a.api().post("/api/v1/hooks/" + givenUp + "/give-up", null).status() < 300);
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 1", givenUp);
+    a.api().delete("/api/v1/hooks/" + erased).is(200);
+    a.stop();
+    database.empty();
+    consumer.respondWith("shop", 204);
+
+    b.start();
+    await().until(b.bean(MemberSession.class)::isReconciled);
+    consumer.awaitDelivery(b.send("shop", "new hooks do not wait"));
+    assertThat(b.bean(OwnershipCoordinator.class).isDatabaseComplete()).isFalse();
+    assertThat(b.bean(ClusterDeliveryGate.class).currentHold()).isNotNull();
+    a.start();
+
+    consumer.awaitDelivery(kept);
+    List.of(a, b).forEach(TwoNodeFixture::reconnect);
+    await().until(() -> stats(b).pending() == 0);
+    assertThat(b.bean(OwnershipCoordinator.class).isDatabaseComplete()).isTrue();
+    assertThat(deliveredAs("given up at the peer")).isEmpty();
+    assertThat(deliveredAs("erased")).isEmpty();
+    a.api().delete("/api/v1/hooks/" + givenUp).is(200);
   }
 
   @Test

@@ -26,8 +26,16 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   public static final class Hold {
     private final long upToSeq;
 
-    private Hold(long upToSeq) {
+    private final boolean followsAbsence;
+
+    private Hold(long upToSeq, boolean followsAbsence) {
       this.upToSeq = upToSeq;
+      this.followsAbsence = followsAbsence;
+    }
+
+    /** Whether the node was down or paused. One that was only cut off has kept delivering. */
+    public boolean followsAbsence() {
+      return followsAbsence;
     }
   }
 
@@ -65,7 +73,7 @@ public final class ClusterDeliveryGate implements DeliveryGate {
     this.leaseNanos = takeoverAfter.toNanos();
     this.opened = opened;
     this.confirmedAt = System.nanoTime() - leaseNanos;
-    holdStoredHooks();
+    holdStoredHooks(true);
   }
 
   @Override
@@ -147,7 +155,7 @@ public final class ClusterDeliveryGate implements DeliveryGate {
     long now = System.nanoTime();
     boolean paused = wasPaused(now);
     if (paused) {
-      holdStoredHooks();
+      holdStoredHooks(true);
     }
     runningAt = now;
     if (paused || (now - confirmedAt < leaseNanos && timedOut.getAndSet(false))) {
@@ -165,8 +173,15 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   }
 
   void holdStoredHooks() {
+    holdStoredHooks(false);
+  }
+
+  private void holdStoredHooks(boolean wasAbsent) {
     holds.incrementAndGet();
-    hold.set(new Hold(marks.read().appliedSeq()));
+    hold.updateAndGet(
+        last ->
+            new Hold(
+                marks.read().appliedSeq(), wasAbsent || (last != null && last.followsAbsence)));
   }
 
   public @Nullable Hold currentHold() {

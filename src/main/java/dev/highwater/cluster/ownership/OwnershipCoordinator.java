@@ -88,6 +88,19 @@ public final class OwnershipCoordinator {
         && (member == null || member.equals(caughtUpAs));
   }
 
+  /**
+   * Whether the database has every member's deliveries, as far as this node can tell. Asks it, so
+   * that a restore is noticed at once. Any thread.
+   */
+  public boolean isDatabaseComplete() {
+    try {
+      session.heartbeat();
+      return session.isReconciled() && !peers.isWaiting();
+    } catch (StoreException _) {
+      return false;
+    }
+  }
+
   /** How many deliveries this process has claimed from revoked members. */
   public long claimed() {
     return claimer.takenOver();
@@ -135,6 +148,11 @@ public final class OwnershipCoordinator {
     if (reconcile(member)) {
       return true;
     }
+    if (peers.isWaiting() && peers.isOver()) {
+      // The peers have also uploaded erasures and pauses, which must apply before a hold is lifted.
+      caughtUpFor = null;
+      return true;
+    }
     boolean more = reconciling.uploader().uploadUnreplicated(member);
     if (hold != null || System.nanoTime() - nextHandover >= 0) {
       boolean changed = handover.step(member);
@@ -146,7 +164,8 @@ public final class OwnershipCoordinator {
       more = true;
     } else {
       handover.noticesApplied();
-      if (hold != null) {
+      // A takeover may be among the lost commits, and then only the peer knows what has ended.
+      if (hold != null && !(hold.followsAbsence() && peers.isWaiting())) {
         gate.lift(hold);
       }
     }
@@ -155,7 +174,7 @@ public final class OwnershipCoordinator {
     }
     if (leases.isStopping()) {
       releaseLeases();
-    } else if (peers.isOver()) {
+    } else if (!peers.isWaiting()) {
       // The poll is older than what this step recovers, so claims wait for the next.
       boolean recovering = transfers.isRecovering();
       more |= transfers.step(member) || recovering;
@@ -175,6 +194,8 @@ public final class OwnershipCoordinator {
     if (reconciler == null || !reconciler.member().equals(member)) {
       reconciler = new StoreReconciler(reconciling, member);
     }
+    // Also first, so that no other thread sees the end of the reconciliation without the wait.
+    peers.reconciled(member);
     reconciler.step();
     peers.reconciled(member);
     transfers.reconciled(member);

@@ -9,9 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds off claims after the database has lost commits, until the other members have uploaded what
- * they know: that a delivery has ended, or that an ordered sink has older hooks. A member that is
- * gone never will, so the wait is as long as that for a takeover. Owned by the ownership thread.
+ * Holds off claims and held deliveries after the database has lost commits, until the other members
+ * have uploaded what they know: that a delivery has ended, or that an ordered sink has older hooks.
+ * A member that is gone never will, so the wait is as long as that for a takeover. Owned by the
+ * ownership thread; any thread may call {@link #isWaiting}.
  */
 final class PeerUploadWait {
   private static final Logger log = LoggerFactory.getLogger(PeerUploadWait.class);
@@ -19,7 +20,7 @@ final class PeerUploadWait {
   private final Database database;
   private final RememberedMembers remembered;
   private final Duration limit;
-  private boolean waiting;
+  private volatile boolean waiting;
   private long since;
 
   PeerUploadWait(Database database, RememberedMembers remembered, Duration limit) {
@@ -36,10 +37,15 @@ final class PeerUploadWait {
     }
   }
 
+  /** As of the last call of {@link #isOver}. */
+  boolean isWaiting() {
+    return waiting;
+  }
+
   boolean isOver() throws StoreException {
     if (waiting && System.nanoTime() - since >= limit.toNanos()) {
       log.warn(
-          "Claiming deliveries, although a member may not have uploaded what the database lost");
+          "Going on with deliveries, although a member may not have uploaded what the database lost");
       waiting = false;
     }
     // In this order, because a member that joins meanwhile moves from the first to the second.

@@ -3,6 +3,7 @@ package dev.highwater.cluster.replay;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.ownership.OwnershipCoordinator;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Reads failed deliveries from the database, whichever node owns them. A position's limit is the
  * last seq, or the time of the last dead letter, when the scan began. Thread-safe.
  */
-record ClusterFailedDeliveryReader(Database database, MemberSession session, HookTable hooks)
+record ClusterFailedDeliveryReader(
+    Database database, MemberSession session, HookTable hooks, OwnershipCoordinator ownership)
     implements FailedDeliveryReader {
 
   private static final String DEAD = " FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = ? ";
@@ -50,6 +52,11 @@ record ClusterFailedDeliveryReader(Database database, MemberSession session, Hoo
     static Row read(ResultSet row) throws SQLException {
       return new Row(row.getLong("seq"), DeliveryRow.read(row));
     }
+  }
+
+  @Override
+  public boolean isComplete() {
+    return ownership.isDatabaseComplete();
   }
 
   @Override

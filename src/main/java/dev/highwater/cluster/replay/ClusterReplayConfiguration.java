@@ -5,6 +5,7 @@ import dev.highwater.cluster.member.ClusterTasks;
 import dev.highwater.cluster.member.IdleDetector;
 import dev.highwater.cluster.member.LossHandler;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.cluster.ownership.OwnershipCoordinator;
 import dev.highwater.cluster.quarantine.ClusterQuarantineService;
 import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
@@ -50,8 +51,8 @@ class ClusterReplayConfiguration {
 
   @Bean
   FailedDeliveryReader clusterFailedDeliveries(
-      Database database, MemberSession session, HookTable hooks) {
-    return new ClusterFailedDeliveryReader(database, session, hooks);
+      Database database, MemberSession session, HookTable hooks, OwnershipCoordinator ownership) {
+    return new ClusterFailedDeliveryReader(database, session, hooks, ownership);
   }
 
   @Bean

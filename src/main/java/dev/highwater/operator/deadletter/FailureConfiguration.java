@@ -45,6 +45,7 @@ class FailureConfiguration {
         dispatcher.stats()::sinks,
         remote,
         summaries::read,
+        deliveries::isComplete,
         stamp -> queue.clockHistory().instantOf(stamp),
         System::nanoTime);
   }

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -59,6 +60,7 @@ final class FailureMonitor implements TroubleDetector {
   private final Supplier<List<SinkStats>> sinks;
   private final RemoteSinkBacklogs remote;
   private final Reader reader;
+  private final BooleanSupplier isComplete;
   private final LongFunction<Instant> timeOfStamp;
   private final LongSupplier nanoTime;
   private Map<SinkStats, Watch> watches = Map.of();
@@ -68,11 +70,13 @@ final class FailureMonitor implements TroubleDetector {
       Supplier<List<SinkStats>> sinks,
       RemoteSinkBacklogs remote,
       Reader reader,
+      BooleanSupplier isComplete,
       LongFunction<Instant> timeOfStamp,
       LongSupplier nanoTime) {
     this.sinks = sinks;
     this.remote = remote;
     this.reader = reader;
+    this.isComplete = isComplete;
     this.timeOfStamp = timeOfStamp;
     this.nanoTime = nanoTime;
   }
@@ -141,8 +145,17 @@ final class FailureMonitor implements TroubleDetector {
     /** A read that fails goes to the back of the queue, so it does not keep others from theirs. */
     void read() throws StoreException {
       readAt = nanoTime.getAsLong();
-      summary = reader.read(sink.source(), sink.sink(), state);
+      Summary latest = reader.read(sink.source(), sink.sink(), state);
       isStale = readAt - changedAt < SETTLING.toNanos();
+      if (state != FailureState.FAILING || !keepsFailing(summary) || keepsFailing(latest)) {
+        summary = latest;
+      } else if (isComplete.getAsBoolean()) {
+        // The uploads may have ended since the first read.
+        summary = reader.read(sink.source(), sink.sink(), state);
+      } else {
+        // A restored database would give a false all-clear.
+        isStale = true;
+      }
       long end = nanoTime.getAsLong();
       restsUntil = end + REST_FACTOR * (end - readAt);
     }
@@ -184,7 +197,7 @@ final class FailureMonitor implements TroubleDetector {
 
     void report(List<Trouble> found) {
       Summary waiting = failing.summary;
-      if (waiting != null && waiting.attempts() >= FAILED_ATTEMPTS) {
+      if (waiting != null && keepsFailing(waiting)) {
         // An open breaker has told the operator already.
         isAnnounced |= backlog.breaker().state() == BreakerStatus.State.CLOSED;
         found.add(failingTrouble(waiting));
@@ -236,6 +249,10 @@ final class FailureMonitor implements TroubleDetector {
     private String name() {
       return sink.source() + "/" + sink.sink();
     }
+  }
+
+  private static boolean keepsFailing(@Nullable Summary failing) {
+    return failing != null && failing.attempts() >= FAILED_ATTEMPTS;
   }
 
   private static Diagnosis diagnosis(String headline, Summary summary, String action) {

@@ -86,4 +86,9 @@ public interface FailedDeliveryReader {
 
   /** Reads up to {@value #MAX_HEADS} hooks by seq, leaving out those that are gone or corrupt. */
   Map<Long, HookHead> heads(List<Long> seqs) throws StoreException;
+
+  /** False while a cluster's database lacks deliveries that its members have yet to upload. */
+  default boolean isComplete() {
+    return true;
+  }
 }

@@ -31,6 +31,7 @@ class FailureMonitorTest {
   private @Nullable Summary stored;
   private Duration readTime = Duration.ZERO;
   private long now;
+  private boolean isComplete = true;
 
   private final FailureMonitor monitor =
       new FailureMonitor(
@@ -49,6 +50,7 @@ class FailureMonitorTest {
             }
             return stored;
           },
+          () -> isComplete,
           Instant::ofEpochMilli,
           () -> now);
 
@@ -103,6 +105,22 @@ class FailureMonitorTest {
     assertThat(step()).hasSize(1);
 
     stored = null;
+    assertThat(step()).isEmpty();
+  }
+
+  @Test
+  void aRestoredDatabaseEndsTheProblemOnlyOnceTheMembersHaveUploaded() throws StoreException {
+    stored = failedTimes(3);
+    step();
+    stored = null;
+    isComplete = false;
+    elsewhere = SinkBacklog.EMPTY;
+    for (int i = 0; i < 10; i++) {
+      assertThat(step()).hasSize(1);
+    }
+
+    isComplete = true;
+
     assertThat(step()).isEmpty();
   }
 
