@@ -91,6 +91,7 @@ class LostOwnerAndDatabaseTest extends TwoNodeFixture {
 
     b.start();
     await().until(b.bean(MemberSession.class)::isReconciled);
+    b.restart();
     consumer.awaitDelivery(b.send("shop", "new hooks do not wait"));
     assertThat(b.bean(OwnershipCoordinator.class).isDatabaseComplete()).isFalse();
     assertThat(b.bean(ClusterDeliveryGate.class).currentHold()).isNotNull();

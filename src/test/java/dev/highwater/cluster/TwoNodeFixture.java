@@ -111,6 +111,8 @@ abstract class TwoNodeFixture {
   void everythingIsDeliveredAndNothingIsLeft() {
     List.of("shop", "ordered", "impatient", "only-a")
         .forEach(path -> consumer.respondWith(path, 204));
+    // After a loss, a node that has restarted waits for its peer.
+    b.proxy().restore();
     reconnect(a);
     reconnect(b);
     awaitCount(0, "hw_delivery WHERE state = 0");

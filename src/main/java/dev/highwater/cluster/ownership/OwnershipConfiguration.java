@@ -77,7 +77,7 @@ class OwnershipConfiguration {
         new DeliveryRequestHandler(
             session, database, store, queue, updates.names(), updates.dispatcher(), outbox),
         new PeerUploadWait(
-            database, new RememberedMembers(settings.directory()), properties.takeoverAfter()),
+            database, settings.directory(), properties.takeoverAfter()),
         new TransferWatcher(session, database, store, hooks, updates),
         new LeaseRelease(database, updates.dispatcher(), outbox));
   }

@@ -1,5 +1,8 @@
 package dev.highwater.cluster.ownership;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.status.RememberedMembers;
@@ -20,21 +23,41 @@ final class PeerUploadWait {
   private final Database database;
   private final RememberedMembers remembered;
   private final Duration limit;
+
+  /** Exists during the wait, so that a restart does not end it. */
+  private final Path marker;
+
   private volatile boolean waiting;
   private long since;
 
-  PeerUploadWait(Database database, RememberedMembers remembered, Duration limit) {
+  PeerUploadWait(Database database, Path dataDirectory, Duration limit) {
     this.database = database;
-    this.remembered = remembered;
+    this.remembered = new RememberedMembers(dataDirectory);
     this.limit = limit;
+    this.marker = dataDirectory.resolve("cluster.waiting");
+    this.waiting = Files.exists(marker);
+    this.since = System.nanoTime();
   }
 
   /** Call after each step of a reconciliation, so that the wait starts when that ends. */
   void reconciled(Membership member) {
-    if (member.mustUpload() && !member.firstJoin()) {
-      waiting = true;
+    if (waiting || (member.mustUpload() && !member.firstJoin())) {
+      setWaiting(true);
       since = System.nanoTime();
     }
+  }
+
+  private void setWaiting(boolean now) {
+    try {
+      if (now && !waiting) {
+        Files.write(marker, new byte[0]);
+      } else if (!now) {
+        Files.deleteIfExists(marker);
+      }
+    } catch (IOException e) {
+      log.warn("Cannot update {}: {}", marker, e.toString());
+    }
+    waiting = now;
   }
 
   /** As of the last call of {@link #isOver}. */
@@ -46,10 +69,12 @@ final class PeerUploadWait {
     if (waiting && System.nanoTime() - since >= limit.toNanos()) {
       log.warn(
           "Going on with deliveries, although a member may not have uploaded what the database lost");
-      waiting = false;
+      setWaiting(false);
     }
     // In this order, because a member that joins meanwhile moves from the first to the second.
-    waiting = waiting && (!remembered.missingFrom(database).isEmpty() || anyMemberIsBehind());
+    if (waiting && remembered.missingFrom(database).isEmpty() && !anyMemberIsBehind()) {
+      setWaiting(false);
+    }
     return !waiting;
   }
 
