@@ -27,9 +27,12 @@ final class PrimaryConnector {
   /** The driver's default. */
   private static final int PREPARE_THRESHOLD = 5;
 
-  /** PgBouncer reports these with the same state as an outage. */
-  private static final Pattern POOLER_REJECTION =
-      Pattern.compile("authentication failed|no such (database|user)|unsupported startup");
+  /** PgBouncer, and the driver's own checks of TLS, report these with the state of an outage. */
+  private static final Pattern REJECTION =
+      Pattern.compile(
+          "authentication failed|no such (database|user)|unsupported startup"
+              + "|no authentication method is found|login rejected|SSL required|empty password"
+              + "|hostname .* could not be verified|Could not open SSL root certificate");
 
   private final DatabaseUrl url;
   private final Properties properties = new Properties();
@@ -119,7 +122,7 @@ final class PrimaryConnector {
   /** Whether the settings are wrong, or the database has changed since they were right. */
   private static boolean isRejection(SQLException failure) {
     return String.valueOf(failure.getSQLState()).matches("(22|28|3D|42)...|08004")
-        || POOLER_REJECTION.matcher(String.valueOf(failure.getMessage())).find()
+        || REJECTION.matcher(String.valueOf(failure.getMessage())).find()
         || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
             .anyMatch(CertificateException.class::isInstance);
   }
