@@ -468,6 +468,28 @@ class SkewedClocksTest extends TwoNodeFixture {
     assertThat(HookId.parse(old).unixMillis()).isGreaterThan(HookId.parse(newest).unixMillis());
   }
 
+  @Test
+  @Order(2)
+  void aDeliveredHookWhoseIdWasGuessedTooLateOvertakesNoNewerOne() throws StoreException {
+    Duration error = Duration.ofSeconds(10);
+    await().until(() -> Math.abs(storedSkewOfB() + HOUR.toMillis()) < FIRST_ERROR_MILLIS);
+    b.stop().proxy().cut();
+    b.skewClock(error.minus(HOUR)).start();
+    String old = b.send("debounced", "old");
+    long sent = database.number("SELECT hw_now()");
+    disconnect(a);
+    revoke("a");
+    await().until(() -> a.bean(ClusterClock.class).millis() > sent + FIRST_ERROR_MILLIS);
+    String newest = a.send("debounced", "new");
+    reconnect(b);
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", old);
+    await().until(() -> database.number("SELECT hw_now()") > HookId.parse(old).unixMillis());
+
+    reconnect(a);
+
+    consumer.awaitDelivery(newest);
+  }
+
   private long storedSkewOfB() throws StoreException {
     try (StoreHandle handle = b.bean(Store.class).acquire()) {
       byte[] value = handle.get(ColumnFamily.DEFAULT, ClusterKeyCodec.clock());
