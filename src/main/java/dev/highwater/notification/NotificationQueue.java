@@ -114,13 +114,14 @@ final class NotificationQueue {
   private @Nullable Waiting chooseNext(Moment now) {
     Set<String> problems = new HashSet<>();
     Waiting aside = null;
+    boolean isDue = !now.isBefore(asideRetryAt);
     for (Waiting next : Stream.concat(urgent.stream(), ordinary.stream()).toList()) {
       String problemId = next.notification.problem();
       if (problemId != null && !problems.add(problemId)) {
         continue;
       }
       if (next.turn == 0) {
-        return next;
+        return aside != null && isUrgent(aside) && !isUrgent(next) && isDue ? aside : next;
       }
       aside = aside == null || next.turn < aside.turn ? next : aside;
     }
@@ -136,7 +137,11 @@ final class NotificationQueue {
       ordinary.add(notice);
       return notice;
     }
-    return now.isBefore(asideRetryAt) ? null : aside;
+    return isDue ? aside : null;
+  }
+
+  private static boolean isUrgent(Waiting waiting) {
+    return waiting.notification.source() == null;
   }
 
   private synchronized boolean tryAcquire(int maxPerMinute) {
@@ -165,9 +170,7 @@ final class NotificationQueue {
       }
     }
     boolean wasWaiting = urgent.remove(attempted) || ordinary.remove(attempted);
-    if (outcome instanceof DeliveryOutcome.Delivered) {
-      asideRetryAt = Moment.MIN;
-    } else if (wasWaiting) {
+    if (wasWaiting && !(outcome instanceof DeliveryOutcome.Delivered)) {
       failed++;
     }
   }

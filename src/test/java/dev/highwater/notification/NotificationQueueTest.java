@@ -115,6 +115,20 @@ class NotificationQueueTest {
   }
 
   @Test
+  void aStormDoesNotHideTheDiskOnceThatIsSetAside() {
+    refused.add("disk.full");
+    add("disk.full");
+    run(7);
+    refused.clear();
+    types.clear();
+    IntStream.range(0, 100).forEach(_ -> add("breaker.opened"));
+
+    run(30);
+
+    assertThat(types).contains("disk.full");
+  }
+
+  @Test
   void afterAnOutageThoseAboutTheNodeGoFirst() {
     response = new DeliveryOutcome.Transient("HTTP 503", null);
     add("breaker.opened");
