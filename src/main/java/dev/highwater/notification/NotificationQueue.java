@@ -114,6 +114,7 @@ final class NotificationQueue {
   private @Nullable Waiting chooseNext(Moment now) {
     Set<String> problems = new HashSet<>();
     Waiting aside = null;
+    Waiting urgentAside = null;
     boolean isDue = !now.isBefore(asideRetryAt);
     for (Waiting next : Stream.concat(urgent.stream(), ordinary.stream()).toList()) {
       String problemId = next.notification.problem();
@@ -121,9 +122,10 @@ final class NotificationQueue {
         continue;
       }
       if (next.turn == 0) {
-        return aside != null && isUrgent(aside) && !isUrgent(next) && isDue ? aside : next;
+        return urgentAside != null && !isUrgent(next) && isDue ? urgentAside : next;
       }
       aside = aside == null || next.turn < aside.turn ? next : aside;
+      urgentAside = isUrgent(next) ? aside : urgentAside;
     }
     if (dropped > 0 && ordinary.size() < MAX_WAITING) {
       String message =
