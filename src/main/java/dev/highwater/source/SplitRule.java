@@ -29,19 +29,12 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
       return false;
     }
     var body = new LazyDecodedBody(hook.headers(), hook.body());
-    return hasEmptyList(body)
-        || lists.stream().anyMatch(list -> !body.scan(ElementValues.firstOf(list)).isAbsent())
-        || (lists.contains(List.of()) && body.hasLines());
+    return lists.stream()
+        .anyMatch(list -> body.hasList(list) || (list.isEmpty() && body.hasLines()));
   }
 
-  /** An empty list at the root does not count, since such a body has no values. */
   boolean hasEmptyList(LazyDecodedBody body) {
-    return lists.stream()
-        .anyMatch(
-            list ->
-                !list.isEmpty()
-                    && body.scan(list).isPresent()
-                    && body.scan(ElementValues.firstOf(list)).isAbsent());
+    return lists.stream().anyMatch(list -> body.hasList(list) && !body.hasItems(list));
   }
 
   /** Whether one of the paths finds a value in one of the request's elements. */

@@ -341,6 +341,8 @@ public abstract class SplitConformance extends OperatorConformance {
     assertThat(receipt(0, mixed.formatted(3))).isEqualTo("accepted 2 0");
     assertThat(receipt(1, mixed.formatted(4))).isEqualTo("accepted 2 0");
     assertThat(receipt(0, mixed.formatted(4))).isEqualTo("duplicate 2 2");
+    String single = "{\"id\":\"e\",\"attempt\":%d,\"items\":{\"a\":1}}";
+    assertThat(send(0, single.formatted(1))).isEqualTo(send(1, single.formatted(2)));
   }
 
   @Test

@@ -14,7 +14,6 @@ import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.InstalledSinks;
 import dev.highwater.cluster.rows.LocalCopyUpdate;
 import dev.highwater.cluster.rows.LocalSinkNames;
-import dev.highwater.cluster.status.RememberedMembers;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.queue.DurableMarks;
 import dev.highwater.queue.FenceAwareUnsyncedWriter;
@@ -76,8 +75,7 @@ class OwnershipConfiguration {
         new DeliveryClaimer(session, database, hooks, sinks, gate, updates, limits, store),
         new DeliveryRequestHandler(
             session, database, store, queue, updates.names(), updates.dispatcher(), outbox),
-        new PeerUploadWait(
-            database, settings.directory(), properties.takeoverAfter()),
+        new PeerUploadWait(database, settings.directory(), properties.takeoverAfter()),
         new TransferWatcher(session, database, store, hooks, updates),
         new LeaseRelease(database, updates.dispatcher(), outbox));
   }

@@ -1,12 +1,12 @@
 package dev.highwater.cluster.ownership;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.status.RememberedMembers;
 import dev.highwater.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -100,7 +100,9 @@ public final class NewestJudge {
       if (debounced != null) {
         return debounced;
       }
-      if (known != null && wasOvertaken(hook, rule != null, version, known) && maySkip(sink, hook)) {
+      if (known != null
+          && wasOvertaken(hook, rule != null, version, known)
+          && maySkip(sink, hook)) {
         return superseded(hook, DeliveryNote.Rule.DEBOUNCE, known.hook());
       }
       Burst burst = row.lane().keyOrder().burst(key);
@@ -122,7 +124,8 @@ public final class NewestJudge {
   }
 
   /** Whether the consumer has a hook that arrived later, and whose version is as high. */
-  private boolean wasOvertaken(Hook hook, boolean hasRule, @Nullable StateVersion version, RememberedVersion known) {
+  private boolean wasOvertaken(
+      Hook hook, boolean hasRule, @Nullable StateVersion version, RememberedVersion known) {
     // Without a version rule, the remembered version is an arrival, which unlike an id is no guess.
     long arrival =
         hasRule ? known.hook().unixMillis() : known.version().value().movePointRight(3).longValue();

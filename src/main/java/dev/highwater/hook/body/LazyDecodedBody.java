@@ -399,6 +399,18 @@ public final class LazyDecodedBody implements BodyValues {
     return decoded() instanceof Json(var document) && document.findLine(wanted);
   }
 
+  /** Whether there is a list at the path, even an empty one. It may be in numbered fields. */
+  public boolean hasList(List<String> path) {
+    return findItem(path, _ -> true).isPresent();
+  }
+
+  /** Whether there is a list at the path, and it is not empty. */
+  public boolean hasItems(List<String> path) {
+    boolean[] seen = {false};
+    var _ = findItem(path, _ -> seen[0] = true);
+    return seen[0];
+  }
+
   /** See {@link JsonDocument#findItem}. */
   BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
     BodyPathResult own = findOwnItem(path, wanted);

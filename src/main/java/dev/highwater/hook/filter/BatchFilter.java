@@ -3,6 +3,7 @@ package dev.highwater.hook.filter;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
+import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
@@ -37,6 +38,10 @@ final class BatchFilter {
   private final Map<List<Object>, Optional<Boolean>> results = new HashMap<>();
 
   private ExpressionInput current;
+
+  /** Whether the body itself may be the list of events, as a batch of CloudEvents is. */
+  private boolean isListAtRoot;
+
   private @Nullable ExpressionException lastFailure;
 
   /** Of an event on which no rule was false. */
@@ -73,6 +78,8 @@ final class BatchFilter {
     if (!batch.hasLists()) {
       return null;
     }
+    isListAtRoot =
+        batch.outerLists().contains(List.<String>of()) && hook.body().hasItems(List.of());
     List<Rule> common = new ArrayList<>();
     rules.forEach(rule -> (varies(rule, batch) ? varying : common).add(rule));
     if (varying.isEmpty()) {
@@ -101,10 +108,10 @@ final class BatchFilter {
     return end == Batch.End.FOUND ? current : hook;
   }
 
-  private static boolean varies(Rule rule, Batch batch) {
+  private boolean varies(Rule rule, Batch batch) {
     return switch (rule) {
       case HeaderRule _ -> false;
-      case BodyRule body -> batch.varies(body.path().steps());
+      case BodyRule body -> isListAtRoot || batch.varies(body.path().steps());
       case WhenRule when -> when.expression().readsEvent();
     };
   }
@@ -118,6 +125,10 @@ final class BatchFilter {
     for (Rule rule : varying) {
       if (rule instanceof BodyRule(var path, var condition)) {
         BodyPathResult value = path.select(event);
+        if (isListAtRoot && value.isAbsent() && !path.steps().getFirst().matches("-?\\d+")) {
+          // The path was written for a request with one event, and finds nothing in a list.
+          value = path.select(new ElementValues(event, List.of(List.of())));
+        }
         if (!value.isUnreadable() && !condition.holds(value)) {
           return false;
         }

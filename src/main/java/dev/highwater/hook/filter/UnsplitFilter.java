@@ -33,10 +33,10 @@ final class UnsplitFilter {
 
   private static boolean mayPassIn(List<String> list, List<Rule> rules, ExpressionInput hook) {
     List<String> first = ElementValues.firstOf(list);
-    List<String> outermost = first.subList(0, first.indexOf("0") + 1);
+    List<String> outermost = first.subList(0, first.indexOf("0"));
     Predicate<BodyValues> passes =
         event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event));
-    return hook.body().select(outermost).isPresent()
+    return hook.body().hasItems(outermost)
         && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
         && new Batch(hook.body(), _ -> {}, List.of(first)).find(hook.batch().inAnyContext(passes))
             != Batch.End.ALL_VISITED;

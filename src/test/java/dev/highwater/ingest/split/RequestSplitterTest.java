@@ -382,6 +382,48 @@ class RequestSplitterTest {
   }
 
   @Test
+  void aFilterForPartsReadsEachItemOfAListInNumberedFields() {
+    String form = "alerts[0][status]=ok&alerts[1][status]=firing";
+
+    assertThat(List.of("firing", "other"))
+        .map(
+            status ->
+                passes(
+                    source("alerts"), "status", status, "application/x-www-form-urlencoded", form))
+        .containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"type,a,true", "type,b,true", "0.type,b,true", "type,c,false"})
+  void aFilterForOneCloudEventReadsEachOfABatch(String path, String type, boolean passes) {
+    Source source =
+        SourceFixture.parse(
+            SHOP, Map.of("type", "cloudevents", "secrets[0]", "a-long-enough-secret"));
+    String batch = "[{'id':'1','type':'a'},{'id':'2','type':'b'}]";
+
+    assertThat(passes(source, path, type, "application/cloudevents-batch+json", batch))
+        .isEqualTo(passes);
+  }
+
+  private static boolean passes(
+      Source source, String path, String value, String contentType, String body) {
+    var hook =
+        new Hook.Content(
+            HookId.of(1, 2, 3),
+            SHOP,
+            "POST",
+            "/",
+            Headers.of("content-type", contentType),
+            json(body),
+            1,
+            VerificationStatus.VERIFIED,
+            "",
+            null);
+    var rule = new HashMap<>(Map.of("filter[0].body", path, "filter[0].in", value));
+    return FilterSettings.extractFrom(rule).filter().matches(new ExpressionInput(source, hook));
+  }
+
+  @Test
   void aRequestWithOver4MibOutsideItsListStaysWhole() {
     String large = "'" + "x".repeat(4 << 20) + "'";
 
