@@ -248,6 +248,25 @@ class ReloadTest {
   }
 
   @Test
+  void hooksWithARefusedSubPathAreAProblemOfTheirSource() throws IOException {
+    apply(source("topics", "type: none", ""), target("paths", "events: [rejections]"));
+    provider.get("/webhooks/default/topics/robots.txt").is(404);
+    for (int i = 0; i < 5; i++) {
+      post("topics/orders").is(404);
+      post("default/topics/orders").is(404);
+    }
+
+    JsonNode problem = awaitProblem("topics", "rejections");
+    assertThat(problem.path("count").asLong()).isEqualTo(10);
+    assertThat(problem.path("cause").asString()).contains("The path continues");
+    assertThat(problem.path("action").asString()).contains("sub-paths: true");
+    assertThat(awaitNotification("paths", "rejections.default.topics").body())
+        .contains("10 unknown_source");
+    send("topics");
+    await().until(() -> problemsOf("topics").isEmpty());
+  }
+
+  @Test
   void aBlockedKeyNamesItsHookUntilThatIsGivenUp() throws IOException {
     apply(source("keyed", "type: none", "order-by: 'header:authorization', retry.delays: [1h]"));
     consumer.respondWith("keyed", 500);

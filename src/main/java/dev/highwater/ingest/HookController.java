@@ -85,12 +85,13 @@ final class HookController implements HttpRequestHandler {
             : receive(source, identity, subPath, request);
     IngestResponse reply = result.reply();
     String outcome = reply.outcome();
+    SourceRef meant = ref;
     if (reply instanceof ProblemResponse problem) {
       ProblemReportValve.remember(request, problem);
-      recordRejection(request, path, ref, problem);
+      meant = recordRejection(request, path, ref, problem);
     }
-    if (ref != null) {
-      reportArrival(ref, source, reply, request);
+    if (meant != null) {
+      reportArrival(meant, source, reply, request);
     }
     try {
       if (reply instanceof ProblemResponse problem
@@ -105,8 +106,14 @@ final class HookController implements HttpRequestHandler {
       log.debug("Client disconnected before the response was sent (outcome: {})", outcome);
     }
     boolean isUnusable = outcome.equals(IngestErrorCode.SOURCE_UNUSABLE.code());
+    // Other methods with a wrong sub-path are mostly crawlers, and must not raise a problem.
+    boolean isMisaddressed =
+        source == null
+            && meant != null
+            && request.getMethod().equals("POST")
+            && sources.find(meant) != null;
     observer.responded(
-        source != null ? source.ref() : isUnusable ? ref : null,
+        source != null ? source.ref() : isUnusable || isMisaddressed ? meant : null,
         outcome,
         result.bodyBytes(),
         System.nanoTime() - start);
@@ -138,8 +145,12 @@ final class HookController implements HttpRequestHandler {
     }
   }
 
-  /** Lists {@code /webhooks/shop/orders} under the source {@code shop}, if only that exists. */
-  private void recordRejection(
+  /**
+   * Lists {@code /webhooks/shop/orders} under the source {@code shop}, if only that exists.
+   *
+   * @return the source under which the request is listed, which need not exist
+   */
+  private @Nullable SourceRef recordRejection(
       HttpServletRequest request, String path, @Nullable SourceRef ref, ProblemResponse problem) {
     if (problem.code() == IngestErrorCode.UNKNOWN_SOURCE
         && (ref == null || sources.find(ref) == null)) {
@@ -147,16 +158,17 @@ final class HookController implements HttpRequestHandler {
       if (meant != null && sources.find(meant) != null) {
         RejectionRecorder.diagnoseSubPathWithoutTenant(request, meant);
         rejections.record(request, meant, problem);
-        return;
+        return meant;
       }
       if (ref != null
           && (SecretShape.looksGenerated(ref.tenant()) || SecretShape.looksGenerated(ref.name()))) {
         RejectionRecorder.diagnoseSecretAsName(request);
         rejections.record(request, null, problem);
-        return;
+        return null;
       }
     }
     rejections.record(request, ref, problem);
+    return ref;
   }
 
   /** A source that exists but is unusable gets a 503: a 404 would stop the provider's retries. */
