@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.cli.CliRunner;
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.cluster.TestConsumer.Received;
 import dev.highwater.dispatch.BreakerStatus;
@@ -21,9 +22,12 @@ import dev.highwater.source.registry.RemovedSinkCache;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -264,6 +268,35 @@ class ReloadTest {
         .contains("10 unknown_source");
     send("topics");
     await().until(() -> problemsOf("topics").isEmpty());
+  }
+
+  /** Runs a command against that port, and returns all that it prints. */
+  private static String outputOf(String command, String portKind) {
+    var text = new StringWriter();
+    var out = new PrintWriter(text, true);
+    String line = command + " --url=http://127.0.0.1:" + port(portKind);
+    var _ = new CliRunner(Clock.systemUTC()).run(line.split(" "), out, out);
+    return text.toString();
+  }
+
+  @Test
+  void givingUpTheBacklogOfARemovedSourceSaysWhyNothingChanged() throws IOException {
+    String before = source("retired", "type: none", "");
+    apply(before);
+    api.post("/api/v1/sinks/default/retired/out/pause", null).is(200);
+    send("retired");
+    apply();
+
+    for (String action : List.of("--give-up", "--replay")) {
+      assertThat(outputOf("search --source retired " + action, "management"))
+          .contains("skipped: 1", "Sink out: the sink is no longer configured")
+          .contains("There is no source default/retired")
+          .doesNotContain("--was dead");
+    }
+
+    apply(before);
+    assertThat(outputOf("search --source retired --give-up", "management")).contains("--was dead");
+    api.delete("/api/v1/dead-letters?tenant=default&source=retired&sink=out");
   }
 
   @Test

@@ -109,6 +109,12 @@ final class HookFilterOptions {
     }
   }
 
+  void noteUnknownSource(OperatorApiClient node, CommandOutput out) {
+    if (source != null) {
+      source.noteIfUnknown(node, out);
+    }
+  }
+
   /** Only a hint, because an id may have these characters. */
   static boolean looksLikeSeveralIds(String eventId) {
     return eventId.contains(",") || eventId.contains("*");

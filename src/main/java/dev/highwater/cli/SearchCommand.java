@@ -120,12 +120,15 @@ final class SearchCommand implements Runnable {
               "Hooks replayed: %s, deliveries queued: %s, skipped: %s."
                   .formatted(total.hooks(), total.deliveries(), total.skipped()));
     } else if (giveUp) {
-      changeAll(
-          "give-up",
-          total ->
-              "Hooks given up: %s, deliveries: %s, skipped: %s."
-                  .formatted(total.hooks(), total.deliveries(), total.skipped()));
-      out.note("To send them later in order, use `replay SOURCE --kind stored --was dead`.");
+      Total result =
+          changeAll(
+              "give-up",
+              total ->
+                  "Hooks given up: %s, deliveries: %s, skipped: %s."
+                      .formatted(total.hooks(), total.deliveries(), total.skipped()));
+      if (result.deliveries() > 0) {
+        out.note("To send them later in order, use `replay SOURCE --kind stored --was dead`.");
+      }
     } else if (sink != null) {
       throw new ParameterException(spec.commandLine(), "--sink needs --replay or --give-up.");
     } else {
@@ -176,7 +179,7 @@ final class SearchCommand implements Runnable {
     return text.toString();
   }
 
-  private void changeAll(String action, Function<Total, String> summary) {
+  private Total changeAll(String action, Function<Total, String> summary) {
     ApiQuery query = filter.applyTo("/api/v1/hooks/" + action).with("sink", sink);
     JsonNode page = node.post(query.target());
     Total total = new Total(0, 0, 0, List.of()).plus(page);
@@ -193,6 +196,9 @@ final class SearchCommand implements Runnable {
     }
     if (total.hooks() + total.skipped() == 0) {
       filter.explainNoMatch(node, out);
+    } else if (total.hooks() == 0) {
+      filter.noteUnknownSource(node, out);
     }
+    return total;
   }
 }

@@ -191,9 +191,15 @@ final class ClusterDeadLetterService implements DeadLetterService {
     if (ref == null) {
       return new Begun(new DeadLetterActionResult.NoSuchHook(id));
     }
+    List<String> waiting =
+        tx.query(
+            "SELECT sink FROM hw_delivery WHERE hook_id = ? AND state = {PENDING} AND sink <> ? ORDER BY sink",
+            row -> SinkPath.nameOf(row.getString(1)),
+            id,
+            SinkPath.ARCHIVE);
     Source source = sources.find(ref);
     if (source == null) {
-      return new Begun(new DeadLetterActionResult.NoSuchSource(ref));
+      return new Begun(new DeadLetterActionResult.NoSuchSource(ref, waiting, only));
     }
     List<DeliveryRequeuer.Candidate> candidates =
         source.sinks().stream()
@@ -201,12 +207,6 @@ final class ClusterDeadLetterService implements DeadLetterService {
             .filter(name -> only == null || only.equals(name))
             .map(name -> new DeliveryRequeuer.Candidate(id, SinkPath.of(ref, name), only != null))
             .toList();
-    List<String> waiting =
-        tx.query(
-            "SELECT sink FROM hw_delivery WHERE hook_id = ? AND state = {PENDING} AND sink <> ? ORDER BY sink",
-            row -> SinkPath.nameOf(row.getString(1)),
-            id,
-            SinkPath.ARCHIVE);
     List<SinkOutcome> removed = SinkOutcome.ofRemoved(action, source, waiting, only);
     if (only != null && candidates.isEmpty() && removed.isEmpty()) {
       return new Begun(new DeadLetterActionResult.NoSuchSink(ref, only));

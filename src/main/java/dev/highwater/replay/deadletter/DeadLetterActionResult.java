@@ -92,8 +92,22 @@ public sealed interface DeadLetterActionResult {
     }
   }
 
-  /** The hook's source is gone, so it has no sinks. */
-  record NoSuchSource(SourceRef source) implements Declined {
+  /**
+   * The hook's source is gone, so it has no sinks.
+   *
+   * @param pending the sinks to which the hook has a pending delivery
+   * @param only the sink that the request names, or null
+   */
+  record NoSuchSource(SourceRef source, List<String> pending, @Nullable String only)
+      implements Declined {
+    @Override
+    public List<SinkOutcome> notes() {
+      return pending.stream()
+          .filter(name -> only == null || only.equals(name))
+          .map(name -> new SinkOutcome(name, RequestOutcome.SINK_REMOVED))
+          .toList();
+    }
+
     @Override
     public String message() {
       return "The source " + source + " no longer exists. Configure it again, or erase the hook.";

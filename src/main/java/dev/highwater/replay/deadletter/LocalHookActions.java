@@ -95,16 +95,16 @@ record LocalHookActions(
       return new Plan(new DeadLetterActionResult.NoSuchHook(id));
     }
     SourceRef ref = hook.content().source();
+    List<String> waiting = reader.pendingSinks(hook);
     Source source = sources.find(ref);
     if (source == null) {
-      return new Plan(new DeadLetterActionResult.NoSuchSource(ref));
+      return new Plan(new DeadLetterActionResult.NoSuchSource(ref, waiting, only));
     }
     List<String> sinks =
         source.sinks().stream()
             .map(SinkDefinition::name)
             .filter(name -> only == null || only.equals(name))
             .toList();
-    List<String> waiting = reader.pendingSinks(hook);
     List<SinkOutcome> removed = SinkOutcome.ofRemoved(action, source, waiting, only);
     if (only != null && sinks.isEmpty() && removed.isEmpty()) {
       return new Plan(new DeadLetterActionResult.NoSuchSink(ref, only));
