@@ -300,6 +300,17 @@ class ReloadTest {
   }
 
   @Test
+  void aCommandSentToThePublicPortAsksForTheOperatorPort() {
+    for (String command :
+        List.of("status", "problems", "drain", "search --source shop", "tail")) {
+      assertThat(outputOf(command, "server"))
+          .as(command)
+          .contains("is the public port", "operator port")
+          .doesNotContain("Send hooks");
+    }
+  }
+
+  @Test
   void aBlockedKeyNamesItsHookUntilThatIsGivenUp() throws IOException {
     apply(source("keyed", "type: none", "order-by: 'header:authorization', retry.delays: [1h]"));
     consumer.respondWith("keyed", 500);

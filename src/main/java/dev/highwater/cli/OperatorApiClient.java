@@ -34,6 +34,10 @@ final class OperatorApiClient {
   private static final int NO_CONTENT = 204;
   private static final int UNAUTHORIZED = 401;
   private static final int NOT_FOUND = 404;
+
+  /** How the public port's 404 begins in every release. Its code is the same on both ports. */
+  private static final String PUBLIC_PORT_ADVICE = "Send hooks to /webhooks/";
+
   private static final JsonMapper JSON = JsonMapper.shared();
 
   @Option(
@@ -207,6 +211,12 @@ final class OperatorApiClient {
               : problem.path("detail").asString("");
     } catch (JacksonException e) {
       detail = "";
+    }
+    if (status == NOT_FOUND && detail.startsWith(PUBLIC_PORT_ADVICE)) {
+      detail =
+          shownUrl()
+              + " is the public port, which takes hooks. Set --url or HIGHWATER_URL to the operator"
+              + " port (8081 by default).";
     }
     if (status == NOT_FOUND && baseUrl().endsWith("/console")) {
       detail = (detail + " If --url is the console's address, leave out /console.").strip();
