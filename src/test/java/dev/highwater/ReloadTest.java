@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -301,13 +302,53 @@ class ReloadTest {
 
   @Test
   void aCommandSentToThePublicPortAsksForTheOperatorPort() {
-    for (String command :
-        List.of("status", "problems", "drain", "search --source shop", "tail")) {
+    for (String command : List.of("status", "problems", "drain", "search --source shop", "tail")) {
       assertThat(outputOf(command, "server"))
           .as(command)
           .contains("is the public port", "operator port")
           .doesNotContain("Send hooks");
     }
+  }
+
+  @Test
+  void theAdviceOnADrainNamesSinksWhoseHooksAreNotDueAndHowToSendThem() throws IOException {
+    String keyed = "order-by: 'header:authorization', ";
+    Map<String, String> sinks =
+        Map.of(
+            "delayed",
+            "delay: 1h",
+            "delayed-keys",
+            keyed + "delay: 1h",
+            "debounced",
+            keyed + "debounce.quiet: 1m",
+            "retrying",
+            "retry.delays: [1h]");
+    apply(
+        sinks.entrySet().stream()
+            .map(sink -> source(sink.getKey(), "type: none", sink.getValue()))
+            .toArray(String[]::new));
+    consumer.respondWith("retrying", 500);
+    sinks.keySet().forEach(ReloadTest::send);
+    send("delayed-keys");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(api.get("/api/v1/drain").body())
+                    .contains(
+                        "delay or debounce (default/debounced/out, default/delayed-keys/out, default/delayed/out)",
+                        "a retry or a former delay (default/retrying/out)",
+                        "replay SOURCE --kind stored --was waiting"));
+
+    consumer.respondWith("retrying", 204);
+    sinks
+        .keySet()
+        .forEach(
+            name ->
+                outputOf("replay default/" + name + " --kind stored --was waiting", "management"));
+    await()
+        .untilAsserted(
+            () -> assertThat(api.get("/api/v1/drain").body()).doesNotContain("--was waiting"));
   }
 
   @Test

@@ -237,6 +237,7 @@ class NotificationConfiguration {
                           sources.isBroken(source)
                               ? IngestErrorCode.SOURCE_UNUSABLE
                               : backlog.refusal(source),
+                      dispatcher.stats()::sinksOf,
                       notifications::rejectionSettings));
               detectors.add(
                   RejectionRunDetector.ofFlagged(requests, notifications::rejectionSettings));

@@ -43,6 +43,7 @@ public final class SinkStats {
   private volatile boolean paused;
   private volatile boolean serial;
   private volatile boolean keyed;
+  private volatile boolean delaying;
   private volatile @Nullable ReadFailure readFailure;
 
   private record ReadFailure(long nanos, String reason) {}
@@ -156,6 +157,15 @@ public final class SinkStats {
   /** The rows of a serial sink keep their times of arrival, and are due this much later. */
   public void waitInPlace(long millis) {
     waitInPlace = millis;
+  }
+
+  /** Whether {@code delay} or {@code debounce} makes its hooks wait. */
+  public boolean isDelaying() {
+    return delaying;
+  }
+
+  public void delaying(boolean value) {
+    delaying = value;
   }
 
   /** Deliveries that were skipped for a newer hook since startup. */

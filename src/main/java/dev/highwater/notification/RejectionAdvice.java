@@ -1,5 +1,6 @@
 package dev.highwater.notification;
 
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.Rejection;
@@ -27,9 +28,14 @@ final class RejectionAdvice {
    *
    * @param outcome an error code, or {@code quarantined}
    * @param recent the source's entries in the rejection log, which hold the hints
+   * @param sinks the source's sinks
    */
   static Diagnosis ofRejected(
-      SourceRef source, String outcome, Instant since, List<Rejection> recent) {
+      SourceRef source,
+      String outcome,
+      Instant since,
+      List<Rejection> recent,
+      List<SinkStats> sinks) {
     if (outcome.equals("quarantined")) {
       return Diagnosis.of(
               "Source " + source + " is quarantining requests",
@@ -55,7 +61,10 @@ final class RejectionAdvice {
     return Diagnosis.of(
             "Source " + source + " is rejecting requests",
             causeOf(code, reason, commonest == null ? null : commonest.hint()),
-            actionFor(code, reason) + NOT_KEPT)
+            (code == IngestErrorCode.BACKLOG_FULL
+                    ? actionForBacklog(sinks)
+                    : actionFor(code, reason))
+                + NOT_KEPT)
         .withStatus(code.status());
   }
 
@@ -74,6 +83,21 @@ final class RejectionAdvice {
       return "The signature does not match, so the secret is probably wrong.";
     }
     return reason.equals(code.code()) ? code.title() : code.title() + " Reason: " + reason + ".";
+  }
+
+  /** A sink that delays its hooks can reach the limit although nothing is wrong with it. */
+  private static String actionForBacklog(List<SinkStats> sinks) {
+    String deliver = "Get the source's sinks delivering again, or raise the backlog limit.";
+    List<String> delaying =
+        sinks.stream().filter(SinkStats::isDelaying).map(SinkStats::sink).toList();
+    if (delaying.isEmpty()) {
+      return deliver;
+    }
+    boolean isOnlyCause =
+        sinks.stream().allMatch(sink -> sink.isDelaying() && !sink.isPaused() && !sink.isFailing());
+    return (isOnlyCause ? "Raise the backlog limit, or shorten the wait." : deliver)
+        + " Hooks that wait for delay or debounce (sinks: %s) count towards the limit. To send them now, use `replay %s --kind stored --was waiting`."
+            .formatted(String.join(", ", delaying), sinks.getFirst().source());
   }
 
   private static String actionFor(IngestErrorCode code, String reason) {
@@ -96,7 +120,6 @@ final class RejectionAdvice {
       case PAYLOAD_TOO_LARGE ->
           "Raise the source's max-body, or the heap if the rejection names it.";
       case RATE_LIMITED -> "Raise the rate limit, unless it is holding back unwanted requests.";
-      case BACKLOG_FULL -> "Get the source's sinks delivering again, or raise the backlog limit.";
       case DEAD_LETTERS_FULL -> "Replay or discard the source's dead letters.";
       case QUARANTINE_FULL ->
           reason.equals(Rejection.TOO_LARGE_FOR_QUARANTINE)

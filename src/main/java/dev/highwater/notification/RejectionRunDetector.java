@@ -1,5 +1,6 @@
 package dev.highwater.notification;
 
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.RejectionLog;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -183,6 +185,7 @@ public final class RejectionRunDetector implements TroubleDetector {
       RejectionLog log,
       SourceCorrections corrections,
       OwnState state,
+      Function<SourceRef, List<SinkStats>> sinks,
       Supplier<NotificationProperties.Rejections> settings) {
     return new RejectionRunDetector(
         () -> counts.bySourceAndOutcome(IGNORED),
@@ -199,7 +202,8 @@ public final class RejectionRunDetector implements TroubleDetector {
                           source,
                           listed.mainReason(),
                           listed.first.shown(),
-                          log.entriesOf(source)));
+                          log.entriesOf(source),
+                          sinks.apply(source)));
           return new Trouble(
                   TroubleKind.REJECTIONS,
                   source,

@@ -40,6 +40,7 @@ class ProblemListTest {
   private Instant now = Instant.EPOCH;
   private Duration step = Duration.ZERO;
   private @Nullable IngestErrorCode refusal;
+  private final SinkStats shopSink = new SinkStats(SHOP, "out");
   private final Requests requests = new Requests();
   private final RejectionLog log = new RejectionLog(() -> now);
 
@@ -83,6 +84,7 @@ class ProblemListTest {
             log,
             new SourceCorrections(() -> Moments.at(now)),
             _ -> refusal,
+            _ -> List.of(shopSink),
             () -> THREE));
   }
 
@@ -154,6 +156,26 @@ class ProblemListTest {
     refusal = null;
     assertThat(after(SECOND, node)).as("it may hover at the limit").hasSize(1);
     assertThat(after(RejectionRunDetector.SETTLING_PERIOD, node)).isEmpty();
+  }
+
+  @Test
+  void aFullBacklogNamesTheDelayOfItsSink() {
+    ProblemMonitor node = rejecting();
+    refusal = IngestErrorCode.BACKLOG_FULL;
+    reject(1, 503, "backlog_full", "The backlog is full.");
+    assertThat(after(SECOND, node).getFirst().action())
+        .contains("delivering again")
+        .doesNotContain("delay");
+
+    shopSink.delaying(true);
+    assertThat(after(SECOND, node).getFirst().action())
+        .contains(
+            "delay or debounce (sinks: out)", "replay default/shop --kind stored --was waiting")
+        .doesNotContain("delivering again");
+
+    shopSink.lastFailure(0, "HTTP 500");
+    assertThat(after(SECOND, node).getFirst().action())
+        .contains("delivering again", "delay or debounce");
   }
 
   @Test

@@ -263,6 +263,7 @@ class TroubleDetectionTest {
             new RejectionLog(() -> now.shown()),
             new SourceCorrections(() -> now),
             _ -> null,
+            _ -> List.of(),
             () -> new NotificationProperties.Rejections(3, quiet));
     for (int i = 0; i < 3; i++) {
       count.addAndGet(2);

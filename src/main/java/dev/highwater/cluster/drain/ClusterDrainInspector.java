@@ -8,6 +8,7 @@ import dev.highwater.operator.drain.LocalDrainInspector;
 import dev.highwater.queue.WriteQueueStatus;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.store.StoreException;
+import java.util.List;
 
 /** Counts what a member has neither finished nor handed over. */
 record ClusterDrainInspector(
@@ -31,6 +32,7 @@ record ClusterDrainInspector(
           remaining,
           0,
           0,
+          List.of(),
           0,
           0,
           handover.unarchived(),
@@ -44,6 +46,7 @@ record ClusterDrainInspector(
         withUnclaimed(local.undelivered(), handover),
         local.sinksDown(),
         local.pullSinks(),
+        local.waitingSinks(),
         local.quarantined(),
         local.replays(),
         handover.unarchived(),

@@ -595,6 +595,7 @@ public final class DeliveryLane {
     stats.running(usage.running() + (offers == null ? 0 : offers.leased()));
     stats.serial(isSerial());
     stats.keyed(isKeyed());
+    stats.delaying(newest().longestWait() > 0);
     stats.waitInPlace(isSerial() ? newest().delay() : 0);
     boolean isEmpty = stats.pending() == 0;
     if (isEmpty && stats.failingSince().isPresent()) {

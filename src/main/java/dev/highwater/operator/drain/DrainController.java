@@ -1,5 +1,6 @@
 package dev.highwater.operator.drain;
 
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
@@ -10,6 +11,7 @@ import dev.highwater.store.StoreException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -24,6 +26,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/drain")
 final class DrainController {
+  private static final int MAX_NAMED_SINKS = 5;
+
   private final DrainService drain;
   private final DrainInspector inspector;
 
@@ -110,6 +114,26 @@ final class DrainController {
               + "drain and restart this node with wal: local to keep everything here.";
     }
 
+    private static void addWaits(List<String> advice, String heading, List<SinkStats> sinks) {
+      if (sinks.isEmpty()) {
+        return;
+      }
+      String names =
+          sinks.stream()
+              .map(sink -> sink.source() + "/" + sink.sink())
+              .sorted()
+              .limit(MAX_NAMED_SINKS)
+              .collect(Collectors.joining(", "));
+      int more = sinks.size() - MAX_NAMED_SINKS;
+      advice.add(
+          heading
+              + " ("
+              + names
+              + (more > 0 ? " and " + more + " more" : "")
+              + "): the drain waits until their hooks are due. To send them now, use `replay SOURCE"
+              + " --kind stored --was waiting`.");
+    }
+
     private static List<String> adviceOn(DrainStatus status) {
       List<String> advice = new ArrayList<>();
       HandoverStatus handover = status.handover();
@@ -121,6 +145,14 @@ final class DrainController {
             "Sinks that are down: list them with GET /api/v1/sinks?troubled=true; probe one"
                 + " now with POST /api/v1/sinks/{tenant}/{source}/{sink}/try.");
       }
+      addWaits(
+          advice,
+          "Sinks with delay or debounce",
+          status.waitingSinks().stream().filter(SinkStats::isDelaying).toList());
+      addWaits(
+          advice,
+          "Sinks that wait for a retry or a former delay",
+          status.waitingSinks().stream().filter(sink -> !sink.isDelaying()).toList());
       if (status.pullSinks() > 0) {
         advice.add(
             "Pull sinks: their deliveries wait for a consumer, and a load balancer stops routing"

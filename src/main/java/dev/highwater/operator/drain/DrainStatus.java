@@ -1,7 +1,9 @@
 package dev.highwater.operator.drain;
 
 import dev.highwater.dispatch.BacklogCountsByCause;
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.queue.WriteQueueStatus;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param undelivered deliveries, by what they are waiting for
  * @param sinksDown sinks that are down and have pending deliveries
  * @param pullSinks pull sinks that are not paused and have pending deliveries
+ * @param waitingSinks sinks that are neither down nor paused, and whose deliveries wait for a time
  * @param replays running replays, which may queue more deliveries
  * @param unarchived whether hooks are waiting to be archived
  * @param handover null outside a cluster
@@ -23,6 +26,7 @@ public record DrainStatus(
     BacklogCountsByCause undelivered,
     long sinksDown,
     long pullSinks,
+    List<SinkStats> waitingSinks,
     long quarantined,
     long replays,
     boolean unarchived,

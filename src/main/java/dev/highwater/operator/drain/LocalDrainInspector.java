@@ -50,10 +50,19 @@ public final class LocalDrainInspector implements DrainInspector {
         dispatcher.pullSinks().all().stream()
             .filter(sink -> !sink.stats().isPaused() && sink.stats().pending() > 0)
             .count(),
+        dispatcher.stats().sinks().stream().filter(this::waitsForDueTime).toList(),
         quarantined,
         running,
         !archiver.stats().hasAllUpTo(status.marks().durableSeq()),
         null);
+  }
+
+  /** Without a delay, they wait for a retry, or for a delay that was removed since. */
+  private boolean waitsForDueTime(SinkStats sink) {
+    return !sink.isPaused()
+        && sink.pending() > 0
+        && !blocksDrain(sink)
+        && (sink.isDelaying() || sink.oldestDue().orElse(0) > queue.stamp());
   }
 
   private static boolean blocksDrain(SinkStats sink) {
