@@ -1,5 +1,6 @@
 package dev.highwater.ingest;
 
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -75,10 +76,10 @@ final class IngestPipeline {
 
   private final IngestObserver observer;
   private final IntakeTracer tracer;
-  private final LargeBodyTurns largeBodies = newTurns();
+  private final LargeBodyTurns largeBodies = new LargeBodyTurns();
 
   /** Separate, because verification may wait for a key, and anyone can ask for it. */
-  private final LargeBodyTurns verifications = newTurns();
+  private final LargeBodyTurns verifications = new LargeBodyTurns();
 
   IngestPipeline(
       IntakeLimiter intakeLimiter,
@@ -100,11 +101,6 @@ final class IngestPipeline {
     this.flaggedLimiter = limiter.independentCopy();
     this.observer = observer;
     this.tracer = tracer;
-  }
-
-  private static LargeBodyTurns newTurns() {
-    Runtime runtime = Runtime.getRuntime();
-    return new LargeBodyTurns(runtime.availableProcessors(), runtime.maxMemory());
   }
 
   /**

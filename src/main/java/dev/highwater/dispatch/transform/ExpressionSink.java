@@ -1,5 +1,9 @@
 package dev.highwater.dispatch.transform;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import dev.highwater.hook.expression.Envelope;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.expression.EnvelopeSource;
@@ -25,6 +29,9 @@ public final class ExpressionSink implements Sink {
 
   /** Smaller bodies are bounded well enough by the number of attempts. */
   private static final int UNBUDGETED_BYTES = 64 << 10;
+
+  /** For all sinks, because they share the CPUs with intake. */
+  private static final LargeBodyTurns TURNS = new LargeBodyTurns();
 
   private final Sink sink;
   private final Source source;
@@ -85,7 +92,7 @@ public final class ExpressionSink implements Sink {
 
   private DeliveryOutcome deliver(DeliveryAttempt attempt, int allowedBytes)
       throws InterruptedException {
-    return switch (plan(attempt, allowedBytes)) {
+    return switch (planInTurn(attempt, allowedBytes)) {
       case Send(var transformed) -> withoutCredentials(sink.deliver(transformed));
       case Withhold(var outcome) -> outcome;
       case Reserve(int bytes) -> memory.holding(bytes, () -> deliver(attempt, bytes));
@@ -97,8 +104,34 @@ public final class ExpressionSink implements Sink {
     return outcome.response() == null ? outcome : outcome.without(transform.credentials());
   }
 
-  private Plan plan(DeliveryAttempt attempt, int allowedBytes) {
-    var input = new ExpressionInput(source, attempt.received()).with(envelopes);
+  /**
+   * Reading a large body or an envelope takes long, so it waits for a turn. The envelope is loaded
+   * only then, because no budget covers the copies of waiting attempts.
+   */
+  private Plan planInTurn(DeliveryAttempt attempt, int allowedBytes) throws InterruptedException {
+    if (!LazyDecodedBody.of(attempt.received()).isLarge()) {
+      var lacksEnvelope = new AtomicBoolean();
+      Plan plan =
+          plan(
+              attempt,
+              allowedBytes,
+              id -> {
+                Envelope cached = envelopes.cached(id);
+                if (cached == null) {
+                  lacksEnvelope.set(true);
+                  throw EnvelopeSource.missing(id);
+                }
+                return cached;
+              });
+      if (!lacksEnvelope.get()) {
+        return plan;
+      }
+    }
+    return TURNS.runInterruptibly(source.ref(), () -> plan(attempt, allowedBytes, envelopes));
+  }
+
+  private Plan plan(DeliveryAttempt attempt, int allowedBytes, EnvelopeSource from) {
+    var input = new ExpressionInput(source, attempt.received()).with(from);
     try {
       HookFilter.Verdict verdict = filter.judge(input);
       String mismatch = verdict.mismatch();

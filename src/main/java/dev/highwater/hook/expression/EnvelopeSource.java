@@ -1,5 +1,6 @@
 package dev.highwater.hook.expression;
 
+import org.jspecify.annotations.Nullable;
 import dev.highwater.hook.HookId;
 
 /** Gives the enclosing fields of a part that carries only some of them. */
@@ -25,6 +26,11 @@ public interface EnvelopeSource {
    */
   default Envelope loadWithoutWaiting(HookId id) throws ExpressionException {
     return load(id);
+  }
+
+  /** Returns the envelope if it is in memory, and otherwise null. */
+  default @Nullable Envelope cached(HookId id) {
+    return null;
   }
 
   static ExpressionException missing(HookId id) {

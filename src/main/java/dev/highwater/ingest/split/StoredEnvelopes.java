@@ -67,6 +67,11 @@ final class StoredEnvelopes implements EnvelopeSource {
     return envelope;
   }
 
+  @Override
+  public @Nullable Envelope cached(HookId id) {
+    return recent.getIfPresent(id);
+  }
+
   /** Takes no lock, since its holder may be waiting for the database. */
   @Override
   public Envelope loadWithoutWaiting(HookId id) throws ExpressionException {

@@ -1,5 +1,9 @@
 package dev.highwater.ingest.split;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,6 +49,7 @@ class StoredEnvelopesTest {
 
   private final CompletableFuture<Void> queried = new CompletableFuture<>();
   private final CompletableFuture<Hook.Content> database = new CompletableFuture<>();
+  private final AtomicInteger queries = new AtomicInteger();
   private volatile boolean isLocal;
   private final ExpressionSink sink = sink();
 
@@ -60,6 +65,32 @@ class StoredEnvelopesTest {
     }
 
     assertThat(attempt.get()).isInstanceOf(DeliveryOutcome.Delivered.class);
+  }
+
+  @Test
+  void attemptsThatMustLoadAnEnvelopeTakeTurnsAndCanBeInterrupted() throws Exception {
+    int cpus = Runtime.getRuntime().availableProcessors();
+    List<FutureTask<DeliveryOutcome>> attempts = new ArrayList<>();
+    List<Thread> threads = new ArrayList<>();
+    try {
+      for (int i = 0; i <= cpus; i++) {
+        // Each has a cache of its own, as if it needed another envelope.
+        ExpressionSink other = sink();
+        attempts.add(new FutureTask<>(() -> other.deliver(PART)));
+        Thread thread = Thread.ofPlatform().daemon().start(attempts.getLast());
+        threads.add(thread);
+        await().until(() -> thread.getState() == Thread.State.WAITING);
+      }
+
+      assertThat(queries.get()).isBetween(1, Math.max(1, cpus - 1));
+      threads.getLast().interrupt();
+      assertThatThrownBy(attempts.getLast()::get).hasCauseInstanceOf(InterruptedException.class);
+    } finally {
+      database.complete(ENVELOPE);
+    }
+    for (var attempt : attempts.subList(0, cpus)) {
+      assertThat(attempt.get()).isInstanceOf(DeliveryOutcome.Delivered.class);
+    }
   }
 
   @Test
@@ -98,6 +129,7 @@ class StoredEnvelopesTest {
 
           @Override
           public Hook.Content findRemote(HookId id) {
+            queries.incrementAndGet();
             queried.complete(null);
             return database.join();
           }

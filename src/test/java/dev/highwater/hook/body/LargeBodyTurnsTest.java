@@ -1,4 +1,4 @@
-package dev.highwater.ingest;
+package dev.highwater.hook.body;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package dev.highwater.ingest;
+package dev.highwater.hook.body;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.LazyDecodedBody;
@@ -9,11 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Limits how many large bodies are searched for ids and filtered at once. That can take seconds for
+ * Limits how many large bodies are searched, filtered or transformed at once. That can take seconds for
  * a batch, and a virtual thread keeps its CPU meanwhile, so a burst of them would otherwise stall
  * every small hook. A burst waits in its source's own queue, so sources alternate. Thread-safe.
  */
-final class LargeBodyTurns {
+public final class LargeBodyTurns {
   /** A shorter pause can end before the carrier has looked for other work. */
   private static final long PAUSE_NANOS = 1_000_000;
 
@@ -28,6 +28,14 @@ final class LargeBodyTurns {
 
   private record SourceQueue(Semaphore turns, int bodies) {}
 
+  private interface Wait<E extends Exception> {
+    void on(Semaphore turns) throws E;
+  }
+
+  public LargeBodyTurns() {
+    this(Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory());
+  }
+
   /** Leaves one of several CPUs to the other requests. */
   LargeBodyTurns(int cpus, long heapBytes) {
     this.maxRunning = (int) Math.max(1, Math.min(cpus - 1, heapBytes / HEAP_PER_TURN));
@@ -35,13 +43,39 @@ final class LargeBodyTurns {
   }
 
   /** Runs work that reads the body. A large body first waits for its turn. */
-  <T> T run(SourceRef source, LazyDecodedBody body, Supplier<T> work) {
+  public <T> T run(SourceRef source, LazyDecodedBody body, Supplier<T> work) {
     if (!body.isLarge()) {
       return work.get();
     }
+    Wait<RuntimeException> wait =
+        turn -> {
+          // The intake budget covers only the bytes as they were received.
+          body.dropCopies();
+          turn.acquireUninterruptibly();
+        };
+    return run(source, wait, work);
+  }
+
+  /** Runs work in a turn. */
+  public <T> T runInterruptibly(SourceRef source, Supplier<T> work) throws InterruptedException {
+    Wait<InterruptedException> wait = Semaphore::acquire;
+    return run(source, wait, work);
+  }
+
+  private <T, E extends Exception> T run(SourceRef source, Wait<E> wait, Supplier<T> work) throws E {
     Semaphore ofSource = join(source);
     try {
-      return inTurn(ofSource, body, () -> inTurn(turns, body, work));
+      acquire(ofSource, wait);
+      try {
+        acquire(turns, wait);
+        try {
+          return work.get();
+        } finally {
+          turns.release();
+        }
+      } finally {
+        ofSource.release();
+      }
     } finally {
       queues.computeIfPresent(
           source,
@@ -60,18 +94,11 @@ final class LargeBodyTurns {
         .turns();
   }
 
-  private static <T> T inTurn(Semaphore turns, LazyDecodedBody body, Supplier<T> work) {
+  private static <E extends Exception> void acquire(Semaphore turns, Wait<E> wait) throws E {
     if (turns.hasQueuedThreads() || !turns.tryAcquire()) {
-      // The intake budget covers only the bytes as they were received.
-      body.dropCopies();
-      turns.acquireUninterruptibly();
+      wait.on(turns);
       // A carrier runs the thread that it woke ahead of new ones, so one CPU would serve no other.
       LockSupport.parkNanos(PAUSE_NANOS);
-    }
-    try {
-      return work.get();
-    } finally {
-      turns.release();
     }
   }
 }
