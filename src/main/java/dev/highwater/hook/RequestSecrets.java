@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The one definition of what is secret in a request's target and headers. Whatever shows, forwards,
@@ -42,6 +43,12 @@ public final class RequestSecrets {
 
   /** A cookie's shorter values are settings, such as a language. */
   private static final int MIN_COOKIE_LENGTH = 16;
+
+  /** A shorter value may be ordinary text of a body. */
+  private static final int MIN_URL_TOKEN_LENGTH = 8;
+
+  /** Bounds the searches of a body, because the sender chooses the parameters. */
+  private static final int MAX_URL_TOKENS = 4;
 
   /** Less than the shortest signature, MD5 in Base64. */
   private static final Pattern SIGNATURE = Pattern.compile("[\\w+/%-]{20}");
@@ -81,6 +88,22 @@ public final class RequestSecrets {
         ConfiguredSecrets.NONE,
         hook,
         hook.verification() != VerificationStatus.NOT_CHECKED);
+  }
+
+  /** The tokens in the hook's URL: a catch URL's, and those of its secret parameters. */
+  public static List<String> urlTokensOf(Hook.Content hook) {
+    Stream<String> inQuery = Stream.empty();
+    if (hook.target().indexOf('?') >= 0) {
+      var secrets = of(SecretLocations.RECORDED, hook);
+      inQuery =
+          secrets.query().stream()
+              .filter(sent -> sent.contains("=") && secrets.isKnownSecretParameter(nameOf(sent)))
+              .map(sent -> sent.substring(sent.indexOf('=') + 1))
+              .filter(token -> token.length() >= MIN_URL_TOKEN_LENGTH)
+              .limit(MAX_URL_TOKENS)
+              .flatMap(token -> Stream.of(token, SecretText.decode(token)));
+    }
+    return Stream.concat(Stream.ofNullable(HookPath.tokenOf(hook)), inQuery).distinct().toList();
   }
 
   private RequestSecrets(
@@ -184,10 +207,14 @@ public final class RequestSecrets {
   }
 
   private boolean isSecretParameter(String sent) {
+    return isKnownSecretParameter(sent)
+        || (guessesNames && SecretLocations.suggestsSecret(parameterName(sent)));
+  }
+
+  private boolean isKnownSecretParameter(String sent) {
     String name = parameterName(sent);
     return parameters.contains(name)
-        || (includesTokens && SecretLocations.TOKEN_PARAMETERS.contains(name))
-        || (guessesNames && SecretLocations.suggestsSecret(name));
+        || (includesTokens && SecretLocations.TOKEN_PARAMETERS.contains(name));
   }
 
   private static boolean isRecord(String header) {

@@ -1,6 +1,5 @@
 package dev.highwater.ingest;
 
-import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -8,6 +7,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.ingest.split.RequestSplitter;
 import dev.highwater.ingest.tomcat.RawRequestHeaders;

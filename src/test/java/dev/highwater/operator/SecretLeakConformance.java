@@ -208,6 +208,27 @@ abstract class SecretLeakConformance {
     assertThat(search("q=in/" + token.substring(0, 4))).doesNotContain(id);
   }
 
+  @Test
+  void aTokenOfTheQueryThatASenderRepeatsInTheBodyIsMasked() {
+    source = "leak-callback";
+    String token = "Zq81xKp0vTb7Lm42YwRd9sHc";
+    api().post(sourcePath(), document("\"type\":\"cloudevents\"", token)).is(201);
+    planted.add(token);
+    String address = "/webhooks/" + source + "?access_token=" + token;
+    String event = "{\"id\":\"1\",\"callback\":\"https://hooks.example.com" + address + "\"}";
+    String id =
+        provider()
+            .call("POST", address, event)
+            .response()
+            .headers()
+            .firstValue("webhook-id")
+            .orElseThrow();
+
+    assertThat(api().get("/api/v1/hooks/" + id + "/body").body())
+        .isEqualTo(event.replace(token, "(hidden)"));
+    assertNothingShows(List.of(id));
+  }
+
   private String sendUnsigned(String target, String... headers) {
     ApiResponse response = provider().call("POST", target, "{}", headers);
     assertThat(response.status()).as(response.body()).isBetween(200, 202);

@@ -1,11 +1,10 @@
 package dev.highwater.dispatch.transform;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.highwater.hook.expression.Envelope;
-import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.body.LargeBodyTurns;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.expression.Envelope;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
@@ -17,6 +16,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.source.Source;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Applies a sink's expressions before each attempt, so that retries and replays follow the current

@@ -1,7 +1,6 @@
 package dev.highwater.hook.body;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.hook.body.LazyDecodedBody;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Semaphore;
@@ -9,9 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Limits how many large bodies are searched, filtered or transformed at once. That can take seconds for
- * a batch, and a virtual thread keeps its CPU meanwhile, so a burst of them would otherwise stall
- * every small hook. A burst waits in its source's own queue, so sources alternate. Thread-safe.
+ * Limits how many large bodies are searched, filtered or transformed at once. That can take seconds
+ * for a batch, and a virtual thread keeps its CPU meanwhile, so a burst of them would otherwise
+ * stall every small hook. A burst waits in its source's own queue, so sources alternate.
+ * Thread-safe.
  */
 public final class LargeBodyTurns {
   /** A shorter pause can end before the carrier has looked for other work. */
@@ -62,7 +62,8 @@ public final class LargeBodyTurns {
     return run(source, wait, work);
   }
 
-  private <T, E extends Exception> T run(SourceRef source, Wait<E> wait, Supplier<T> work) throws E {
+  private <T, E extends Exception> T run(SourceRef source, Wait<E> wait, Supplier<T> work)
+      throws E {
     Semaphore ofSource = join(source);
     try {
       acquire(ofSource, wait);

@@ -7,7 +7,6 @@ import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
-import dev.highwater.hook.HookPath;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.VerificationStatus;
@@ -99,7 +98,7 @@ public final class MaskedBody {
     Hook.Content asBody =
         hook.with(HookPart.recordSecrets(Headers.none(), known)).with(envelope.getBytes(UTF_8));
     Set<String> fields = SecretLocations.fieldsOf(sourceFields, hook.headers());
-    MaskedBody masked = ofBody(fields, asBody).withoutCatchToken();
+    MaskedBody masked = ofBody(fields, asBody).withoutUrlTokens();
     return new MaskedEnvelope(
         new String(masked.plain, UTF_8),
         Stream.concat(known.stream(), masked.values.stream())
@@ -131,12 +130,12 @@ public final class MaskedBody {
   }
 
   /**
-   * Also masks the token of the hook's catch URL, since senders repeat their URL in the body, as
+   * Also masks the tokens of the hook's URL, since senders repeat their URL in the body, as
    * GitHub's ping does. Call after {@link #of}, with the whole body.
    */
-  public MaskedBody withoutCatchToken() {
-    String token = extent == Extent.WHOLE ? null : HookPath.tokenOf(hook);
-    if (token == null) {
+  public MaskedBody withoutUrlTokens() {
+    List<String> tokens = extent == Extent.WHOLE ? List.of() : RequestSecrets.urlTokensOf(hook);
+    if (tokens.isEmpty()) {
       return this;
     }
     byte[] bytes =
@@ -147,7 +146,7 @@ public final class MaskedBody {
       return this;
     }
     var spans = new SecretSpans(bytes);
-    spans.addCopies(List.of(token), false);
+    spans.addCopies(tokens, false);
     if (spans.isEmpty()) {
       return this;
     }

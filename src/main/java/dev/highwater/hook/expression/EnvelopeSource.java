@@ -1,7 +1,7 @@
 package dev.highwater.hook.expression;
 
-import org.jspecify.annotations.Nullable;
 import dev.highwater.hook.HookId;
+import org.jspecify.annotations.Nullable;
 
 /** Gives the enclosing fields of a part that carries only some of them. */
 @FunctionalInterface

@@ -2,7 +2,6 @@ package dev.highwater.operator.hook;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookPath;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.MaskedBody;
@@ -58,7 +57,7 @@ public final class HookRedactor {
 
   /** Returns the body as the API may show it. Call within {@link ReadBudget#retrying}. */
   MaskedBody maskedBody(Hook.Content hook) {
-    if (sources.hasSecretFields(hook) || HookPath.tokenOf(hook) != null) {
+    if (sources.hasSecretFields(hook) || !RequestSecrets.urlTokensOf(hook).isEmpty()) {
       ReadBudget.requireToParse(hook);
     }
     return sources.maskedBodyOf(hook);

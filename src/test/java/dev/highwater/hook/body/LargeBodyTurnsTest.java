@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.hook.body.LazyDecodedBody;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;

@@ -1,11 +1,9 @@
 package dev.highwater.ingest.split;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.dispatch.transform.ExpressionSink;
 import dev.highwater.dispatch.transform.TransformCompiler;
@@ -26,10 +24,12 @@ import dev.highwater.source.Source;
 import dev.highwater.store.ReadAccount;
 import dev.highwater.store.ReadBudget;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
