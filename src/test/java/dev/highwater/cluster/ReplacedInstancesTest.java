@@ -195,12 +195,13 @@ class ReplacedInstancesTest {
   @Test
   @Order(7)
   void departedMembersExpireButNotRightAfterAnOutage() throws StoreException {
+    // First, because the node's own task expires members too.
+    database.execute("UPDATE hw_availability SET since = hw_now()");
     database.execute(
         """
         INSERT INTO hw_member (id, name, ephemeral, seen_at, revoked_at, revoked_by)
         SELECT gen_random_uuid(), name, ephemeral, hw_now() - age, hw_now() - age, 'b' FROM (VALUES
           ('expired', true, 7200000), ('recent', true, 60000), ('with-disk', false, 7200000)) m (name, ephemeral, age)""");
-    database.execute("UPDATE hw_availability SET since = hw_now()");
     DepartedMembers departed = b.bean(DepartedMembers.class);
 
     departed.expire();
