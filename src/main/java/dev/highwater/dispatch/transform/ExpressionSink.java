@@ -30,9 +30,6 @@ public final class ExpressionSink implements Sink {
   /** Smaller bodies are bounded well enough by the number of attempts. */
   private static final int UNBUDGETED_BYTES = 64 << 10;
 
-  /** For all sinks, because they share the CPUs with intake. */
-  private static final LargeBodyTurns TURNS = new LargeBodyTurns();
-
   private final Sink sink;
   private final Source source;
   private final EnvelopeSource envelopes;
@@ -127,7 +124,8 @@ public final class ExpressionSink implements Sink {
         return plan;
       }
     }
-    return TURNS.runInterruptibly(source.ref(), () -> plan(attempt, allowedBytes, envelopes));
+    return LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
+        source.ref(), () -> plan(attempt, allowedBytes, envelopes));
   }
 
   private Plan plan(DeliveryAttempt attempt, int allowedBytes, EnvelopeSource from) {

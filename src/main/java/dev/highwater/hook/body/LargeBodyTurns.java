@@ -20,6 +20,9 @@ public final class LargeBodyTurns {
   /** Splitting or parsing 25 MB takes up to 50 MB that no budget covers: a quarter of this. */
   private static final long HEAP_PER_TURN = 200_000_000;
 
+  /** For the expressions of all sinks, which share the CPUs with intake. */
+  public static final LargeBodyTurns OF_ATTEMPTS = new LargeBodyTurns();
+
   private final int maxRunning;
   private final Semaphore turns;
 

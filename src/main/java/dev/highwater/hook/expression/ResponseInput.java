@@ -24,6 +24,11 @@ public final class ResponseInput {
     this.body = new LazyDecodedBody(headers, body);
   }
 
+  /** Whether reading its body can take long. */
+  public boolean isLarge() {
+    return body.isLarge();
+  }
+
   /** Decodes only the wanted fields, so that an unreadable body fails no test of the status. */
   Map<String, Object> read(FieldSelection wanted) {
     Map<String, Object> response = new LinkedHashMap<>();

@@ -75,11 +75,12 @@ final class HttpSink implements Sink {
   }
 
   private DeliveryOutcome outcomeOf(
-      DeliveryAttempt attempt, Response response, Supplier<@Nullable String> signatureHint) {
+      DeliveryAttempt attempt, Response response, Supplier<@Nullable String> signatureHint)
+      throws InterruptedException {
     int status = response.status();
     String objection;
     if (success.accepts(status)) {
-      objection = success.objection(response);
+      objection = success.objection(attempt.hook().content().source(), response);
       if (objection == null) {
         return response.ending() == Response.Ending.TOO_LONG
             ? outcomes.endless()

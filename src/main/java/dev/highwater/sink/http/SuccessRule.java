@@ -1,10 +1,13 @@
 package dev.highwater.sink.http;
 
+import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ResponseInput;
 import dev.highwater.sink.http.transport.Response;
 import dev.highwater.sink.http.transport.ResponseLimit;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -61,16 +64,25 @@ final class SuccessRule {
    * Says why a response that the rule {@link #accepts} is a failure, or returns null. Quotes
    * nothing from the response.
    */
-  @Nullable String objection(Response response) {
+  @Nullable String objection(SourceRef source, Response response) throws InterruptedException {
     if (when == null) {
       return null;
     }
     if (response.ending() != Response.Ending.COMPLETE) {
       return "success.when needs the whole response, which was cut short or exceeds 64 KiB";
     }
+    var input =
+        new ResponseInput(response.status(), ErrorResponse.headersOf(response), response.body());
+    // A short response can inflate to megabytes.
+    return input.isLarge()
+        ? LargeBodyTurns.OF_ATTEMPTS
+            .runInterruptibly(source, () -> Optional.ofNullable(objection(when, input)))
+            .orElse(null)
+        : objection(when, input);
+  }
+
+  private static @Nullable String objection(Expression when, ResponseInput input) {
     try {
-      var input =
-          new ResponseInput(response.status(), ErrorResponse.headersOf(response), response.body());
       return when.test(input) ? null : "success.when is false";
     } catch (ExpressionException e) {
       return e.getMessage();

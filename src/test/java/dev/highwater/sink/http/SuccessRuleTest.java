@@ -10,8 +10,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
@@ -24,6 +26,9 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -142,6 +147,34 @@ class SuccessRuleTest {
 
     assertDelivered(deliver(OK, 200, gzip, "Content-Encoding: gzip"), 200);
     assertRetried(deliver(OK, 200, "x", "Content-Encoding: br"), 200, "cannot be decompressed", "");
+  }
+
+  @Test
+  void onlyAResponseThatInflatesToALargeOneWaitsForATurn() throws Exception {
+    String padded = "{\"ok\":true,\"n\":" + new Random(1).ints(30_000, 0, 4).boxed().toList() + "}";
+    String gzip = new String(ExpressionFixtures.gzip(padded), ISO_8859_1);
+    var large = new FutureTask<>(() -> deliver(OK, 200, gzip, "Content-Encoding: gzip"));
+    var finish = new CompletableFuture<Boolean>();
+    try {
+      for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+        var busy =
+            new FutureTask<>(
+                () ->
+                    LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
+                        SourceRef.of("busy"), finish::join));
+        Thread holder = Thread.ofPlatform().daemon().start(busy);
+        await().until(() -> holder.getState() == Thread.State.WAITING);
+      }
+
+      Thread attempt = Thread.ofPlatform().daemon().start(large);
+
+      await().until(() -> Arrays.toString(attempt.getStackTrace()).contains("LargeBodyTurns"));
+      assertDelivered(deliver(OK, 200, "{\"ok\":true}"), 200);
+      assertThat(large.isDone()).isFalse();
+    } finally {
+      finish.complete(true);
+    }
+    assertDelivered(large.get(), 200);
   }
 
   @Test
