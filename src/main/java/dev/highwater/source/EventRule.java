@@ -117,7 +117,7 @@ public final class EventRule {
       List<List<String>> declared,
       List<List<String>> otherPaths) {
     return new Batch(
-        body,
+        id.readsList() || type.readsList() ? body.orQuery() : body,
         values -> {
           if (id.readsList() || type.readsList()) {
             var _ = eventOf(headers, values);

@@ -53,6 +53,19 @@ class BatchTest {
       SourceFixture.parse(
           SourceRef.of("mail"), Map.of("event-id.body", "0.id", "event-type.body", "$[0].event"));
 
+  @Test
+  void numberedParametersOfAGetAreEvents() {
+    Source callbacks =
+        SourceFixture.parse(SourceRef.of("callbacks"), Map.of("event-id.body", "events.0.id"));
+    var request =
+        LazyDecodedBody.ofRequest(
+            "GET", "/?events[0][id]=1&events[1][id]=2", Headers.none(), new byte[0]);
+
+    assertThat(callbacks.events().eventsOf(Headers.none(), request).all())
+        .extracting(EventRule.Event::id)
+        .containsExactly("1", "2");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
