@@ -352,8 +352,7 @@ public abstract class SplitConformance extends OperatorConformance {
         UNSIGNED + SPLIT,
         """
         {'name':'one','type':'http','url':'%s','order-by':'body:id','version':'body:v',
-         'debounce':{'quiet':'50ms'}}\
-        """
+         'debounce':{'quiet':'50ms'}}"""
             .formatted(consumer.url(source)));
     b.post("/api/v1/sinks/default/" + source + "/one/pause", null).is(200);
     String older = "{\"id\":1,\"v\":1," + items(1, 10_001).substring(1);
