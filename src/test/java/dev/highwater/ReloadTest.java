@@ -337,8 +337,8 @@ class ReloadTest {
                 assertThat(api.get("/api/v1/drain").body())
                     .contains(
                         "delay or debounce (default/debounced/out, default/delayed-keys/out, default/delayed/out)",
-                        "a retry or a former delay (default/retrying/out)",
-                        "replay SOURCE --kind stored --was waiting"));
+                        "replay SOURCE --kind stored --was waiting")
+                    .containsPattern("a retry or a former delay \\([^)]*default/retrying/out"));
 
     consumer.respondWith("retrying", 204);
     sinks
@@ -346,9 +346,10 @@ class ReloadTest {
         .forEach(
             name ->
                 outputOf("replay default/" + name + " --kind stored --was waiting", "management"));
-    await()
-        .untilAsserted(
-            () -> assertThat(api.get("/api/v1/drain").body()).doesNotContain("--was waiting"));
+    // The sinks of other tests may still be waiting.
+    String[] names =
+        sinks.keySet().stream().map(name -> "/" + name + "/out").toArray(String[]::new);
+    await().untilAsserted(() -> assertThat(api.get("/api/v1/drain").body()).doesNotContain(names));
   }
 
   @Test

@@ -249,7 +249,8 @@ class ReplacedInstancesTest {
     assertThat(a.api().post("/api/v1/reload", null).is(200).body())
         .contains(name)
         .doesNotContain("highwater.cluster.node");
-    await().until(() -> b.status().matches("(?s).*" + name + " +live [^\\n]* dev\\n.*"));
+    // Its row has expired, so it may still be reconciling while it waits for former peers.
+    await().until(() -> b.status().matches("(?s).*" + name + " +live\\b[^\\n]* dev\\n.*"));
   }
 
   @Test
