@@ -47,6 +47,7 @@ const KINDS = {
   recovery_abandoned: ['Missed hooks', 'hook'],
   dead_letters_expired: ['Dead letters expired', 'dead letter'],
   single_copy: ['Single copy', 'hook'],
+  source_removed: ['Source removed', 'request'],
   sink_removed: ['Sink removed', 'delivery waits', 'deliveries wait'],
   sink_down: ['Down', 'delivery waits', 'deliveries wait'],
 };

@@ -253,6 +253,25 @@ class ReloadTest {
   }
 
   @Test
+  void aHookForARemovedSourceIsAProblemUntilTheSourceReturns() throws IOException {
+    String source = source("gone", "type: none", "");
+    String target = target("missing", "events: [source]");
+    apply(source, target);
+    apply(target);
+    post("never").is(404);
+    provider.get("/webhooks/gone").is(404);
+    post("gone").is(404);
+
+    assertThat(awaitProblem("gone", "source_removed").path("count").asInt()).isOne();
+    assertThat(problemsOf("never")).as("a guessed name").isEmpty();
+    awaitNotification("missing", "source.missing");
+
+    apply(source, target);
+    awaitNotification("missing", "source.recovered");
+    assertThat(problemsOf("gone")).isEmpty();
+  }
+
+  @Test
   void hooksWithARefusedSubPathAreAProblemOfTheirSource() throws IOException {
     apply(source("topics", "type: none", ""), target("paths", "events: [rejections]"));
     provider.get("/webhooks/default/topics/robots.txt").is(404);

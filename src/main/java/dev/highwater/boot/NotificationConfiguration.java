@@ -6,6 +6,7 @@ import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkHoldScanner;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.RejectionLog;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.notification.BackgroundTroubleDetector;
@@ -23,6 +24,7 @@ import dev.highwater.notification.QuarantineDetector;
 import dev.highwater.notification.RecoveryTroubleDetector;
 import dev.highwater.notification.RejectionRunDetector;
 import dev.highwater.notification.ReloadTroubleDetector;
+import dev.highwater.notification.RemovedSourceDetector;
 import dev.highwater.notification.SinkTroubleDetector;
 import dev.highwater.notification.SourceCorrections;
 import dev.highwater.notification.StoreTroubleDetector;
@@ -55,6 +57,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -198,6 +201,29 @@ class NotificationConfiguration {
   }
 
   @Bean
+  RemovedSourceDetector removedSourceDetector(
+      RejectionLog rejections, Store store, SourceDirectory sources, ClusterClock clock) {
+    return new RemovedSourceDetector(
+        rejections,
+        store,
+        source -> sources.find(source.tenant(), source.name()) != null || sources.isBroken(source),
+        Moment.clock(clock.source(), System::nanoTime));
+  }
+
+  @Bean
+  BackgroundTask removedSourceTask(
+      RemovedSourceDetector detector, ObjectProvider<CheckOnlyModeMarker> checkOnly) {
+    return BackgroundTask.polling(
+            "removed-sources",
+            NotificationService.POLL_INTERVAL,
+            () -> {
+              detector.scan();
+              return false;
+            })
+        .onlyIf(() -> checkOnly.getIfAvailable() == null);
+  }
+
+  @Bean
   TroubleDetector failingTargetDetector(NotificationService notifications) {
     return new FailingTargetDetector(notifications::status);
   }
@@ -236,10 +262,7 @@ class NotificationConfiguration {
                       requests,
                       rejections,
                       corrections,
-                      source ->
-                          sources.isBroken(source)
-                              ? IngestErrorCode.SOURCE_UNUSABLE
-                              : backlog.refusal(source),
+                      new IntakeState(sources, backlog),
                       dispatcher.stats()::sinksOf,
                       () -> store.headroomBytes() != Long.MAX_VALUE,
                       notifications::rejectionSettings));
@@ -247,5 +270,18 @@ class NotificationConfiguration {
                   RejectionRunDetector.ofFlagged(requests, notifications::rejectionSettings));
               problems.watch(detectors, cluster.find().map(ClusterStatus::node).orElse(null));
             });
+  }
+
+  private record IntakeState(SourceDirectory sources, BacklogLimit backlog)
+      implements RejectionRunDetector.OwnState {
+    @Override
+    public @Nullable IngestErrorCode refusal(SourceRef source) {
+      return sources.isBroken(source) ? IngestErrorCode.SOURCE_UNUSABLE : backlog.refusal(source);
+    }
+
+    @Override
+    public @Nullable String fullSink(SourceRef source) {
+      return backlog.explain(source);
+    }
   }
 }

@@ -49,24 +49,64 @@ final class SinkBacklogLimit implements BacklogLimit {
     this.freeBytes = freeBytes;
   }
 
+  private enum Limit {
+    ROWS(IngestErrorCode.BACKLOG_FULL, "highwater.dispatch.max-backlog"),
+    BYTES(IngestErrorCode.BACKLOG_FULL, "highwater.dispatch.max-backlog-bytes"),
+    DISK(IngestErrorCode.BACKLOG_FULL, "its share of the disk, mostly with waiting hooks"),
+    DEAD_ROWS(IngestErrorCode.DEAD_LETTERS_FULL, "highwater.dispatch.max-dead-letters"),
+    DEAD_BYTES(IngestErrorCode.DEAD_LETTERS_FULL, "highwater.dispatch.max-dead-letter-bytes"),
+    DEAD_DISK(IngestErrorCode.DEAD_LETTERS_FULL, "its share of the disk, mostly with dead letters");
+
+    final IngestErrorCode code;
+    final String description;
+
+    Limit(IngestErrorCode code, String description) {
+      this.code = code;
+      this.description = description;
+    }
+  }
+
   @Override
   public @Nullable IngestErrorCode refusal(SourceRef source) {
     for (SinkStats sink : stats.apply(source)) {
-      SinkBacklog remote = remoteBacklog.apply(sink);
-      if (sink.pending() + remote.pending() >= bounds.maxBacklog()
-          || sink.pendingBytes() + remote.pendingBytes() >= bounds.maxBacklogBytes().toBytes()) {
-        return IngestErrorCode.BACKLOG_FULL;
+      Limit limit = reachedBy(sink);
+      if (limit != null) {
+        return limit.code;
       }
-      if (sink.deadLetters() + remote.deadLetters() >= bounds.maxDeadLetters()
-          || sink.deadLetterBytes() + remote.deadLetterBytes()
-              >= bounds.maxDeadLetterBytes().toBytes()) {
-        return IngestErrorCode.DEAD_LETTERS_FULL;
+    }
+    return null;
+  }
+
+  @Override
+  public @Nullable String explain(SourceRef source) {
+    for (SinkStats sink : stats.apply(source)) {
+      Limit limit = reachedBy(sink);
+      if (limit != null) {
+        return "Sink %s has reached %s.".formatted(sink.sink(), limit.description);
       }
-      long waiting = onDisk(sink.pending(), sink.pendingBytes());
-      long dead = onDisk(sink.deadLetters(), sink.deadLetterBytes());
-      if (waiting + dead > 0 && waiting + dead >= freeBytes.getAsLong()) {
-        return waiting >= dead ? IngestErrorCode.BACKLOG_FULL : IngestErrorCode.DEAD_LETTERS_FULL;
-      }
+    }
+    return null;
+  }
+
+  private @Nullable Limit reachedBy(SinkStats sink) {
+    SinkBacklog remote = remoteBacklog.apply(sink);
+    if (sink.pending() + remote.pending() >= bounds.maxBacklog()) {
+      return Limit.ROWS;
+    }
+    if (sink.pendingBytes() + remote.pendingBytes() >= bounds.maxBacklogBytes().toBytes()) {
+      return Limit.BYTES;
+    }
+    if (sink.deadLetters() + remote.deadLetters() >= bounds.maxDeadLetters()) {
+      return Limit.DEAD_ROWS;
+    }
+    if (sink.deadLetterBytes() + remote.deadLetterBytes()
+        >= bounds.maxDeadLetterBytes().toBytes()) {
+      return Limit.DEAD_BYTES;
+    }
+    long waiting = onDisk(sink.pending(), sink.pendingBytes());
+    long dead = onDisk(sink.deadLetters(), sink.deadLetterBytes());
+    if (waiting + dead > 0 && waiting + dead >= freeBytes.getAsLong()) {
+      return waiting >= dead ? Limit.DISK : Limit.DEAD_DISK;
     }
     return null;
   }

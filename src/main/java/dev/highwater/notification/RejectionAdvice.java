@@ -32,6 +32,7 @@ final class RejectionAdvice {
    * @param outcome an error code, or {@code quarantined}
    * @param recent the source's entries in the rejection log, which hold the hints
    * @param sinks the source's sinks
+   * @param fullSink a sentence on the one that is at its limit, if any is
    * @param isDiskLow whether the free space, and not a setting, may be what limits them
    */
   static Diagnosis ofRejected(
@@ -40,8 +41,9 @@ final class RejectionAdvice {
       Instant since,
       List<Rejection> recent,
       List<SinkStats> sinks,
+      @Nullable String fullSink,
       boolean isDiskLow) {
-    if (outcome.equals("quarantined")) {
+    if (outcome.equals(RejectionRun.KEPT)) {
       return Diagnosis.of(
               "Source " + source + " is quarantining requests",
               "They fail verification. If the provider sent them, the secret is probably wrong.",
@@ -67,7 +69,8 @@ final class RejectionAdvice {
         code == IngestErrorCode.BACKLOG_FULL || code == IngestErrorCode.DEAD_LETTERS_FULL;
     return Diagnosis.of(
             "Source " + source + " is rejecting requests",
-            causeOf(code, reason, commonest == null ? null : commonest.hint()),
+            causeOf(code, reason, commonest == null ? null : commonest.hint())
+                + (isSinkLimit && fullSink != null ? " " + fullSink : ""),
             (code == IngestErrorCode.BACKLOG_FULL
                     ? actionForBacklog(sinks)
                     : actionFor(code, reason))

@@ -22,7 +22,7 @@ final class RejectionRun {
   /** A fault of the node, such as a full heap. It loses a hook and leaves no state to follow. */
   private static final String FAULT = IngestErrorCode.INTERNAL.code();
 
-  private static final String KEPT = "quarantined";
+  static final String KEPT = "quarantined";
   private static final String NOT_KEPT = IngestErrorCode.QUARANTINE_FULL.code();
 
   private final Map<String, Long> byReason = new TreeMap<>();
@@ -119,6 +119,10 @@ final class RejectionRun {
     return byReason.containsKey(NOT_KEPT) && !notKeptAt.isBefore(keptAt)
         ? NOT_KEPT
         : Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey();
+  }
+
+  boolean isAllKept() {
+    return byReason.keySet().equals(Set.of(KEPT));
   }
 
   String reasons() {

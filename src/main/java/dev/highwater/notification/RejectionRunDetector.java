@@ -81,6 +81,11 @@ public final class RejectionRunDetector implements TroubleDetector {
   public interface OwnState {
     /** What a hook would get now; null if nothing stands in its way. */
     @Nullable IngestErrorCode refusal(SourceRef source);
+
+    /** A sentence that names the full sink and its limit; null if there is none. */
+    default @Nullable String fullSink(SourceRef source) {
+      return null;
+    }
   }
 
   /** Takes the whole run, and the part to list or null. */
@@ -94,7 +99,10 @@ public final class RejectionRunDetector implements TroubleDetector {
   }
 
   private record RejectedWording(
-      RejectionLog log, Function<SourceRef, List<SinkStats>> sinks, BooleanSupplier isDiskLow)
+      RejectionLog log,
+      OwnState state,
+      Function<SourceRef, List<SinkStats>> sinks,
+      BooleanSupplier isDiskLow)
       implements Wording {
     @Override
     public Trouble describe(SourceRef source, RejectionRun run, @Nullable RejectionRun listed) {
@@ -103,9 +111,12 @@ public final class RejectionRunDetector implements TroubleDetector {
               TroubleKind.REJECTIONS,
               source,
               null,
-              "Source %s is rejecting requests: %s.%s"
+              "Source %s is %s requests: %s.%s"
                   .formatted(
-                      source, run.reasons(), diagnosis == null ? "" : " " + diagnosis.cause()),
+                      source,
+                      run.isAllKept() ? "quarantining" : "rejecting",
+                      run.reasons(),
+                      diagnosis == null ? "" : " " + diagnosis.cause()),
               "Source " + source + " has had no more rejections.")
           .listed(
               listed == null || diagnosis == null
@@ -119,8 +130,13 @@ public final class RejectionRunDetector implements TroubleDetector {
           TroubleKind.WORSE_REJECTIONS,
           source,
           null,
-          "Source %s is now rejecting requests with %s. %s"
-              .formatted(source, reason, diagnose(source, listed, reason).cause()),
+          "Source %s is now %s. %s"
+              .formatted(
+                  source,
+                  reason.equals(RejectionRun.KEPT)
+                      ? "quarantining requests"
+                      : "rejecting requests with " + reason,
+                  diagnose(source, listed, reason).cause()),
           "",
           reason);
     }
@@ -133,6 +149,7 @@ public final class RejectionRunDetector implements TroubleDetector {
               listed.first.shown(),
               log.entriesOf(source),
               sinks.apply(source),
+              state.fullSink(source),
               isDiskLow.getAsBoolean()));
     }
   }
@@ -173,7 +190,7 @@ public final class RejectionRunDetector implements TroubleDetector {
         corrections::isCorrectedAfter,
         state,
         settings,
-        new RejectedWording(log, sinks, isDiskLow));
+        new RejectedWording(log, state, sinks, isDiskLow));
   }
 
   public static RejectionRunDetector ofFlagged(

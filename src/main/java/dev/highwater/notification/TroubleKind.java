@@ -40,6 +40,7 @@ public enum TroubleKind {
   WORSE_REJECTIONS("rejections", CRITICAL, "rejections.worsened", null),
   FLAGGED("flagged", WARNING, "flagged.started", "flagged.ended"),
   QUARANTINED("quarantined", WARNING, null, null),
+  REMOVED_SOURCE("source_removed", WARNING, "source.missing", "source.recovered"),
   KEY_SET("jwks", WARNING, "jwks.failed", "jwks.recovered"),
   PAUSED_REPLAY("replay_paused", WARNING, "replay.paused", null),
 

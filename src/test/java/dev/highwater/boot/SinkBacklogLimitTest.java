@@ -34,6 +34,9 @@ class SinkBacklogLimitTest {
     stats.add(SinkStatsFixture.waiting(SHOP, "empty", 0, 0));
     stats.add(SinkStatsFixture.waiting(SHOP, "dead", 10, 0));
     stats.add(SinkStatsFixture.waiting(OTHER, "main", 9, 0));
+    assertThat(backlogs.explain(SHOP))
+        .isEqualTo("Sink dead has reached highwater.dispatch.max-backlog.");
+    assertThat(backlogs.explain(OTHER)).isNull();
 
     assertThat(backlogs.refusal(SHOP)).isEqualTo(BACKLOG_FULL);
     assertThat(backlogs.refusal(OTHER)).isNull();

@@ -1,5 +1,6 @@
 package dev.highwater.ingest.rejection;
 
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -92,8 +93,16 @@ public final class RejectionLog {
   }
 
   /** Returns the entries of an existing source, the latest last, without reading the others. */
-  public synchronized List<Rejection> entriesOf(SourceRef source) {
-    var entries = byQuota.get(source.toString());
+  public List<Rejection> entriesOf(SourceRef source) {
+    return entriesIn(source.toString());
+  }
+
+  public List<Rejection> entriesOfUnknownSources() {
+    return entriesIn(IngestErrorCode.UNKNOWN_SOURCE.code());
+  }
+
+  private synchronized List<Rejection> entriesIn(String quota) {
+    var entries = byQuota.get(quota);
     return entries == null
         ? List.of()
         : entries.values().stream().map(Versioned::rejection).toList();

@@ -14,4 +14,9 @@ public interface BacklogLimit {
 
   /** Returns the reason to reject hooks of this source, or null. */
   @Nullable IngestErrorCode refusal(SourceRef source);
+
+  /** Names the sink and the limit behind the {@link #refusal}, in a sentence for operators. */
+  default @Nullable String explain(SourceRef source) {
+    return null;
+  }
 }

@@ -1,0 +1,117 @@
+package dev.highwater.notification;
+
+import dev.highwater.hook.SourceRef;
+import dev.highwater.ingest.rejection.Rejection;
+import dev.highwater.ingest.rejection.RejectionLog;
+import dev.highwater.store.RowKind;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreHandle;
+import dev.highwater.store.codec.RegistryKeyCodec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects hooks for a source that was removed, renamed or lost from the settings. The store keeps
+ * the names of all sinks that it ever had, which tells these hooks from a scanner's guesses.
+ *
+ * <p>A task calls {@link #scan}, because it reads the store, and owns all state but the result. It
+ * holds one count per entry of the log, and one run per removed source.
+ */
+public final class RemovedSourceDetector implements TroubleDetector {
+  /** Long enough that a provider which sends a few hooks a day is announced once. */
+  static final Duration QUIET_PERIOD = Duration.ofDays(1);
+
+  /** A changed source takes a moment to reach every member. */
+  private static final Duration GRACE_PERIOD = RemovedSinkDetector.GRACE_PERIOD;
+
+  private static final Set<String> PROBES = Set.of("GET", "HEAD", "OPTIONS", "OTHER");
+
+  private final RejectionLog log;
+  private final Store store;
+  private final Predicate<SourceRef> exists;
+  private final Supplier<Moment> clock;
+  private Map<Long, Long> countsByEntry = Map.of();
+  private volatile Map<SourceRef, Refused> refused = Map.of();
+
+  private record Refused(Moment first, Moment last, long count) {
+    Refused plus(Refused later) {
+      return new Refused(first, later.last, count + later.count);
+    }
+  }
+
+  public RemovedSourceDetector(
+      RejectionLog log, Store store, Predicate<SourceRef> exists, Supplier<Moment> clock) {
+    this.log = log;
+    this.store = store;
+    this.exists = exists;
+    this.clock = clock;
+  }
+
+  public void scan() throws StoreException {
+    Moment now = clock.get();
+    Map<SourceRef, Refused> next = new HashMap<>(refused);
+    Map<Long, Long> counts = new HashMap<>();
+    for (Rejection entry : log.entriesOfUnknownSources()) {
+      counts.put(entry.id(), entry.count());
+      long added = entry.count() - countsByEntry.getOrDefault(entry.id(), 0L);
+      SourceRef source = hookSourceOf(entry.details());
+      if (added > 0 && source != null && hadSinks(source)) {
+        next.merge(source, new Refused(now, now, added), Refused::plus);
+      }
+    }
+    next.keySet().removeIf(exists);
+    next.values().removeIf(run -> !now.isBefore(run.last().plus(QUIET_PERIOD)));
+    countsByEntry = counts;
+    refused = next;
+  }
+
+  private static @Nullable SourceRef hookSourceOf(Rejection.Details request) {
+    return PROBES.contains(request.method()) ? null : request.source();
+  }
+
+  private boolean hadSinks(SourceRef source) throws StoreException {
+    try (StoreHandle handle = store.acquire()) {
+      return handle
+              .rows(RowKind.SINK_BY_NAME)
+              .startingWith(RegistryKeyCodec.sinksOf(source))
+              .firstKey()
+          != null;
+    }
+  }
+
+  @Override
+  public List<Trouble> detect(Moment now) {
+    return refused.entrySet().stream()
+        .filter(run -> !now.isBefore(run.getValue().first().plus(GRACE_PERIOD)))
+        .map(run -> describe(run.getKey(), run.getValue()))
+        .toList();
+  }
+
+  private static Trouble describe(SourceRef source, Refused run) {
+    String summary = "Hooks arrive for source " + source + ", which is no longer configured";
+    String cause = "It was removed or renamed, so they get 404 and are not kept.";
+    return new Trouble(
+            TroubleKind.REMOVED_SOURCE,
+            source,
+            null,
+            summary + ". " + cause,
+            "Hooks for source " + source + " are no longer refused as unknown.")
+        .listed(
+            Diagnosis.of(
+                    summary,
+                    cause,
+                    "Configure the source again and have the provider resend them. If it was removed on purpose, change or delete the URL at the provider.")
+                .withSince(run.first().shown())
+                .withCount(run.count())
+                .withStatus(404)
+                .withLink(
+                    Problem.pageOf("source_removed." + source.tenant() + "." + source.name())));
+  }
+}
