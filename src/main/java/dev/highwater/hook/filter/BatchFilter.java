@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchFilter {
   private static final int MAX_RESULTS = 1024;
+  private static final Pattern INDEX = Pattern.compile("-?\\d+");
 
   /** Checks rules against a hook's first event. */
   interface FirstEventCheck {
@@ -78,7 +80,7 @@ final class BatchFilter {
   static HookFilter.Share shareOf(
       List<Rule> rules, ExpressionInput hook, @Nullable BodyPath keyPath) {
     var filter = new BatchFilter(hook);
-    Batch batch = hook.batch();
+    Batch batch = batchOf(rules, hook);
     var _ = filter.sort(rules, batch);
     if (filter.varying.isEmpty()) {
       return HookFilter.Share.ALL;
@@ -95,6 +97,21 @@ final class BatchFilter {
         : HookFilter.Share.NONE;
   }
 
+  /** A name finds nothing in an array, so a rule with one says that the array holds events. */
+  private static Batch batchOf(List<Rule> rules, ExpressionInput hook) {
+    Batch batch = hook.batch();
+    boolean isUndeclaredList =
+        !batch.hasLists()
+            && rules.stream()
+                .anyMatch(rule -> rule instanceof BodyRule body && startsWithName(body.path()))
+            && hook.body().hasItems(List.of());
+    return isUndeclaredList ? new Batch(hook.body(), _ -> {}, List.of(List.of("0"))) : batch;
+  }
+
+  private static boolean startsWithName(BodyPath path) {
+    return !path.steps().isEmpty() && !INDEX.matcher(path.steps().getFirst()).matches();
+  }
+
   /** Collects the rules whose result depends on the event, and returns the others. */
   private List<Rule> sort(List<Rule> rules, Batch batch) {
     if (!batch.hasLists()) {
@@ -109,7 +126,7 @@ final class BatchFilter {
 
   private @Nullable ExpressionInput find(List<Rule> rules, FirstEventCheck check)
       throws ExpressionException {
-    Batch batch = hook.batch();
+    Batch batch = batchOf(rules, hook);
     List<Rule> common = sort(rules, batch);
     if (varying.isEmpty()) {
       return null;
@@ -154,7 +171,7 @@ final class BatchFilter {
     for (Rule rule : varying) {
       if (rule instanceof BodyRule(var path, var condition)) {
         BodyPathResult value = path.select(event);
-        if (isListAtRoot && value.isAbsent() && !path.steps().getFirst().matches("-?\\d+")) {
+        if (isListAtRoot && value.isAbsent() && startsWithName(path)) {
           // The path was written for a request with one event, and finds nothing in a list.
           value = path.select(new ElementValues(event, List.of(List.of())));
         }

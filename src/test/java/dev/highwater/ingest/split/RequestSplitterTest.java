@@ -412,6 +412,16 @@ class RequestSplitterTest {
         .isEqualTo(passes);
   }
 
+  @ParameterizedTest
+  @CsvSource({"type,a,true", "type,b,true", "type,c,false", "0.type,a,true", "0.type,b,false"})
+  void aFilterOnANameReadsEachItemOfAnArrayThatTheSourceDoesNotDeclare(
+      String path, String type, boolean passes) {
+    Source source = SourceFixture.parse(SHOP, Map.of("type", "none"));
+    String batch = "[{'type':'a'},{'type':'b'}]";
+
+    assertThat(passes(source, path, type, "application/json", batch)).isEqualTo(passes);
+  }
+
   private static boolean passes(
       Source source, String path, String value, String contentType, String body) {
     var hook =
