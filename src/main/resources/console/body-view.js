@@ -173,12 +173,14 @@ export function bodyCard(path, { id, size, signal }) {
   const place = h('div', { class: 'pad code-place' }, h('p', { class: 'soft' }, size === 0 ? 'The body is empty.' : 'Loading…'));
   const actions = h('div', { class: 'row' });
   const fetchBody = () => request('GET', path, /** @type {object} */ ({ signal }));
+  // A browser would decompress the body, and the signature covers the compressed bytes.
+  const fetchAsSent = () => request('GET', `${path}?opaque=true`, /** @type {object} */ ({ signal }));
   /** @type {(text: string, act: () => unknown, key: string) => HTMLElement} */
   const action = (text, act, key) => button(text, act, /** @type {object} */ ({ tone: 'slim', key }));
   const download = action(
     'Download',
     async () => {
-      const file = new Blob([await (await fetchBody()).arrayBuffer()], { type: 'application/octet-stream' });
+      const file = new Blob([await (await fetchAsSent()).arrayBuffer()], { type: 'application/octet-stream' });
       const address = URL.createObjectURL(file);
       h('a', { href: address, download: id }).click();
       setTimeout(() => URL.revokeObjectURL(address), 60_000);
@@ -189,11 +191,14 @@ export function bodyCard(path, { id, size, signal }) {
   async function load() {
     const response = await fetchBody();
     const type = response.headers.get('Content-Type') ?? '';
-    const { content, isCut } = await readStart(response);
+    const encoding = response.headers.get('Content-Encoding');
+    const decoded = await readStart(response).catch((/** @type {Error} */ problem) => (encoding ? null : Promise.reject(problem)));
+    const { content, isCut } = decoded ?? (await readStart(await fetchAsSent()));
     const text = decode(content, type, isCut);
     const notes = [
       text === null && `Binary data${content.length > MAX_HEX_BYTES ? `; the first ${bytes(MAX_HEX_BYTES)} is shown` : ''}.`,
       text !== null && isCut && `Showing the first ${bytes(MAX_READ_BYTES)}. Download the body to see the rest.`,
+      !decoded && `It could not be read as ${encoding}, and is shown as it came.`,
       response.headers.has('Highwater-Body-Masked') && 'A secret in the body is masked.',
     ].filter(Boolean);
     const note = notes.length > 0 && h('p', { class: 'soft small' }, notes.join(' '));
@@ -204,7 +209,7 @@ export function bodyCard(path, { id, size, signal }) {
     }
     const lines = outlineOf(text, type, isCut);
     const formatted = lines && block('Body', lineNodes(lines));
-    const copyAll = copy(isCut ? async () => (await fetchBody()).text() : text, 'The body');
+    const copyAll = copy(isCut ? async () => (await (decoded ? fetchBody() : fetchAsSent())).text() : text, 'The body');
     /** @param {boolean} isRaw */
     const show = (isRaw) => {
       swap(place, note, isRaw ? block('Body', visible(formatted ? text : text.replaceAll('\r\n', '\n'))) : formatted);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cli.CliRunner;
 import dev.highwater.operator.TestApiClient;
+import dev.highwater.operator.TestApiClient.ApiResponse;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -106,6 +107,10 @@ class ConsoleTroubleshootingTest extends ConsoleFixture {
             .path("id")
             .asString();
 
+    ApiResponse opaque = api.get("/api/v1/hooks/" + zipped + "/body?opaque=true").is(200);
+    assertThat(opaque.body()).isEqualTo("{}");
+    assertThat(opaque.response().headers().firstValue("Content-Encoding")).isEmpty();
+
     try (var browser = browser()) {
       browser.go("hooks/" + plain, "Copy as curl");
       assertThat(browser.curlOf(plain)).startsWith("curl -X").endsWith("--data-binary '{}'");
@@ -113,6 +118,8 @@ class ConsoleTroubleshootingTest extends ConsoleFixture {
           .startsWith("curl -fsS -o '" + zipped + "'")
           .contains("/api/v1/hooks/" + zipped + "/body' &&")
           .endsWith("--data-binary '@" + zipped + "'");
+
+      browser.go("hooks/" + zipped, "It could not be read as gzip");
     }
   }
 

@@ -22,17 +22,23 @@ public final class BodyDownload {
 
   private BodyDownload() {}
 
-  /** Streams the body, because the audit's buffer would be a second copy of it. */
-  public static void send(ShownBody body, HttpServletRequest request, HttpServletResponse response)
+  /**
+   * Streams the body, because the audit's buffer would be a second copy of it.
+   *
+   * @param opaque whether to omit its type and encoding, so that no client decompresses it
+   */
+  public static void send(
+      ShownBody body, boolean opaque, HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     Hook.Content content = body.hook();
     if (body.masked() != null) {
       response.setHeader("Highwater-Body-Masked", body.masked());
     }
     ReadBudget.keepOnly(content.body().length);
-    response.setContentType(typeOf(content.headers().first("content-type")).toString());
+    response.setContentType(
+        typeOf(opaque ? null : content.headers().first("content-type")).toString());
     String encoding = content.headers().first("content-encoding");
-    if (encoding != null) {
+    if (encoding != null && !opaque) {
       response.setHeader(HttpHeaders.CONTENT_ENCODING, encoding);
     }
     response.setHeader(

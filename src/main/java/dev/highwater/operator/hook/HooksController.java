@@ -99,7 +99,8 @@ final class HooksController {
 
   /**
    * Downloads a hook's body as received, but with its source's secret masked; the header
-   * Highwater-Body-Masked then says so. An admin gets it unmasked with {@code exact=true}.
+   * Highwater-Body-Masked then says so. An admin gets it unmasked with {@code exact=true}. With
+   * {@code opaque=true} it has no type or encoding, so that no client decompresses it.
    */
   @OpenApiName("bodyHooks")
   @GetMapping(path = "/{id}/body", produces = "*/*")
@@ -107,12 +108,14 @@ final class HooksController {
   void body(
       @PathVariable HookId id,
       @RequestParam(defaultValue = "false") boolean exact,
+      @RequestParam(defaultValue = "false") boolean opaque,
       HttpServletRequest request,
       HttpServletResponse response)
       throws StoreException, IOException {
     BodyDownload.send(
         ReadBudget.retrying(
             () -> ShownBody.of(orNotFound(id, hooks.find(id)).hook().content(), secrets, exact)),
+        opaque,
         request,
         response);
   }

@@ -128,6 +128,7 @@ final class QuarantineController {
   /**
    * Downloads a quarantined request's body as received, but with its source's secret masked; the
    * header Highwater-Body-Masked then says so. An admin gets it unmasked with {@code exact=true}.
+   * With {@code opaque=true} it has no type or encoding, so that no client decompresses it.
    */
   @OpenApiName("bodyQuarantine")
   @GetMapping(path = "/{id}/body", produces = "*/*")
@@ -135,6 +136,7 @@ final class QuarantineController {
   void body(
       @PathVariable HookId id,
       @RequestParam(defaultValue = "false") boolean exact,
+      @RequestParam(defaultValue = "false") boolean opaque,
       HttpServletRequest request,
       HttpServletResponse response)
       throws StoreException, IOException {
@@ -142,7 +144,7 @@ final class QuarantineController {
         ReadBudget.retrying(
             () ->
                 ShownBody.of(find(() -> quarantine.read(id)).request().content(), secrets, exact));
-    BodyDownload.send(body, request, response);
+    BodyDownload.send(body, opaque, request, response);
   }
 
   private static <T> T find(ReadBudget.Work<@Nullable T, StoreException> read)

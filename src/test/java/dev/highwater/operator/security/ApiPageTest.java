@@ -107,7 +107,7 @@ class ApiPageTest {
             "## Hooks",
             "## Quarantine",
             "| `GET /api/v1/quarantine/{id}/body` | viewer | downloads ",
-            "; takes `exact`; audited |\n",
+            "; takes `exact`, `opaque`; audited |\n",
             "## Sinks");
   }
 
