@@ -55,6 +55,8 @@ public final class CliRunner {
             .addSubcommand(new ExportCommand(clock))
             .addSubcommand(new AttemptsCommand())
             .addSubcommand(new TryCommand())
+            .addSubcommand(new PauseCommand())
+            .addSubcommand(new ResumeCommand())
             .addSubcommand(new RetryCommand())
             .addSubcommand(new RedeliverCommand())
             .addSubcommand(new GiveUpCommand())

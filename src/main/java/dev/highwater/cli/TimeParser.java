@@ -6,7 +6,10 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
@@ -20,11 +23,22 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
   static final String EXAMPLES = "an age such as 10m, 2h or 3d, a date, or 2026-01-31T12:00:00Z";
 
   static final String END = "End of the time range; a date includes that day.";
+  private static final Map<String, Integer> NAMED_DAYS = Map.of("today", 0, "yesterday", 1);
 
   /** Reads the end of a range. Ends are inclusive, so a date stands for its last millisecond. */
   Instant end(String typed) {
-    PastedTime time = PastedTime.parse(typed);
+    PastedTime time = pasted(typed);
     return time == null ? convert(typed) : time.last(clock.getZone());
+  }
+
+  private @Nullable PastedTime pasted(String typed) {
+    Integer daysAgo = daysAgo(typed);
+    return PastedTime.parse(
+        daysAgo == null ? typed : LocalDate.now(clock).minusDays(daysAgo).toString());
+  }
+
+  private static @Nullable Integer daysAgo(String typed) {
+    return NAMED_DAYS.get(typed.strip().toLowerCase(Locale.ROOT));
   }
 
   /** Refuses a range without length. The node refuses a reversed one. */
@@ -38,7 +52,7 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
 
   private static boolean isDate(String typed) {
     PastedTime read = PastedTime.parse(typed);
-    return read != null && read.time() == null;
+    return daysAgo(typed) != null || (read != null && read.time() == null);
   }
 
   /** Reads a duration as the settings do, but refuses an ambiguous one. Null if it is none. */
@@ -56,7 +70,7 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
       if (text.equalsIgnoreCase("now")) {
         return clock.instant();
       }
-      PastedTime pasted = PastedTime.parse(text);
+      PastedTime pasted = pasted(text);
       if (pasted != null) {
         return pasted.first(clock.getZone());
       }

@@ -78,6 +78,16 @@ class CliRunnerTest {
   }
 
   @Test
+  void aSinkIsPausedAndResumed() {
+    responses.put("POST /api/v1/sinks/default/shop/out/pause", "{\"pending\":0}");
+    responses.put("POST /api/v1/sinks/default/shop/out/resume", "{\"pending\":7}");
+    assertThat(run("pause", "shop", "out")).isZero();
+    assertThat(run("resume", "default/shop/out")).isZero();
+    assertThat(out.toString()).contains("Waiting deliveries: 7.");
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
   void aTokenThatIsGivenAsAnArgumentIsNotRepeated() {
     assertThat(run("status", "--token", "canary")).isEqualTo(2);
     assertThat(run("status", "--token=canary")).isEqualTo(2);
@@ -473,6 +483,8 @@ class CliRunnerTest {
         "attempts",
         "redeliver",
         "try",
+        "pause",
+        "resume",
         "give-up",
         "erase",
         "problems",

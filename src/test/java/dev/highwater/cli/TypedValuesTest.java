@@ -21,6 +21,18 @@ class TypedValuesTest {
     assertThat(new TimeParser(clock).convert(typed)).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "today, 2026-03-15T22:00:00Z, 2026-03-16T21:59:59.999Z",
+    "Yesterday, 2026-03-14T22:00:00Z, 2026-03-15T21:59:59.999Z"
+  })
+  void aNamedDayIsADateInTheLocalZone(String typed, Instant start, Instant end) {
+    var clock = Clock.fixed(Instant.parse("2026-03-15T23:00:00Z"), ZoneOffset.ofHours(2));
+
+    assertThat(new TimeParser(clock).convert(typed)).isEqualTo(start);
+    assertThat(new TimeParser(clock).end(typed)).isEqualTo(end);
+  }
+
   @Test
   void theApplicationsUrlIsShownWithoutItsQuery() {
     assertThat(HookForwarder.shown(HookForwarder.parseUrl("3000/hooks?token=secret")))

@@ -1,0 +1,46 @@
+package dev.highwater.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** The arguments that name one sink. */
+final class SinkArgument {
+  /** As `status` and `problems` print a sink. */
+  private static final Pattern WHOLE = Pattern.compile("([^/]+/[^/]+)/([^/]+)");
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      index = "0",
+      paramLabel = "[TENANT/]SOURCE",
+      description = "The sink's source, or the whole TENANT/SOURCE/SINK.")
+  private String path = "";
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "SINK", description = "The sink's name.")
+  private @Nullable String name;
+
+  /** The API's route for an action on the sink. */
+  String route(String action) {
+    Matcher whole = WHOLE.matcher(path);
+    if (name == null && !whole.matches()) {
+      throw new ParameterException(spec.commandLine(), "Missing required parameter: 'SINK'");
+    }
+    String sink = name == null ? whole.group(2) : name;
+    try {
+      SourceName source = SourceName.parse(name == null ? whole.group(1) : path);
+      return "/api/v1/sinks/" + source + "/" + URLEncoder.encode(sink, UTF_8) + "/" + action;
+    } catch (TypeConversionException e) {
+      throw new ParameterException(spec.commandLine(), "Invalid source: " + e.getMessage(), e);
+    }
+  }
+}
