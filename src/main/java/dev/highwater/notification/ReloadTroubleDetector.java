@@ -57,7 +57,7 @@ public record ReloadTroubleDetector(Supplier<ReloadStatus> reload) implements Tr
         Diagnosis.of(
                 "Changed settings need a restart",
                 "A reload cannot apply " + String.join(", ", settings),
-                "Restart the node, or undo the change.")
+                "Their values are not checked until then, so run --check with the same settings, and restart the node. Or undo the change.")
             .withCount(settings.size())
             .withLink(PAGE));
   }

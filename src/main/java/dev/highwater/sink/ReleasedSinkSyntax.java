@@ -43,6 +43,10 @@ final class ReleasedSinkSyntax {
     require(
         !settings.containsKey("retry.delays") || !settings.containsKey("retry.delays[0]"),
         "retry.delays and retry.delays[0] are both set");
+    String delays = settings.get("retry.delays");
+    require(
+        delays == null || !delays.isBlank(),
+        "retry.delays is empty; for no retries, set retry.attempts to 1 instead");
     require(
         settings.keySet().stream().noneMatch(key -> ExactBinder.isBelow(key, "transform.body")),
         "transform.body must be one string; in YAML, put it in single quotes or after |");

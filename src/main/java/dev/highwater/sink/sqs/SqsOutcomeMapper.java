@@ -50,7 +50,12 @@ final class SqsOutcomeMapper {
     if (messageContains(thrown, "Unable to load credentials")) {
       return failed("no AWS credentials found");
     }
-    return failed(innermost(thrown).getClass().getSimpleName());
+    // The SDK's parser is shaded, so its class has no stable package.
+    String cause = innermost(thrown).getClass().getSimpleName();
+    return failed(
+        cause.startsWith("Json")
+            ? "the response is not JSON; check that the endpoint is SQS and speaks its JSON protocol"
+            : cause);
   }
 
   private static DeliveryOutcome of(SqsException error) {

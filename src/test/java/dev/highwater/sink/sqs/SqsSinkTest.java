@@ -91,6 +91,14 @@ class SqsSinkTest {
     }
   }
 
+  @Test
+  void aResponseThatIsNotJsonPointsToTheEndpoint() throws Exception {
+    try (var stub = new StubSqs(StubSqs.json(200, "<html>Welcome</html>"));
+        Sink sink = sink(stub.port())) {
+      assertThat(deliver(sink).detail()).contains("not JSON", "endpoint");
+    }
+  }
+
   @ParameterizedTest(name = "{1}")
   @CsvSource(
       delimiter = '|',

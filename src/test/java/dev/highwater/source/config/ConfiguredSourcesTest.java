@@ -84,6 +84,7 @@ class ConfiguredSourcesTest {
         "sinks[0].type         | ''              | is required",
         "sinks[0].bearer-token | ''              | is empty",
         "sinks[0].retry.delays | 5               | is not a duration",
+        "sinks[0].retry.delays | ''              | for no retries, set retry.attempts to 1",
         "recovery.token        | ${NOT_SET_HERE} | NOT_SET_HERE is not set",
         "recovery.private-key  | ${NOT_SET_HERE} | NOT_SET_HERE is not set",
         "sinks[0].secrets[0]   | ${NOT_SET_HERE} | NOT_SET_HERE is not set",
