@@ -119,7 +119,7 @@ final class ConsoleSessions {
             + "The claim \"%s\" has %s, and none of that is in %sadmins, operators or viewers."
                 .formatted(
                     issuer.rolesClaim(),
-                    OidcClient.printable(String.join(", ", user.groups()), 300),
+                    SignInErrors.printable(String.join(", ", user.groups()), 300),
                     KEY);
   }
 

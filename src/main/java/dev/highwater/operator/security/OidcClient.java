@@ -1,13 +1,13 @@
 package dev.highwater.operator.security;
 
-import static dev.highwater.operator.security.SignInProperties.KEY;
+import static dev.highwater.operator.security.SignInErrors.failed;
+import static dev.highwater.operator.security.SignInErrors.refused;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
-import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
@@ -24,7 +24,6 @@ import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
 import com.nimbusds.oauth2.sdk.auth.Secret;
-import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
@@ -36,21 +35,16 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
-import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import dev.highwater.net.OutboundProxy;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,9 +96,9 @@ final class OidcClient {
   private final SignInProperties settings;
   private final ClientID clientId;
   private final String secret;
-  private final OidcTokenVerifier tokens;
   private final IDTokenValidator idTokens;
-  private final OutboundProxy proxy;
+  private final OidcEndpoints endpoints;
+  private final OidcUserReader users;
 
   OidcClient(
       AccessProperties.Oidc issuer,
@@ -113,8 +107,8 @@ final class OidcClient {
       OutboundProxy proxy) {
     this.issuer = issuer;
     this.settings = settings;
-    this.tokens = tokens;
-    this.proxy = proxy;
+    endpoints = new OidcEndpoints(issuer.issuer(), tokens, proxy);
+    users = new OidcUserReader(issuer.rolesClaim(), tokens, endpoints);
     clientId = new ClientID(settings.clientId());
     secret = settings.resolveSecret();
     var algorithms = new HashSet<JWSAlgorithm>(JWSAlgorithm.Family.RSA);
@@ -131,7 +125,7 @@ final class OidcClient {
   URI authorizationUri(SignIn signIn, boolean anotherAccount) {
     var request =
         new AuthenticationRequest.Builder(ResponseType.CODE, scope(), clientId, signIn.console())
-            .endpointURI(requireEndpoint("authorization_endpoint"))
+            .endpointURI(endpoints.require("authorization_endpoint"))
             .state(new State(signIn.state()))
             .nonce(new Nonce(signIn.nonce()))
             .codeChallenge(new CodeVerifier(signIn.verifier()), CodeChallengeMethod.S256);
@@ -151,7 +145,7 @@ final class OidcClient {
     var scope = new Scope("openid");
     if (!settings.scopes().isEmpty()) {
       settings.scopes().forEach(scope::add);
-    } else if (metadata().get("scopes_supported") instanceof Collection<?> supported) {
+    } else if (endpoints.metadata().get("scopes_supported") instanceof Collection<?> supported) {
       Stream.of("profile", "email", issuer.rolesClaim(), isKeycloak() ? "openid" : "offline_access")
           .filter(supported::contains)
           .forEach(scope::add);
@@ -162,7 +156,7 @@ final class OidcClient {
   }
 
   private boolean isKeycloak() {
-    return requireEndpoint("token_endpoint").getPath().endsWith("/protocol/openid-connect/token");
+    return endpoints.require("token_endpoint").getPath().endsWith("/protocol/openid-connect/token");
   }
 
   /** Exchanges the code with which the issuer sent the browser back. */
@@ -177,7 +171,7 @@ final class OidcClient {
       throw failed("The issuer sent no ID token. Allow the scope openid for this client.");
     }
     Map<String, Object> claims = verify(idToken, new Nonce(signIn.nonce()));
-    return grantOf(granted, userOf(String.valueOf(claims.get("sub")), claims, granted, null));
+    return grantOf(granted, users.read(String.valueOf(claims.get("sub")), claims, granted, null));
   }
 
   /**
@@ -188,7 +182,7 @@ final class OidcClient {
    */
   Grant renew(User known, String refreshToken, Consumer<String> keep) {
     // Entra ID needs the scopes again. Others refuse a scope that they did not grant.
-    boolean entra = requireEndpoint("token_endpoint").getPath().endsWith("/oauth2/v2.0/token");
+    boolean entra = endpoints.require("token_endpoint").getPath().endsWith("/oauth2/v2.0/token");
     OIDCTokens granted =
         requestTokens(
             new RefreshTokenGrant(new RefreshToken(refreshToken)), entra ? scope() : null);
@@ -211,7 +205,7 @@ final class OidcClient {
     if (idToken != null && !known.subject().equals(claims.get("sub"))) {
       throw failed("The issuer renewed the session for another user.");
     }
-    return grantOf(granted, userOf(known.subject(), claims, granted, known.name()));
+    return grantOf(granted, users.read(known.subject(), claims, granted, known.name()));
   }
 
   private static Grant grantOf(OIDCTokens granted, User user) {
@@ -224,19 +218,19 @@ final class OidcClient {
   }
 
   private OIDCTokens requestTokens(AuthorizationGrant grant, @Nullable Scope scope) {
-    URI endpoint = requireEndpoint("token_endpoint");
+    URI endpoint = endpoints.require("token_endpoint");
     ClientAuthentication credentials = credentials();
     TokenRequest request =
         credentials == null
             ? new TokenRequest(endpoint, clientId, grant, scope)
             : new TokenRequest(endpoint, credentials, grant, scope);
-    HTTPResponse response = send(request.toHTTPRequest());
+    HTTPResponse response = endpoints.send(request.toHTTPRequest());
     if (!response.indicatesSuccess()) {
       ErrorObject error = ErrorObject.parse(response);
       int status = response.getStatusCode();
       // A proxy in front of an issuer that is restarting may answer 404, or redirect.
       if (error.getCode() == null && status != 400 && status != 401) {
-        throw unavailable(endpoint + " returned HTTP " + status);
+        throw endpoints.unavailable(endpoint + " returned HTTP " + status);
       }
       throw refused(
           Objects.requireNonNullElse(error.getCode(), "HTTP " + status), error.getDescription());
@@ -254,7 +248,8 @@ final class OidcClient {
     if (secret.isBlank()) {
       return null;
     }
-    return metadata().get("token_endpoint_auth_methods_supported") instanceof Collection<?> methods
+    return endpoints.metadata().get("token_endpoint_auth_methods_supported")
+                instanceof Collection<?> methods
             && methods.contains("client_secret_post")
             && !methods.contains("client_secret_basic")
         ? new ClientSecretPost(clientId, new Secret(secret))
@@ -269,7 +264,7 @@ final class OidcClient {
       }
       return claims;
     } catch (KeySourceException e) {
-      throw unavailable(e.getMessage());
+      throw endpoints.unavailable(e.getMessage());
     } catch (BadJOSEException | JOSEException | ParseException e) {
       throw failed(
           "The issuer's ID token is not valid: "
@@ -279,72 +274,9 @@ final class OidcClient {
     }
   }
 
-  /**
-   * Entra ID and Auth0 put roles into the ID token, Keycloak into the access token, and an issuer
-   * that follows the standard closely only into its UserInfo response.
-   */
-  private User userOf(
-      String subject, Map<String, Object> idClaims, OIDCTokens granted, @Nullable String name) {
-    List<Map<String, Object>> sources = new ArrayList<>();
-    sources.add(idClaims);
-    sources.add(tokens.claimsOf(granted.getAccessToken().getValue()));
-    if (tokens.roleOf(groupsIn(sources)) == null || (name == null && nameIn(sources) == null)) {
-      sources.add(userInfo(subject, granted));
-    }
-    return new User(
-        subject,
-        name != null ? name : Objects.requireNonNullElse(nameIn(sources), subject),
-        groupsIn(sources),
-        tokens.roleOf(groupsIn(List.of(idClaims))) != null);
-  }
-
-  private Set<String> groupsIn(List<Map<String, Object>> sources) {
-    Set<String> groups = new TreeSet<>();
-    // With some issuers, users can claim any address until it is verified.
-    if (!issuer.rolesClaim().equals("email")
-        || sources.stream().noneMatch(OidcClient::hasUnverifiedEmail)) {
-      sources.forEach(claims -> groups.addAll(tokens.groupsIn(claims)));
-    }
-    return groups;
-  }
-
-  private static boolean hasUnverifiedEmail(Map<String, Object> claims) {
-    return String.valueOf(claims.get("email_verified")).equals("false");
-  }
-
-  private static @Nullable String nameIn(List<Map<String, Object>> sources) {
-    for (String claim : List.of("preferred_username", "email", "name")) {
-      for (Map<String, Object> claims : sources) {
-        if (claims.get(claim) instanceof String name && !name.isBlank()) {
-          return printable(name, 100);
-        }
-      }
-    }
-    return null;
-  }
-
-  /** Empty if it is refused, as Entra ID does with an access token for another API. */
-  private Map<String, Object> userInfo(String subject, OIDCTokens granted) {
-    URI endpoint = endpoint("userinfo_endpoint");
-    if (endpoint == null) {
-      return Map.of();
-    }
-    HTTPResponse response =
-        send(new UserInfoRequest(endpoint, granted.getAccessToken()).toHTTPRequest());
-    if (!response.indicatesSuccess() || response.getBody() == null) {
-      return Map.of();
-    }
-    try {
-      Map<String, Object> claims = JSONObjectUtils.parse(response.getBody());
-      return subject.equals(claims.get("sub")) ? claims : Map.of();
-    } catch (java.text.ParseException _) {
-      return Map.of();
-    }
-  }
-
   /** Revokes the refresh token, if the issuer can. */
   void revoke(String refreshToken) {
-    URI endpoint = endpoint("revocation_endpoint");
+    URI endpoint = endpoints.find("revocation_endpoint");
     // Keycloak's sign-out page ends all but offline tokens. After a revocation it may find no
     // session, and then leaves the user signed in at the provider that Keycloak delegates to.
     if (endpoint == null || (isKeycloak() && !scope().contains("offline_access"))) {
@@ -356,7 +288,7 @@ final class OidcClient {
         credentials == null
             ? new TokenRevocationRequest(endpoint, clientId, token)
             : new TokenRevocationRequest(endpoint, credentials, token);
-    HTTPResponse response = send(request.toHTTPRequest());
+    HTTPResponse response = endpoints.send(request.toHTTPRequest());
     if (!response.indicatesSuccess()) {
       log.warn("The issuer did not revoke a refresh token: HTTP {}", response.getStatusCode());
     }
@@ -364,7 +296,7 @@ final class OidcClient {
 
   /** The page that ends the user's session at the issuer, if it has one. */
   @Nullable URI signOutUri(ConsoleSession session) {
-    URI endpoint = endpoint("end_session_endpoint");
+    URI endpoint = endpoints.find("end_session_endpoint");
     if (endpoint == null) {
       return null;
     }
@@ -375,81 +307,5 @@ final class OidcClient {
       // The client's id is enough for most issuers.
     }
     return new LogoutRequest(endpoint, hint, null, clientId, session.console(), null, null).toURI();
-  }
-
-  private Map<String, Object> metadata() {
-    try {
-      return tokens.keys().metadata();
-    } catch (KeySourceException e) {
-      throw unavailable(e.getMessage());
-    }
-  }
-
-  private URI requireEndpoint(String name) {
-    URI endpoint = endpoint(name);
-    if (endpoint == null) {
-      throw failed("The issuer's metadata has no " + name + " with an https URL.");
-    }
-    return endpoint;
-  }
-
-  /** Secrets go there, and so may the browser, so only a local issuer may name plain HTTP. */
-  private @Nullable URI endpoint(String name) {
-    String schemes = issuer.issuer().startsWith("https:") ? "https" : "https?";
-    try {
-      return metadata().get(name) instanceof String url && url.matches(schemes + "://[^/]+.*")
-          ? URI.create(url)
-          : null;
-    } catch (IllegalArgumentException _) {
-      return null;
-    }
-  }
-
-  private HTTPResponse send(HTTPRequest request) {
-    try {
-      HTTPResponse response = request.send(call -> OidcHttp.send(call, proxy));
-      int status = response.getStatusCode();
-      if (status >= 500 || status == 429) {
-        throw unavailable(request.getURI() + " returned HTTP " + status);
-      }
-      return response;
-    } catch (IOException e) {
-      throw unavailable(request.getURI() + ": " + e.getMessage());
-    }
-  }
-
-  /** The issuer's own error, with the setting that most often causes it. */
-  static OperatorAuthenticationException refused(String code, @Nullable String description) {
-    String advice =
-        switch (code) {
-          case "invalid_client", "unauthorized_client", "HTTP 401" ->
-              " Check %1$sclient-id and %1$sclient-secret, and that the client may use the"
-                      .formatted(KEY)
-                  + " authorization code flow.";
-          case "invalid_scope" -> " Set " + KEY + "scopes to those that the client may request.";
-          default -> "";
-        };
-    String reason = description == null ? "" : " (" + printable(description, 300) + ")";
-    return failed("The issuer refused: " + printable(code, 60) + reason + "." + advice);
-  }
-
-  /** Makes the issuer's text fit for a message and a log line. */
-  static String printable(String text, int maxChars) {
-    String line = text.replaceAll("\\p{Cc}+", " ").strip();
-    return line.length() <= maxChars ? line : line.substring(0, maxChars) + "...";
-  }
-
-  static OperatorAuthenticationException failed(String detail) {
-    return new OperatorAuthenticationException(AccessProblemResponse.signInFailed(detail));
-  }
-
-  private OperatorAuthenticationException unavailable(@Nullable String cause) {
-    return new OperatorAuthenticationException(
-        AccessProblemResponse.issuerUnavailable(
-            "The node cannot use the issuer "
-                + issuer.issuer()
-                + ": "
-                + printable(String.valueOf(cause), 500)
-                + "."));
   }
 }

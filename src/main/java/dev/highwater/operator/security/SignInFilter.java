@@ -113,25 +113,25 @@ final class SignInFilter extends HttpFilter {
     } catch (IllegalArgumentException _) {
       // Reported below.
     }
-    throw OidcClient.failed("The console's address must be an HTTP URL that ends in /console/.");
+    throw SignInErrors.failed("The console's address must be an HTTP URL that ends in /console/.");
   }
 
   private @Nullable URI finish(
       HttpServletRequest request, HttpServletResponse response, JsonNode body) {
     SignIn signIn = cookies.takeSignIn(request, response, body.path("state").asString(""));
     if (signIn == null || clock.millis() >= signIn.expiresAt()) {
-      throw OidcClient.failed(
+      throw SignInErrors.failed(
           "This sign-in took more than 15 minutes, or its cookie is missing or unreadable. Try"
               + " again. If that fails, check that the browser and any proxy pass cookies on, and"
               + " that all nodes have the same highwater.encryption.keys.");
     }
     requireSameOrigin(request, signIn.console());
     if (!body.path("iss").asString(issuer).equals(issuer)) {
-      throw OidcClient.failed("The answer came from another issuer than " + issuer + ".");
+      throw SignInErrors.failed("The answer came from another issuer than " + issuer + ".");
     }
     String code = body.path("code").asString("");
     if (code.isBlank()) {
-      throw OidcClient.refused(
+      throw SignInErrors.refused(
           body.path("error").asString("no code"), body.path("error_description").asString(null));
     }
     cookies.setSession(response, limited(() -> sessions.begin(signIn, code)), clock.millis());
@@ -208,6 +208,6 @@ final class SignInFilter extends HttpFilter {
     } catch (JacksonException _) {
       // Reported below.
     }
-    throw OidcClient.failed("The request must be a flat JSON object of at most 16 KiB.");
+    throw SignInErrors.failed("The request must be a flat JSON object of at most 16 KiB.");
   }
 }

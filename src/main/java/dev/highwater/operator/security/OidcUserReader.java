@@ -1,0 +1,93 @@
+package dev.highwater.operator.security;
+
+import static dev.highwater.operator.security.SignInErrors.printable;
+
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.highwater.operator.security.OidcClient.User;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a user's name and groups from wherever the issuer puts them. Thread-safe. */
+final class OidcUserReader {
+  private final String rolesClaim;
+  private final OidcTokenVerifier tokens;
+  private final OidcEndpoints endpoints;
+
+  OidcUserReader(String rolesClaim, OidcTokenVerifier tokens, OidcEndpoints endpoints) {
+    this.rolesClaim = rolesClaim;
+    this.tokens = tokens;
+    this.endpoints = endpoints;
+  }
+
+  /**
+   * Entra ID and Auth0 put roles into the ID token, Keycloak into the access token, and an issuer
+   * that follows the standard closely only into its UserInfo response.
+   */
+  User read(
+      String subject, Map<String, Object> idClaims, OIDCTokens granted, @Nullable String name) {
+    List<Map<String, Object>> sources = new ArrayList<>();
+    sources.add(idClaims);
+    sources.add(tokens.claimsOf(granted.getAccessToken().getValue()));
+    if (tokens.roleOf(groupsIn(sources)) == null || (name == null && nameIn(sources) == null)) {
+      sources.add(userInfo(subject, granted));
+    }
+    return new User(
+        subject,
+        name != null ? name : Objects.requireNonNullElse(nameIn(sources), subject),
+        groupsIn(sources),
+        tokens.roleOf(groupsIn(List.of(idClaims))) != null);
+  }
+
+  private Set<String> groupsIn(List<Map<String, Object>> sources) {
+    Set<String> groups = new TreeSet<>();
+    // With some issuers, users can claim any address until it is verified.
+    if (!rolesClaim.equals("email")
+        || sources.stream().noneMatch(OidcUserReader::hasUnverifiedEmail)) {
+      sources.forEach(claims -> groups.addAll(tokens.groupsIn(claims)));
+    }
+    return groups;
+  }
+
+  private static boolean hasUnverifiedEmail(Map<String, Object> claims) {
+    return String.valueOf(claims.get("email_verified")).equals("false");
+  }
+
+  private static @Nullable String nameIn(List<Map<String, Object>> sources) {
+    for (String claim : List.of("preferred_username", "email", "name")) {
+      for (Map<String, Object> claims : sources) {
+        if (claims.get(claim) instanceof String name && !name.isBlank()) {
+          return printable(name, 100);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Empty if it is refused, as Entra ID does with an access token for another API. */
+  private Map<String, Object> userInfo(String subject, OIDCTokens granted) {
+    URI endpoint = endpoints.find("userinfo_endpoint");
+    if (endpoint == null) {
+      return Map.of();
+    }
+    HTTPResponse response =
+        endpoints.send(new UserInfoRequest(endpoint, granted.getAccessToken()).toHTTPRequest());
+    if (!response.indicatesSuccess() || response.getBody() == null) {
+      return Map.of();
+    }
+    try {
+      Map<String, Object> claims = JSONObjectUtils.parse(response.getBody());
+      return subject.equals(claims.get("sub")) ? claims : Map.of();
+    } catch (java.text.ParseException _) {
+      return Map.of();
+    }
+  }
+}
