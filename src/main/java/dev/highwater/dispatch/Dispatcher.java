@@ -459,13 +459,13 @@ public final class Dispatcher implements DurableMarkListener {
 
   /** Lists what this node holds for sinks that it no longer has. Thread-safe. */
   public List<RemovedSink> removedSinks() throws StoreException {
-    Set<Integer> sinkIds = lanes.withoutLane();
+    Set<Integer> sinkIds = lanes.totals().withoutLane();
     if (!namesWithoutLane.keySet().containsAll(sinkIds)) {
       Map<Integer, RegistryKeyCodec.SinkName> names = StoredBacklogCounter.names(store);
       names.keySet().retainAll(sinkIds);
       namesWithoutLane = names;
     }
-    return lanes.removed(namesWithoutLane);
+    return lanes.totals().removed(namesWithoutLane);
   }
 
   public SavedBacklogCounts savedCounts() {

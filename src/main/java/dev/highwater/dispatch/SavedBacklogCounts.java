@@ -79,7 +79,9 @@ public final class SavedBacklogCounts {
   BacklogCountsByCause undelivered() throws StoreException {
     boolean exact = areCountsExact();
     BacklogCountsByCause counted =
-        lanes.undelivered(StoredBacklogCounter.parked(store, BacklogCountsByCause.MAX_BEHIND));
+        lanes
+            .totals()
+            .undelivered(StoredBacklogCounter.parked(store, BacklogCountsByCause.MAX_BEHIND));
     return exact || !counted.isEmpty()
         ? counted
         : new BacklogCountsByCause(storedRows(RowKind.DUE), 0, 0, 0, storedRows(RowKind.DEAD));
@@ -130,7 +132,9 @@ public final class SavedBacklogCounts {
     }
     var sizes =
         new BacklogCountsValue(
-            queue.marks().get().durableSeq(), large(lanes.pending()), large(lanes.deadLetters()));
+            queue.marks().get().durableSeq(),
+            large(lanes.totals().pending()),
+            large(lanes.totals().deadLetters()));
     byte[] value = sizes.rows() < MIN_ROWS ? null : sizes.encode();
     if (Arrays.equals(value, stored)) {
       return;

@@ -75,12 +75,13 @@ class LaneRegistryTest {
     var names = Map.of(ID, new RegistryKeyCodec.SinkName(SHOP, "out"));
     lanes.initDeadLetters(Map.of(ID, new StoredBacklogCounter.Totals(2, 20, 1_000)));
     lanes.addPending(ID, new StoredBacklogCounter.Totals(3, 30, 1_000));
-    assertThat(lanes.withoutLane()).containsExactly(ID);
-    assertThat(lanes.removed(names)).containsExactly(new RemovedSink(SHOP, "out", 3, 2, false));
+    assertThat(lanes.totals().withoutLane()).containsExactly(ID);
+    assertThat(lanes.totals().removed(names))
+        .containsExactly(new RemovedSink(SHOP, "out", 3, 2, false));
 
     lanes.install(prepared(new FakeSink()));
 
-    assertThat(lanes.removed(names)).isEmpty();
+    assertThat(lanes.totals().removed(names)).isEmpty();
   }
 
   @Test

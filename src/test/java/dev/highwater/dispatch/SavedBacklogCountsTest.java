@@ -101,7 +101,7 @@ class SavedBacklogCountsTest {
     recount.start();
 
     eventually().until(recount::isFinished);
-    assertThat(lanes.undelivered(Map.of()).kept()).isEqualTo(3_000);
+    assertThat(lanes.totals().undelivered(Map.of()).kept()).isEqualTo(3_000);
   }
 
   @Test
