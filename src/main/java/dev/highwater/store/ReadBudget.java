@@ -1,7 +1,7 @@
 package dev.highwater.store;
 
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.DecodingBounds;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +147,7 @@ public final class ReadBudget {
 
   /** Reserves what searching or filtering a loaded hook takes. */
   public static void requireToParse(Hook.Content hook) {
-    require(LazyDecodedBody.heapToParse(hook.headers(), hook.body()));
+    require(DecodingBounds.heapToParse(hook.headers(), hook.body()));
   }
 
   /**

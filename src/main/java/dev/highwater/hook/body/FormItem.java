@@ -19,8 +19,7 @@ record FormItem(List<FormField> fields, List<String> start) implements BatchItem
   static BodyPathResult findIn(
       List<FormField> fields, List<String> path, Predicate<@Nullable BatchItem> wanted) {
     BodyPathResult inField =
-        LazyDecodedBody.find(
-            fields, path, (field, rest) -> field.document().findItem(rest, wanted));
+        FormPaths.find(fields, path, (field, rest) -> field.document().findItem(rest, wanted));
     if (inField.isPresent()) {
       return inField;
     }
@@ -48,12 +47,12 @@ record FormItem(List<FormField> fields, List<String> start) implements BatchItem
 
   @Override
   public BodyPathResult scan(List<String> path) {
-    return LazyDecodedBody.find(fields, join(start, path), FormField::scan);
+    return FormPaths.find(fields, join(start, path), FormField::scan);
   }
 
   @Override
   public BodyPathResult select(List<String> path) {
-    return LazyDecodedBody.find(fields, join(start, path), FormField::select);
+    return FormPaths.find(fields, join(start, path), FormField::select);
   }
 
   @Override

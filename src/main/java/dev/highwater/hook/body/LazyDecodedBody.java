@@ -33,17 +33,8 @@ public final class LazyDecodedBody implements BodyValues {
   static final int MAX_TREE_DEPTH = 64;
   static final int MAX_VALUE_LENGTH = 8 << 20;
   static final int MAX_FIELDS = 4096;
-  static final int MAX_INFLATED_BYTES = 4 << 20;
-
-  /** Keeps the work for an unverified sender in proportion to what it sent. */
-  private static final int MAX_INFLATION_RATIO = 100;
-
-  private static final int ALWAYS_INFLATED_BYTES = 256 << 10;
 
   private static final int MAX_SMALL_BYTES = 64 << 10;
-
-  /** The form field in which GitHub, Slack and others put their JSON. */
-  static final String PAYLOAD = "payload";
 
   private static final Headers FORM_HEADERS =
       Headers.of("content-type", "application/x-www-form-urlencoded");
@@ -169,24 +160,6 @@ public final class LazyDecodedBody implements BodyValues {
     return neededMore;
   }
 
-  /** The most heap that a body and its decoded copies take while it is searched or filtered. */
-  public static long heapToParse(Headers headers, byte[] raw) {
-    long plain = Math.max(raw.length, maxInflatedBytes(headers, raw));
-    // Small JSON becomes a tree. Text is cut to a limit, then held as UTF-16 in a few spellings.
-    return raw.length
-        + Math.max(32 * Math.min(plain, MAX_TREE_BYTES), 8 * Math.min(plain, MAX_VALUE_LENGTH));
-  }
-
-  /** The most that decoding inflates a body to; 0 if it is not compressed. */
-  public static int maxInflatedBytes(Headers headers, byte[] raw) {
-    return ContentEncoding.isDeclared(headers) ? inflationLimit(raw) : 0;
-  }
-
-  private static int inflationLimit(byte[] raw) {
-    return Math.clamp(
-        (long) raw.length * MAX_INFLATION_RATIO, ALWAYS_INFLATED_BYTES, MAX_INFLATED_BYTES);
-  }
-
   private BodyPathResult scanPrefix(List<String> path) {
     var text = BytesWithCharset.of(raw, MimeParameters.charset(contentType(), UTF_8));
     // An index from the end needs the whole array.
@@ -216,7 +189,7 @@ public final class LazyDecodedBody implements BodyValues {
     }
     return switch (decoded()) {
       case Json(var document) -> document.scan(path);
-      case Form(var fields, _) -> find(fields, path, FormField::scan);
+      case Form(var fields, _) -> FormPaths.find(fields, path, FormField::scan);
       case Opaque() -> BodyPathResult.UNREADABLE;
     };
   }
@@ -252,7 +225,7 @@ public final class LazyDecodedBody implements BodyValues {
           document.tree() == null && ContentEncoding.isDeclared(headers) && inflatedBytes == 0
               ? BodyPathResult.UNREADABLE
               : document.select(path);
-      case Form(var fields, _) -> find(fields, path, FormField::select);
+      case Form(var fields, _) -> FormPaths.find(fields, path, FormField::select);
       case Opaque() -> BodyPathResult.UNREADABLE;
     };
   }
@@ -267,7 +240,9 @@ public final class LazyDecodedBody implements BodyValues {
       return document.text().decodeStrictly();
     }
     FormField only = onlyField();
-    return only != null && only.isNamed(PAYLOAD) ? only.document().text().decodeStrictly() : null;
+    return only != null && only.isNamed(FormPaths.PAYLOAD)
+        ? only.document().text().decodeStrictly()
+        : null;
   }
 
   /** Null unless the body is a URL-encoded form of one field. */
@@ -438,56 +413,14 @@ public final class LazyDecodedBody implements BodyValues {
     };
   }
 
-  /** The last of two fields with one name counts: Mailgun appends its own to those of the user. */
-  static BodyPathResult find(
-      List<FormField> fields,
-      List<String> path,
-      BiFunction<FormField, List<String>, BodyPathResult> lookup) {
-    FormField payload = null;
-    FormField named = null;
-    int matched = 0;
-    for (FormField field : fields) {
-      int steps = field.stepsMatched(path);
-      if (field.isNamed(PAYLOAD)) {
-        payload = field;
-      } else if (steps > 0 && steps >= matched) {
-        named = field;
-        matched = steps;
-      }
-    }
-    BodyPathResult value =
-        named == null
-            ? BodyPathResult.ABSENT
-            : lookup.apply(named, path.subList(matched, path.size()));
-    if (payload != null && value.isAbsent()) {
-      value = lookup.apply(payload, path);
-      if (value.isAbsent() && payload.stepsMatched(path) > 0) {
-        value = lookup.apply(payload, path.subList(1, path.size()));
-      }
-    }
-    return value.isAbsent() && fields.size() > MAX_FIELDS ? BodyPathResult.UNREADABLE : value;
-  }
-
   /** One spelling for the paths that lead to the same value, so that a batch can compare them. */
   List<String> canonical(List<String> path) {
-    return part == null ? withoutPayloadStep(path) : part.fromRequest(path, this::scanOwn);
-  }
-
-  /** Drops the step {@code payload} where {@link #find} gives the same value without it. */
-  private List<String> withoutPayloadStep(List<String> path) {
-    if (path.size() < 2 || !path.getFirst().equals(PAYLOAD)) {
-      return path;
+    if (part != null) {
+      return part.fromRequest(path, this::scanOwn);
     }
-    List<String> rest = path.subList(1, path.size());
-    boolean isOptional =
-        decoded() instanceof Form(var fields, _)
-            && fields.stream()
-                .allMatch(
-                    field ->
-                        field.isNamed(PAYLOAD)
-                            ? field.scan(List.of(PAYLOAD)).isAbsent()
-                            : field.stepsMatched(rest) == 0 && !field.name().startsWith(PAYLOAD));
-    return isOptional ? rest : path;
+    return FormPaths.leadsIntoPayload(path) && decoded() instanceof Form(var fields, _)
+        ? FormPaths.withoutPayloadStep(fields, path)
+        : path;
   }
 
   private String contentType() {
@@ -548,7 +481,7 @@ public final class LazyDecodedBody implements BodyValues {
     if (encoding == ContentEncoding.NONE) {
       return raw;
     }
-    int max = inflationLimit(raw);
+    int max = DecodingBounds.inflationLimit(raw);
     long length = encoding.inflatedLength(raw, max);
     if (length < 0 || length > max) {
       return null;

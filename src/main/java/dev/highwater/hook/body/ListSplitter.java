@@ -114,7 +114,7 @@ public final class ListSplitter {
   /** Paths may leave out the name {@code payload}, which they could not in an envelope. */
   private static @Nullable BytesWithCharset jsonIn(FormField field) {
     return PLAIN_NAME.matcher(field.name()).matches()
-            && !field.isNamed(LazyDecodedBody.PAYLOAD)
+            && !field.isNamed(FormPaths.PAYLOAD)
             && field.document().text().looksLikeJson()
         ? field.document().text()
         : null;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * value of each {@linkplain SecretLocations#fields secret field} and for each copy of it. All other
  * bytes stay. The body of a hook without such fields is not read.
  *
- * <p>Masking takes less heap than {@link LazyDecodedBody#heapToParse}.
+ * <p>Masking takes less heap than {@link DecodingBounds#heapToParse}.
  */
 public final class MaskedBody {
 

@@ -143,7 +143,7 @@ final class SecretFieldFinder {
       String name = lastNameOf(field);
       return fields.stream().anyMatch(secret -> lastNameOf(secret).equals(name));
     }
-    String payload = LazyDecodedBody.PAYLOAD + ".";
+    String payload = FormPaths.PAYLOAD + ".";
     return fields.contains(field)
         || (field.startsWith(payload) && fields.contains(field.substring(payload.length())));
   }

@@ -8,7 +8,7 @@ import dev.highwater.dispatch.transform.TransformCompiler;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.DecodingBounds;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
@@ -144,7 +144,7 @@ final class ExpressionPreviewController {
               + hook.source()
               + " no longer exists, so the hook's credentials cannot be hidden.");
     }
-    ReadBudget.require(LazyDecodedBody.heapToParse(hook.headers(), hook.body()) + EVALUATION_BYTES);
+    ReadBudget.require(DecodingBounds.heapToParse(hook.headers(), hook.body()) + EVALUATION_BYTES);
     return evaluate(
         when, transform, source, new ExpressionInput(source, hook).with(envelopes).masked());
   }

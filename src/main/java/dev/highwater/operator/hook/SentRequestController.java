@@ -12,7 +12,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.OutgoingRequest;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.body.ContentEncoding;
-import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.DecodingBounds;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
@@ -171,7 +171,7 @@ final class SentRequestController {
         || sources.hasSecretFields(stored.content())) {
       stored = (found.head().isWhole() ? found : orNotFound(id, hooks.find(id))).hook();
       ReadBudget.require(
-          LazyDecodedBody.heapToParse(stored.content().headers(), stored.content().body())
+          DecodingBounds.heapToParse(stored.content().headers(), stored.content().body())
               + (transform.isEmpty() ? 0 : EVALUATION_BYTES));
     }
     Hook.Content hook = stored.content();

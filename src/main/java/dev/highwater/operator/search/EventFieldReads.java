@@ -1,6 +1,7 @@
 package dev.highwater.operator.search;
 
 import dev.highwater.hook.HookHead;
+import dev.highwater.hook.body.DecodingBounds;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.source.EventRule;
 import dev.highwater.store.ReadBudget;
@@ -24,7 +25,7 @@ final class EventFieldReads {
     var headers = head.content().headers();
     if (head.isWhole()) {
       ReadBudget.require(
-          (long) COPIES_OF_INFLATED * LazyDecodedBody.maxInflatedBytes(headers, head.bodyStart()));
+          (long) COPIES_OF_INFLATED * DecodingBounds.maxInflatedBytes(headers, head.bodyStart()));
       return false;
     }
     LazyDecodedBody start = rule.shownBodyOf(head);

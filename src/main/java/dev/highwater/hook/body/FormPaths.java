@@ -1,0 +1,61 @@
+package dev.highwater.hook.body;
+
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Follows body paths through the fields of a form. */
+final class FormPaths {
+  /** The form field in which GitHub, Slack and others put their JSON. */
+  static final String PAYLOAD = "payload";
+
+  private FormPaths() {}
+
+  /** The last of two fields with one name counts: Mailgun appends its own to those of the user. */
+  static BodyPathResult find(
+      List<FormField> fields,
+      List<String> path,
+      BiFunction<FormField, List<String>, BodyPathResult> lookup) {
+    FormField payload = null;
+    FormField named = null;
+    int matched = 0;
+    for (FormField field : fields) {
+      int steps = field.stepsMatched(path);
+      if (field.isNamed(PAYLOAD)) {
+        payload = field;
+      } else if (steps > 0 && steps >= matched) {
+        named = field;
+        matched = steps;
+      }
+    }
+    BodyPathResult value =
+        named == null
+            ? BodyPathResult.ABSENT
+            : lookup.apply(named, path.subList(matched, path.size()));
+    if (payload != null && value.isAbsent()) {
+      value = lookup.apply(payload, path);
+      if (value.isAbsent() && payload.stepsMatched(path) > 0) {
+        value = lookup.apply(payload, path.subList(1, path.size()));
+      }
+    }
+    return value.isAbsent() && fields.size() > LazyDecodedBody.MAX_FIELDS
+        ? BodyPathResult.UNREADABLE
+        : value;
+  }
+
+  /** Drops the step {@code payload} where {@link #find} gives the same value without it. */
+  static List<String> withoutPayloadStep(List<FormField> fields, List<String> path) {
+    List<String> rest = path.subList(1, path.size());
+    boolean isOptional =
+        fields.stream()
+            .allMatch(
+                field ->
+                    field.isNamed(PAYLOAD)
+                        ? field.scan(List.of(PAYLOAD)).isAbsent()
+                        : field.stepsMatched(rest) == 0 && !field.name().startsWith(PAYLOAD));
+    return isOptional ? rest : path;
+  }
+
+  static boolean leadsIntoPayload(List<String> path) {
+    return path.size() > 1 && path.getFirst().equals(PAYLOAD);
+  }
+}
