@@ -116,7 +116,7 @@ public final class ReplayAdvancer {
       return Turn.HELD;
     }
     List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
-    long[] room = throttle.room(job, targets, backlogs, storage.limits());
+    long[] room = throttle.room(job, targets, backlogs, storage.limits(), source.maxBody());
     String note = throttle.note(job, positions, targets, backlogs, room, now);
     if (!note.equals(job.note())) {
       if (!(replays.annotate(job.id(), note) instanceof ReplayOperationResult.Done)) {

@@ -11,8 +11,10 @@ import dev.highwater.source.SinkDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +41,7 @@ public final class ReplayThrottle {
 
   private static final Duration MAX_LIVE_LAG = Duration.ofSeconds(1);
 
-  /**
-   * What may be pending at a stalled sink that a job cannot leave behind. Half of the sink's own
-   * limits applies if that is less, so that its source keeps accepting hooks.
-   */
+  /** What may be pending at a stalled sink that a job cannot leave behind. */
   static final long MAX_HELD = 10_000;
 
   private static final long MAX_HELD_BYTES = 1L << 30;
@@ -76,6 +75,9 @@ public final class ReplayThrottle {
 
   /** By sink: the monotonic time at which it last had no room. */
   private final Map<String, Long> fullAt = new HashMap<>();
+
+  /** The sinks whose room was last set by their backlog limits. */
+  private final Set<String> nearLimit = new HashSet<>();
 
   private int lastServed = -1;
 
@@ -235,7 +237,11 @@ public final class ReplayThrottle {
 
   /** Returns how many more deliveries the job may queue at each of its sinks. */
   long[] room(
-      ReplayJob job, List<Target> sinks, List<Backlog> backlogs, DispatchProperties limits) {
+      ReplayJob job,
+      List<Target> sinks,
+      List<Backlog> backlogs,
+      DispatchProperties limits,
+      long maxBody) {
     boolean mustCarryStalled =
         !SinkPositions.canDiffer(job) && !sinks.stream().allMatch(Target::isStalled);
     long[] room = new long[sinks.size()];
@@ -244,7 +250,17 @@ public final class ReplayThrottle {
       room[i] =
           SinkPositions.canDiffer(job) && isStopped(job, sink) ? 0 : capacity(job, backlogs.get(i));
       if (mustCarryStalled && sink.isStalled()) {
-        room[i] = Math.max(room[i], roomToHold(sink.state(), backlogs.get(i), limits));
+        room[i] = Math.max(room[i], roomToHold(sink.state(), backlogs.get(i)));
+      }
+      long share =
+          retriesWaiting(job)
+              ? Long.MAX_VALUE
+              : roomBelowLimits(sink.state(), backlogs.get(i), limits, maxBody);
+      if (share < room[i]) {
+        room[i] = share;
+        nearLimit.add(sink.name());
+      } else {
+        nearLimit.remove(sink.name());
       }
     }
     return room;
@@ -260,12 +276,27 @@ public final class ReplayThrottle {
     return backlog.isBehind() ? 0 : limit - backlog.own();
   }
 
-  private static long roomToHold(SinkBacklog state, Backlog backlog, DispatchProperties limits) {
-    // The reports of other nodes are late, and the count of other deliveries may be cut short.
-    long pending = Math.max(state.pending(), backlog.own() + backlog.others());
-    return state.pendingBytes() >= Math.min(MAX_HELD_BYTES, limits.maxBacklogBytes().toBytes() / 2)
-        ? 0
-        : Math.min(MAX_HELD, limits.maxBacklog() / 2) - pending;
+  private static long roomToHold(SinkBacklog state, Backlog backlog) {
+    return state.pendingBytes() >= MAX_HELD_BYTES ? 0 : MAX_HELD - pending(state, backlog);
+  }
+
+  /**
+   * A job leaves half of the sink's backlog limits to live hooks, which would otherwise be refused.
+   * Beyond that it sends one delivery at a time. Unknown sizes count as the largest possible.
+   */
+  private static long roomBelowLimits(
+      SinkBacklog state, Backlog backlog, DispatchProperties limits, long maxBody) {
+    long pending = pending(state, backlog);
+    long freeBytes = limits.maxBacklogBytes().toBytes() / 2 - state.pendingBytes();
+    long unreported = pending - state.pending();
+    long room =
+        Math.min(limits.maxBacklog() / 2 - pending, freeBytes / Math.max(1, maxBody) - unreported);
+    return Math.max(room, backlog.own() == 0 ? 1 : 0);
+  }
+
+  /** The reports of other nodes are late, and the count of other deliveries may be cut short. */
+  private static long pending(SinkBacklog state, Backlog backlog) {
+    return Math.max(state.pending(), backlog.own() + backlog.others());
   }
 
   /** Says which sinks the job waits for at that monotonic time, and why. Empty if none. */
@@ -294,7 +325,7 @@ public final class ReplayThrottle {
     return String.join("; ", waits);
   }
 
-  private static String cause(Target sink, Backlog backlog) {
+  private String cause(Target sink, Backlog backlog) {
     if (sink.isPaused()) {
       return "it is paused";
     }
@@ -303,6 +334,9 @@ public final class ReplayThrottle {
     }
     if (sink.state().failing()) {
       return "its deliveries are failing";
+    }
+    if (nearLimit.contains(sink.name())) {
+      return "half of its backlog limit is kept for new hooks";
     }
     return backlog.isBehind()
         ? "it is behind with other deliveries"

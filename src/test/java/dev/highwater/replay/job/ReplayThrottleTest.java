@@ -20,9 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** The bounds on what a job queues at a paused sink that it cannot leave behind. */
+/** The bounds on what a job queues at a sink. */
 @Tag("fast")
 class ReplayThrottleTest {
+  private static final long MAX_BODY = 1 << 20;
+
   @ParameterizedTest
   @CsvSource({
     "10000000, 9990, 0, false, 10",
@@ -32,23 +34,7 @@ class ReplayThrottleTest {
   })
   void anArchiveReplayQueuesALimitedBacklogAndOnlyForTheSakeOfAWorkingSink(
       long maxBacklog, long pending, long bytes, boolean isNeighbourPaused, long expected) {
-    var job =
-        new ReplayJob(
-            HookId.of(1, 1, 1),
-            "",
-            ReplayJob.Kind.ARCHIVED,
-            SourceRef.of("shop"),
-            List.of("paused", "neighbour"),
-            ReplayJob.HookSelection.DEFAULT,
-            0,
-            1,
-            1,
-            1,
-            100,
-            1,
-            ReplayJob.Cursor.from(0),
-            ReplayJob.State.RUNNING,
-            "");
+    ReplayJob job = archiveJob();
     DispatchProperties limits =
         new Binder(new MapConfigurationPropertySource(Map.of("dispatch.max-backlog", maxBacklog)))
             .bindOrCreate("dispatch", DispatchProperties.class);
@@ -65,8 +51,55 @@ class ReplayThrottleTest {
                         SinkBacklog.waiting(pending, bytes, OptionalLong.empty())),
                     new Target("neighbour", isNeighbourPaused, 0, SinkBacklog.EMPTY)),
                 List.of(new Backlog(pending, 0, 0, 0), new Backlog(0, 0, 0, 0)),
-                limits);
+                limits,
+                MAX_BODY);
 
     assertThat(room).containsExactly(expected, 100);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "an empty sink, 0, 0, 0, 0, 10",
+    "small hooks, 10, 0, 10, 10, 9",
+    "at half of the rows, 20, 0, 20, 20, 0",
+    "at half of the bytes, 10, 0, 10, 10485760, 0",
+    "not yet reported by a peer, 10, 0, 0, 0, 0",
+    "live hooks have half, 0, 30, 30, 30, 1",
+    "and one is queued, 1, 30, 31, 31, 0"
+  })
+  void aReplayLeavesHalfOfTheBacklogLimitsToLiveHooks(
+      String name, long own, long others, long reported, long bytes, long expected) {
+    ReplayJob job = archiveJob();
+    var settings = Map.of("dispatch.max-backlog", 40, "dispatch.max-backlog-bytes", "20MB");
+    DispatchProperties limits =
+        new Binder(new MapConfigurationPropertySource(settings))
+            .bindOrCreate("dispatch", DispatchProperties.class);
+    var sink =
+        new Target("out", false, 0, SinkBacklog.waiting(reported, bytes, OptionalLong.empty()));
+
+    long[] room =
+        new ReplayThrottle(new ReplayStatus(job, ReplayOutcomeCounts.NONE), 0)
+            .room(job, List.of(sink), List.of(new Backlog(own, others, 0, 0)), limits, MAX_BODY);
+
+    assertThat(room).as(name).containsExactly(expected);
+  }
+
+  private static ReplayJob archiveJob() {
+    return new ReplayJob(
+        HookId.of(1, 1, 1),
+        "",
+        ReplayJob.Kind.ARCHIVED,
+        SourceRef.of("shop"),
+        List.of("paused", "neighbour"),
+        ReplayJob.HookSelection.DEFAULT,
+        0,
+        1,
+        1,
+        1,
+        100,
+        1,
+        ReplayJob.Cursor.from(0),
+        ReplayJob.State.RUNNING,
+        "");
   }
 }
