@@ -45,6 +45,10 @@ public record ArchiveStats(
         lastError);
   }
 
+  ArchiveStats rewound(long seq) {
+    return new ArchiveStats(location, seq, seq, null, segments, hooks, bytes, missed, lastError);
+  }
+
   ArchiveStats waiting(@Nullable Long since, long seen) {
     return new ArchiveStats(location, upTo, seen, since, segments, hooks, bytes, missed, lastError);
   }

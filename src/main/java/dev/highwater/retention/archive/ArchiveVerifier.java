@@ -48,6 +48,10 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
   private boolean verify(ObjectStore objects, Consumer<String> output, LongConsumer progress)
       throws IOException {
     List<SegmentName> names = SegmentName.list(objects);
+    if (names.isEmpty()) {
+      output.accept("There is no archive segment in " + objects + ". Check highwater.archive.to.");
+      return false;
+    }
     long faults = 0;
     for (SegmentGap gap : SegmentGap.among(names)) {
       output.accept("- missing segment between seq " + gap.before().last() + " and " + gap.after());

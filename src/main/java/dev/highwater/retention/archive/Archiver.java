@@ -203,6 +203,8 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
           uploaded = segmentWriter.uploadIfDue(() -> checkOwner(mine));
           if (uploaded != null) {
             archived(uploaded);
+            // Otherwise the lag would read 0 for as long as every read fills a segment.
+            segmentWriter.collect();
           }
           publishBacklog();
         } while (uploaded != null && !Thread.currentThread().isInterrupted());
@@ -241,7 +243,8 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
      *
      * @return null if interrupted
      */
-    private @Nullable OwnerGeneration acquireOwnership() throws IOException, InterruptedException {
+    private @Nullable OwnerGeneration acquireOwnership()
+        throws IOException, StoreException, InterruptedException {
       ArchivePositionValue position = segmentWriter.position();
       // Store the archive id first, so that the claim is recognised after a crash.
       segmentWriter.savePosition(position);
@@ -255,13 +258,25 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
                 + location
                 + "; give the archive of each node a highwater.archive.to of its own");
       }
+      long newest = last == null ? lastGeneration() : last.generation();
+      if (newest == 0 && position.upTo() > 0) {
+        startOver();
+      }
       OwnerGeneration mine =
           last != null && last.id().equals(position.archive()) && !isAhead(last, position.upTo())
               ? last
-              : claim(position, 1 + (last == null ? lastGeneration() : last.generation()));
+              : claim(position, newest + 1);
       segmentWriter.setGeneration(mine.generation());
       ownGeneration = mine;
       return mine;
+    }
+
+    /** The location is new or was emptied, so the store may have the only copy of its hooks. */
+    private void startOver() throws IOException, StoreException, InterruptedException {
+      long upTo = segmentWriter.rewindToOldest();
+      if (upTo < stats.getAndUpdate(now -> now.rewound(upTo)).upTo()) {
+        log.warn("{} is empty, so all hooks in the store are archived again", location);
+      }
     }
 
     /** The last generation that has segments; its number must not be reused. */

@@ -261,6 +261,23 @@ final class SegmentWriter {
     }
   }
 
+  /**
+   * Moves the position back to before the oldest stored hook, and returns it. Not to 0, because a
+   * replay must still tell that the deleted ones are missing. Call before the first upload.
+   */
+  long rewindToOldest() throws IOException, StoreException, InterruptedException {
+    long upTo = position.upTo();
+    try (StoreHandle handle = store.acquire();
+        var cursor = new CorruptionTolerantHookCursor(handle, 0, upTo + 1, Direction.FORWARD)) {
+      if (cursor.next()) {
+        upTo = HookKeyCodec.seqOfHook(cursor.key()) - 1;
+      }
+    }
+    savePosition(new ArchivePositionValue(position.archive(), upTo));
+    discardUnsealed();
+    return upTo;
+  }
+
   /** Stores a position without a new segment. */
   void savePosition(ArchivePositionValue reached) throws IOException, InterruptedException {
     savePosition(reached, List.of());

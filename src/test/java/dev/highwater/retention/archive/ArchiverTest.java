@@ -21,8 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,6 +216,22 @@ class ArchiverTest {
     assertThat(archived()).containsExactly("a", "b");
   }
 
+  @Test
+  void anEmptyLocationGetsTheHooksThatAreStillStored() throws Exception {
+    Archiver first = started(path, TAKEOVER_TIMEOUT);
+    submitAndAwaitUpload(path, first, "a");
+    first.task().stop();
+    Files.move(location, location.resolveSibling("lost"));
+    Files.createDirectory(location);
+
+    Archiver second = started(path, TAKEOVER_TIMEOUT);
+    await().until(() -> second.stats().segments() == 1);
+    submitAndAwaitUpload(path, second, "b");
+    second.task().stop();
+
+    assertThat(archived()).containsExactly("a", "b");
+  }
+
   /** Files written there would be hidden once the volume is mounted again. */
   @Test
   void writesNothingUnderAnUnmountedVolume() throws Exception {
@@ -249,6 +269,36 @@ class ArchiverTest {
     Files.move(away, location);
     submitAndAwaitUpload(path, started(path, TAKEOVER_TIMEOUT), "b");
     assertThat(archived()).containsExactly("a", "b");
+  }
+
+  @Test
+  void reportsItsLagWhileEveryReadFillsASegment() throws Exception {
+    var random = new Random(1);
+    for (int i = 0; i < 3; i++) {
+      byte[] noise = new byte[4 << 20];
+      random.nextBytes(noise);
+      get(path.submit(Base64.getEncoder().encodeToString(noise)));
+    }
+    var started = new CompletableFuture<Archiver>();
+    List<Boolean> lagging = new CopyOnWriteArrayList<>();
+    ObjectStore real = objects();
+    InvocationHandler calls =
+        (_, method, arguments) -> {
+          if (method.getName().equals("putIfAbsent")
+              && arguments[0].toString().startsWith("segments/")) {
+            lagging.add(started.join().stats().waitingSince() != null);
+          }
+          return method.invoke(real, arguments);
+        };
+    var watched =
+        (ObjectStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, calls);
+
+    started.complete(started(path, TAKEOVER_TIMEOUT, watched));
+
+    await().until(() -> started.join().stats().hooks() == 3);
+    assertThat(lagging).containsExactly(true, true, true);
   }
 
   @Test
