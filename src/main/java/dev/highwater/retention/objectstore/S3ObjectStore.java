@@ -96,7 +96,8 @@ final class S3ObjectStore implements ObjectStore {
     }
     if (endpoint != null && UnderscoreHosts.matches(endpoint)) {
       builder
-          .endpointOverride(UnderscoreHostInterceptor.PLACEHOLDER)
+          .endpointOverride(
+              URI.create(UnderscoreHostInterceptor.PLACEHOLDER + endpoint.getRawPath()))
           .forcePathStyle(true)
           .overrideConfiguration(
               config -> config.addExecutionInterceptor(new UnderscoreHostInterceptor(endpoint)));

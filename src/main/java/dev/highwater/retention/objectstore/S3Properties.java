@@ -36,13 +36,20 @@ public record S3Properties(
    */
   public S3Properties resolve(String prefix) {
     String invalidEndpoint = prefix + ".endpoint must be like https://minio:9000";
-    if (!endpoint.isEmpty() && !endpoint.matches("https?://[^/?#@\\s]+/?")) {
+    if (!endpoint.isEmpty() && !endpoint.matches("https?://[^/?#@\\s]+(/[^?#\\s]*)?")) {
       throw new IllegalArgumentException(invalidEndpoint);
     }
     try {
       endpointUri();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(invalidEndpoint, e);
+    }
+    if (!pathStyle && endpoint.matches("https?://[^/]+/.+")) {
+      throw new IllegalArgumentException(
+          prefix
+              + ".endpoint has a path: remove it if it is the bucket, or else set "
+              + prefix
+              + ".path-style");
     }
     if (accessKeyId.isEmpty() != secretAccessKey.isEmpty()) {
       throw new IllegalArgumentException(

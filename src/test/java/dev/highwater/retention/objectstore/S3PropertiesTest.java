@@ -41,6 +41,7 @@ class S3PropertiesTest {
   @CsvSource({
     "backup, endpoint, minio:9000",
     "backup, endpoint, http://a|b",
+    "backup, endpoint, https://minio:9000/bucket",
     "backup, secret-access-key, canary",
     "archive, endpoint, minio:9000",
     "archive, access-key-id, id"

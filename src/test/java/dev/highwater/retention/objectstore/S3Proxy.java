@@ -26,6 +26,9 @@ public final class S3Proxy implements AutoCloseable {
   private static final Set<String> NOT_FORWARDED =
       Set.of("host", "connection", "expect", "content-length", "transfer-encoding");
 
+  /** Is removed from forwarded requests. */
+  static final String GATEWAY_PATH = "/storage/v1/s3";
+
   /** {@code line} is the method, a space, and the decoded path and query. */
   record Request(String line, Headers headers) {}
 
@@ -62,16 +65,21 @@ public final class S3Proxy implements AutoCloseable {
   }
 
   ObjectStore open(String origin) {
+    return open(origin, "");
+  }
+
+  /** The path may be {@link #GATEWAY_PATH}. */
+  ObjectStore open(String origin, String path) {
     return StorageLocation.of("s3://bucket-" + buckets + "/node")
-        .open(access(origin), OutboundProxy.NONE);
+        .open(access(origin, path).resolve("s3"), OutboundProxy.NONE);
   }
 
   public S3Properties access() {
-    return access("http://127.0.0.1");
+    return access("http://127.0.0.1", "");
   }
 
-  private S3Properties access(String origin) {
-    String endpoint = origin + ":" + server.getAddress().getPort();
+  private S3Properties access(String origin, String path) {
+    String endpoint = origin + ":" + server.getAddress().getPort() + path;
     return new S3Properties(endpoint, "", true, "id", "secret", "", "");
   }
 
@@ -120,7 +128,10 @@ public final class S3Proxy implements AutoCloseable {
   private HttpResponse<byte[]> forward(HttpExchange exchange, byte[] body)
       throws IOException, InterruptedException {
     var request =
-        HttpRequest.newBuilder(backend.endpoint().resolve(exchange.getRequestURI()))
+        HttpRequest.newBuilder(
+                backend
+                    .endpoint()
+                    .resolve(exchange.getRequestURI().toString().replace(GATEWAY_PATH, "")))
             .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
     for (var header : exchange.getRequestHeaders().entrySet()) {
       String name = header.getKey().toLowerCase(Locale.ROOT);

@@ -140,6 +140,16 @@ class S3ResponsesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"http://127.0.0.1", "http://object_store.localhost"})
+  void anEndpointMayHaveAPath(String origin) throws IOException {
+    try (var behindGateway = S3.open(origin, S3Proxy.GATEWAY_PATH)) {
+      assertThat(behindGateway.putIfAbsent("a", text("a"))).isTrue();
+      assertThat(behindGateway.list("")).containsExactly("a");
+    }
+    assertThat(S3.requests).allMatch(request -> request.line().contains(" /storage/v1/s3/bucket-"));
+  }
+
   private static List<String> deleted() {
     return S3.requests.stream()
         .map(S3Proxy.Request::line)
