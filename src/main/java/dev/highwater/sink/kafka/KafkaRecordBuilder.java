@@ -4,6 +4,7 @@ import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.SinkFactoryInput;
+import java.time.InstantSource;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
@@ -20,8 +21,10 @@ final class KafkaRecordBuilder {
 
   private final SinkFactoryInput spec;
   private final KafkaSinkSettings settings;
+  private final InstantSource clock;
 
-  KafkaRecordBuilder(SinkFactoryInput spec, KafkaSinkSettings settings) {
+  KafkaRecordBuilder(SinkFactoryInput spec, KafkaSinkSettings settings, InstantSource clock) {
+    this.clock = clock;
     this.spec = spec;
     this.settings = settings;
   }
@@ -33,7 +36,10 @@ final class KafkaRecordBuilder {
   ProducerRecord<byte[], byte[]> build(DeliveryAttempt attempt) {
     CloudEvent event = CloudEvent.of(spec, attempt);
     byte[] key = settings.key().of(spec, attempt.untransformed());
-    var record = new ProducerRecord<byte[], byte[]>(settings.topic(), key, event.body());
+    // The producer's own clock tells no date.
+    var record =
+        new ProducerRecord<byte[], byte[]>(
+            settings.topic(), null, clock.millis(), key, event.body());
     Headers headers = record.headers();
     event.attributes().forEach((name, value) -> put(headers, ATTRIBUTE_PREFIX + name, value));
     if (event.contentType() != null) {

@@ -3,6 +3,7 @@ package dev.highwater.sink.kafka;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.egress.EgressPolicySelector;
+import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -11,7 +12,8 @@ import org.springframework.context.annotation.Configuration;
 class KafkaSinkConfiguration {
 
   @Bean
-  SinkFactory kafkaSinkFactory(EgressPolicySelector egress, OutboundProxy proxy) {
-    return new KafkaSinkFactory(egress, proxy);
+  SinkFactory kafkaSinkFactory(
+      EgressPolicySelector egress, OutboundProxy proxy, InstantSource wallClock) {
+    return new KafkaSinkFactory(egress, proxy, wallClock);
   }
 }

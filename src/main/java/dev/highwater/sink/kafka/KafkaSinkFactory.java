@@ -9,6 +9,7 @@ import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
@@ -22,13 +23,16 @@ final class KafkaSinkFactory implements SinkFactory {
 
   private final EgressPolicySelector egress;
   private final OutboundProxy proxy;
+  private final InstantSource clock;
   private final SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>> producers;
 
-  KafkaSinkFactory(EgressPolicySelector egress, OutboundProxy proxy) {
-    this(egress, proxy, IDLE_TIMEOUT);
+  KafkaSinkFactory(EgressPolicySelector egress, OutboundProxy proxy, InstantSource clock) {
+    this(egress, proxy, clock, IDLE_TIMEOUT);
   }
 
-  KafkaSinkFactory(EgressPolicySelector egress, OutboundProxy proxy, Duration idle) {
+  KafkaSinkFactory(
+      EgressPolicySelector egress, OutboundProxy proxy, InstantSource clock, Duration idle) {
+    this.clock = clock;
     this.proxy = proxy;
     this.egress = egress;
     this.producers = new SharedConnections<>("kafka", idle, new ProducerConnector());
@@ -57,6 +61,7 @@ final class KafkaSinkFactory implements SinkFactory {
     }
     ProducerSpec cluster = settings.producerSpec(proxy);
     ProducerPropertyAllowList.check(cluster.properties());
-    return new KafkaSink(settings, cluster, new KafkaRecordBuilder(spec, settings), producers);
+    return new KafkaSink(
+        settings, cluster, new KafkaRecordBuilder(spec, settings, clock), producers);
   }
 }

@@ -1,11 +1,21 @@
 package dev.highwater.sink.kafka;
 
 import dev.highwater.sink.SharedConnections;
+import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.KafkaClient;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.internals.ProducerInterceptors;
+import org.apache.kafka.clients.producer.internals.ProducerMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.utils.Time;
 
 /** Opens and closes Kafka producers. Each has one I/O thread for all brokers of its cluster. */
 final class ProducerConnector
@@ -63,9 +73,36 @@ final class ProducerConnector
       }
     }
 
-    private static KafkaProducer<byte[], byte[]> open(ProducerSpec cluster) {
-      return new KafkaProducer<>(
-          cluster.config(), new ByteArraySerializer(), new ByteArraySerializer());
+    /** Does what the public constructor does, except that that one takes no clock. */
+    @SuppressWarnings("unchecked")
+    private static KafkaProducer<byte[], byte[]> open(ProducerSpec cluster) throws Exception {
+      Map<String, Object> config = new HashMap<>(cluster.config());
+      config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
+      config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
+      var constructor =
+          KafkaProducer.class.getDeclaredConstructor(
+              ProducerConfig.class,
+              Serializer.class,
+              Serializer.class,
+              ProducerMetadata.class,
+              KafkaClient.class,
+              ProducerInterceptors.class,
+              ApiVersions.class,
+              Time.class);
+      constructor.setAccessible(true);
+      try {
+        return constructor.newInstance(
+            new ProducerConfig(config),
+            new ByteArraySerializer(),
+            new ByteArraySerializer(),
+            null,
+            null,
+            null,
+            new ApiVersions(),
+            new MonotonicTime());
+      } catch (InvocationTargetException e) {
+        throw e.getCause() instanceof Exception cause ? cause : e;
+      }
     }
   }
 }

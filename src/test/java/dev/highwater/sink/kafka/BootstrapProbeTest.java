@@ -17,6 +17,7 @@ import dev.highwater.sink.egress.EgressPolicy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class BootstrapProbeTest {
     Map<String, String> settings =
         Map.of("bootstrap-servers", "127.0.0.1:" + server.port(), "topic", "hooks");
     try (Sink sink =
-        new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE)
+        new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE, InstantSource.system())
             .create(new SinkFactoryInput(SourceRef.of("s"), "none", "main", settings))) {
       return sink.deliver(TestAttempts.of(1, new byte[] {1}));
     }

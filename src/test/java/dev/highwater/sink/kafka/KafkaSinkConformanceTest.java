@@ -10,6 +10,7 @@ import dev.highwater.sink.BrokerProxy.ResponseMode;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,8 @@ class KafkaSinkConformanceTest extends BrokerConformance {
 
   @Override
   protected SinkFactory factory(Duration idle) {
-    return new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE, idle);
+    return new KafkaSinkFactory(
+        source -> EgressPolicy.ANY, OutboundProxy.NONE, InstantSource.system(), idle);
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -39,7 +40,7 @@ class KafkaSinkSettingsTest {
   }
 
   private static Sink create(EgressPolicySelector egress, Map<String, String> settings) {
-    return new KafkaSinkFactory(egress, OutboundProxy.NONE)
+    return new KafkaSinkFactory(egress, OutboundProxy.NONE, InstantSource.system())
         .create(new SinkFactoryInput(new SourceRef("acme", "stripe"), "stripe", "main", settings));
   }
 

@@ -16,6 +16,7 @@ import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ class KafkaSinkTest {
 
   private final EmbeddedKafkaCluster cluster = requireNonNull(running);
   private final SinkFactory factory =
-      new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE);
+      new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE, InstantSource.system());
   private final String topic = "topic-" + ++topics;
 
   @BeforeAll
@@ -94,6 +95,17 @@ class KafkaSinkTest {
     assertThat(ids())
         .isEqualTo(
             IntStream.rangeClosed(1, 10).mapToObj(seq -> TestAttempts.id(seq).toString()).toList());
+  }
+
+  @Test
+  void aRecordIsDatedByTheWallClockAlthoughTheProducerHasItsOwn() throws Exception {
+    cluster.createTopic(topic, Map.of());
+    long before = System.currentTimeMillis();
+    try (Sink sink = sink(topic)) {
+      assertThat(deliver(sink, 1)).isInstanceOf(DeliveryOutcome.Delivered.class);
+    }
+    assertThat(cluster.records(topic).getFirst().timestamp())
+        .isBetween(before, System.currentTimeMillis());
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.highwater.sink.egress.EgressPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,7 @@ class KafkaTlsTest {
       settings.put(more[i], more[i + 1]);
     }
     try (Sink sink =
-        new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE)
+        new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE, InstantSource.system())
             .create(
                 new SinkFactoryInput(
                     new SourceRef("acme", "stripe"), "stripe", "main", settings))) {

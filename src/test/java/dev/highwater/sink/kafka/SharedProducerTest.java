@@ -10,6 +10,7 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -21,7 +22,7 @@ class SharedProducerTest {
   private static final int BODY = 100 * 1024;
 
   private final SinkFactory factory =
-      new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE);
+      new KafkaSinkFactory(source -> EgressPolicy.ANY, OutboundProxy.NONE, InstantSource.system());
 
   /** The stuck topic's attempts together exceed the producer's buffer. */
   @Test
