@@ -3,8 +3,12 @@ package dev.highwater.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.WriteQueueStatusReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -172,6 +176,30 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
 
     awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", old);
     assertThat(consumer.attemptsOf(old)).isEmpty();
+  }
+
+  @Test
+  void aLeaseHolderThatIsCutOffKeepsADebouncedHookUntilItsUpload() {
+    String first = a.send("debounced", "first");
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", first);
+    TestNode holder =
+        cluster.node(
+            database
+                .strings(
+                    "SELECT name FROM hw_delivery JOIN hw_member ON number = owner WHERE hook_id = ?::uuid",
+                    first)
+                .getFirst());
+    disconnect(holder);
+
+    String local = holder.send("debounced", "local");
+    SinkStats sink =
+        holder.bean(Dispatcher.class).stats().sinksOf(SourceRef.of("debounced")).getFirst();
+    long afterBurst = holder.bean(WriteQueueStatusReader.class).stamp() + 1_500;
+    await().until(() -> sink.oldestDue().orElse(0) > afterBurst);
+    assertThat(consumer.attemptsOf(local)).isEmpty();
+
+    reconnect(holder);
+    consumer.awaitDelivery(local);
   }
 
   /** Removes the hooks, and makes the members notice a loss. */

@@ -192,6 +192,24 @@ class NewestStateTest extends KeyedOrderFixture {
     assertThat(sink.seqs()).isEqualTo(hasVersions ? List.of(4L) : List.of(2L, 4L));
   }
 
+  @Test
+  void aStepBackOfTheClockCostsABurstOneMoreDelivery() throws StoreException {
+    FakeSink sink = start(DEBOUNCE);
+    for (int second : new int[] {6, 7, 8, 9, 4}) {
+      rig.acceptBody(
+          SourceRef.of("shop"),
+          VerificationStatus.VERIFIED,
+          "{\"k\":\"a\"}",
+          DispatchRig.WALL + 1_000L * second);
+    }
+    awaitBurst(4);
+
+    advance(5);
+
+    awaitPending(0);
+    assertThat(sink.seqs()).containsExactly(4L, 5L);
+  }
+
   /** Stores a hook of key a whose id is that many seconds after the rig's start. */
   private void sendDated(int second) {
     rig.acceptBody(

@@ -88,6 +88,21 @@ final class BurstReader {
     return read(head, key, kind, burst, Direction.FORWARD);
   }
 
+  /** Returns the first candidate behind the head, if it belongs to the burst. */
+  Burst.@Nullable Candidate next(
+      DueDelivery head, SinkInstance sink, OrderKey key, @Nullable StateVersion kind, Burst burst)
+      throws StoreException {
+    DeliveryLane lane = head.lane();
+    for (OrderBlockedDelivery row :
+        lane.keyOrder().parked(lane, key, orderReader, Direction.FORWARD, MAX_PASSED_OVER)) {
+      Hook hook = row.seq() > burst.lastSeq() ? null : candidate(lane, sink, row.seq());
+      if (hook != null) {
+        return comparable(hook, sink, kind);
+      }
+    }
+    return null;
+  }
+
   private Burst read(
       DueDelivery head, OrderKey key, @Nullable StateVersion kind, Burst burst, Direction from)
       throws StoreException {

@@ -15,9 +15,11 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.StateVersion;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.queue.rows.VersionRows;
+import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
 import dev.highwater.store.codec.RememberedVersion;
 import java.math.BigDecimal;
@@ -42,6 +44,7 @@ public final class NewestJudge {
   private static final long LATE_MILLIS = 1_000;
 
   private static final long UNREADABLE_WAIT_MILLIS = 5_000;
+  private static final long UPLOAD_WAIT_MILLIS = 1_000;
 
   private final Store store;
   private final DeliveryGateEnforcer gate;
@@ -88,6 +91,10 @@ public final class NewestJudge {
     if (delivery.isReplay()) {
       return null;
     }
+    if (key != null && policy.remembersVersions() && isUnknownToPeers(hook)) {
+      // A peer that takes over would send its older hooks afterwards, and nothing would follow.
+      return new DeliveryStateChange.Postponed(now + UPLOAD_WAIT_MILLIS);
+    }
     if (known != null
         && version != null
         && version.isOlderThan(known.version())
@@ -118,6 +125,12 @@ public final class NewestJudge {
     return policy.delay() > 0 && until > now && delivery.lastAttemptAt() == 0 && !isRequested
         ? new DeliveryStateChange.Waiting(until, DeliveryNote.Rule.DELAY)
         : null;
+  }
+
+  private boolean isUnknownToPeers(Hook hook) throws StoreException {
+    try (var handle = store.acquire()) {
+      return handle.get(RowKind.UNREPLICATED, ClusterKeyCodec.unreplicated(hook.seq())) != null;
+    }
   }
 
   /** An operator's retry ends the waits of a delivery, but a newer hook may still replace it. */
@@ -208,6 +221,10 @@ public final class NewestJudge {
       row.lane().keyOrder().burstEnded(key, burst);
       newer = newerThan(row, version, burst);
     }
+    if (newer != null && isNewerOnlyBySeq(newer, loaded.hook(), version)) {
+      // That doubt, as after a step of the clock, does not concern the hooks between the two.
+      newer = ifNewer(bursts.next(row, sink, key, version, burst), row, version);
+    }
     return newer == null
             || isNewerOnlyBySeq(newer, loaded.hook(), version)
             || !maySkip(sink, loaded.hook())
@@ -229,12 +246,20 @@ public final class NewestJudge {
 
   private static Burst.@Nullable Candidate newerThan(
       DueDelivery row, @Nullable StateVersion version, Burst burst) {
-    Burst.Candidate newest = burst.newestFor(version);
-    if (newest == null || newest.seq() <= row.seq()) {
+    return ifNewer(burst.newestFor(version), row, version);
+  }
+
+  private static Burst.@Nullable Candidate ifNewer(
+      Burst.@Nullable Candidate other, DueDelivery row, @Nullable StateVersion version) {
+    if (other == null || other.seq() <= row.seq()) {
       return null;
     }
-    StateVersion highest = newest.version();
-    return highest == null || (version != null && highest.isAtLeast(version)) ? newest : null;
+    StateVersion others = other.version();
+    boolean isAsHigh =
+        others == null || version == null
+            ? others == null && version == null
+            : others.isAtLeast(version);
+    return isAsHigh ? other : null;
   }
 
   /** Otherwise each of many forged or filtered hooks would read all those behind it. */
