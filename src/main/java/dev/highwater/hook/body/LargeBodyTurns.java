@@ -23,11 +23,18 @@ public final class LargeBodyTurns {
   /** Splitting or parsing 25 MB takes up to 50 MB that no budget covers: a quarter of this. */
   private static final long HEAP_PER_TURN = 200_000_000;
 
+  /** Decoding such a body takes at most 16 MiB. */
+  private static final int MAX_MEDIUM_BYTES = 512 << 10;
+
   /** For the expressions of all sinks, which share the CPUs with intake. */
   public static final LargeBodyTurns OF_ATTEMPTS = new LargeBodyTurns();
 
   private final int maxRunning;
   private final Semaphore turns;
+
+  /** For bodies up to {@link #MAX_MEDIUM_BYTES}, which would otherwise wait seconds for a batch. */
+  private final Semaphore mediumTurns;
+
   private volatile long pausedAt = System.nanoTime();
 
   /** Only the sources that have a large body running or waiting. */
@@ -47,6 +54,7 @@ public final class LargeBodyTurns {
   LargeBodyTurns(int cpus, long heapBytes) {
     this.maxRunning = (int) Math.max(1, Math.min(cpus - 1, heapBytes / HEAP_PER_TURN));
     this.turns = new Semaphore(maxRunning, true);
+    this.mediumTurns = new Semaphore(maxRunning, true);
   }
 
   /** Runs work that reads the body. A large body first waits for its turn. */
@@ -65,26 +73,26 @@ public final class LargeBodyTurns {
           body.dropCopies();
           turn.acquireUninterruptibly();
         };
-    return run(source, wait, work);
+    return run(source, body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns, wait, work);
   }
 
   /** Runs work in a turn. */
   public <T> T runInterruptibly(SourceRef source, Supplier<T> work) throws InterruptedException {
     Wait<InterruptedException> wait = Semaphore::acquire;
-    return run(source, wait, work);
+    return run(source, turns, wait, work);
   }
 
-  private <T, E extends Exception> T run(SourceRef source, Wait<E> wait, Supplier<T> work)
-      throws E {
+  private <T, E extends Exception> T run(
+      SourceRef source, Semaphore ofAll, Wait<E> wait, Supplier<T> work) throws E {
     Semaphore ofSource = join(source);
     try {
       acquire(ofSource, wait);
       try {
-        acquire(turns, wait);
+        acquire(ofAll, wait);
         try {
           return work.get();
         } finally {
-          turns.release();
+          ofAll.release();
         }
       } finally {
         ofSource.release();

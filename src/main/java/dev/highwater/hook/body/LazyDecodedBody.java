@@ -329,12 +329,16 @@ public final class LazyDecodedBody implements BodyValues {
 
   /** Whether reading it can take long: it has over 64 KiB as received or when decompressed. */
   public boolean isLarge() {
-    if (raw.length > MAX_SMALL_BYTES) {
+    return isOver(MAX_SMALL_BYTES);
+  }
+
+  boolean isOver(int bytes) {
+    if (raw.length > bytes) {
       return true;
     }
     ContentEncoding encoding =
         ContentEncoding.isDeclared(headers) ? ContentEncoding.of(headers, raw) : null;
-    return encoding != null && encoding.inflatedLength(raw, MAX_SMALL_BYTES) > MAX_SMALL_BYTES;
+    return encoding != null && encoding.inflatedLength(raw, bytes) > bytes;
   }
 
   /** Whether its type is that of a URL-encoded form. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,24 @@ class LargeBodyTurnsTest {
 
     finish.complete(true);
     await().until(() -> started.contains("second"));
+  }
+
+  @Test
+  void aMediumBodyDoesNotWaitForAHugeOneOfAnotherSource() {
+    var huge = new LazyDecodedBody(Headers.of(), new byte[1 << 20]);
+    var medium = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+
+    String result =
+        turns.run(
+            SHOP,
+            huge,
+            () ->
+                CompletableFuture.supplyAsync(
+                        () -> turns.run(SourceRef.of("other"), medium, () -> "ran"))
+                    .completeOnTimeout("waited", 30, TimeUnit.SECONDS)
+                    .join());
+
+    assertThat(result).isEqualTo("ran");
   }
 
   @Test
