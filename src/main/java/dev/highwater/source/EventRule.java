@@ -8,6 +8,7 @@ import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookHead;
+import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
@@ -48,6 +49,9 @@ public final class EventRule {
   private final List<List<String>> keyPaths;
   private final Set<String> secretFields;
   private final int fingerprint;
+
+  /** Masked in ids and types; see {@link #shownFor}. */
+  private final List<String> tokens;
 
   /** One event of a hook. */
   public record Event(@Nullable String id, @Nullable String type) {}
@@ -90,17 +94,47 @@ public final class EventRule {
     // It also read ids from the unmasked body.
     indexed += secretFields.isEmpty() ? "" : " without " + new TreeSet<>(secretFields);
     this.fingerprint = id.equals(EventField.NONE) ? 0 : (int) EventKey.hashOf(indexed);
+    this.tokens = List.of();
+  }
+
+  private EventRule(EventRule rule, List<String> tokens) {
+    this.id = rule.id;
+    this.type = rule.type;
+    this.lists = rule.lists;
+    this.separateLists = rule.separateLists;
+    this.contextLists = rule.contextLists;
+    this.keyPaths = rule.keyPaths;
+    this.secretFields = rule.secretFields;
+    this.fingerprint = rule.fingerprint;
+    this.tokens = tokens;
+  }
+
+  /**
+   * This rule for one hook, whose ids and types may repeat a token of its URL or headers. Masking
+   * those values is far cheaper than masking the body.
+   */
+  public EventRule shownFor(Hook.Content hook) {
+    List<String> own = RequestSecrets.tokensOf(hook);
+    return own.equals(tokens) ? this : new EventRule(this, own);
+  }
+
+  private String withoutTokens(String value) {
+    String shown = value;
+    for (String token : tokens) {
+      shown = shown.replace(token, RequestSecrets.HIDDEN);
+    }
+    return shown;
   }
 
   /** Of a whole body, this and {@link #typeOf} give the first event's. */
   public @Nullable String idOf(Headers headers, BodyValues body) {
     String value = id.read(headers, body);
-    return value == null ? null : normalizeId(value);
+    return value == null ? null : normalizeId(withoutTokens(value));
   }
 
   public @Nullable String typeOf(Headers headers, BodyValues body) {
     String value = type.read(headers, body);
-    return value == null ? null : cut(value);
+    return value == null ? null : cut(withoutTokens(value));
   }
 
   /**
@@ -232,12 +266,15 @@ public final class EventRule {
 
   /** The same for a stored hook. */
   public EventKey keyOf(Hook.Content hook) {
-    return keyOf(hook.headers(), shownBodyOf(hook));
+    return shownFor(hook).keyOf(hook.headers(), shownBodyOf(hook));
   }
 
   /** The same for an arriving hook, whose body verification has already decoded. */
   public EventKey keyOf(Hook.Content hook, LazyDecodedBody decoded) {
-    return secretFields.isEmpty() || !hasIds() ? keyOf(hook.headers(), decoded) : keyOf(hook);
+    if (!hasIds()) {
+      return keyOf(hook.headers(), decoded);
+    }
+    return secretFields.isEmpty() ? shownFor(hook).keyOf(hook.headers(), decoded) : keyOf(hook);
   }
 
   /**
@@ -324,7 +361,8 @@ public final class EventRule {
         && contextLists.equals(rule.contextLists)
         && keyPaths.equals(rule.keyPaths)
         && fingerprint == rule.fingerprint
-        && secretFields.equals(rule.secretFields);
+        && secretFields.equals(rule.secretFields)
+        && tokens.equals(rule.tokens);
   }
 
   @Override

@@ -54,6 +54,11 @@ public interface SourceDirectory {
     return source == null ? EventRule.NONE : source.events();
   }
 
+  /** The same for showing or searching one hook's ids and types. */
+  default EventRule eventRuleOf(Hook.Content hook) {
+    return eventRuleOf(hook.source()).shownFor(hook);
+  }
+
   /** Returns the hook's secrets, also if its source was deleted. */
   default RequestSecrets secretsOf(Hook.Content hook) {
     Source source = find(hook.source());

@@ -3,6 +3,7 @@ package dev.highwater.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.operator.TestApiClient.ApiResponse;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -149,6 +150,30 @@ class SecretsApiTest extends OperatorApiFixture {
 
     assertThat(api.get("/api/v1/hooks/" + guessed).is(200).json().path("deliveries")).isEmpty();
     awaitState(routed, "delivered");
+  }
+
+  @Test
+  void anEventsIdAndTypeDoNotRepeatTheTokenOfItsUrl() {
+    create("'type': 'cloudevents', 'secrets': ['a-long-s3cret']", "");
+    String id =
+        provider
+            .call(
+                "POST",
+                "/webhooks/" + name + "?access_token=a-long-s3cret",
+                "{\"id\":\"i-a-long-s3cret\",\"type\":\"t-a-long-s3cret\"}")
+            .json()
+            .path("id")
+            .asString();
+    String list = "/api/v1/hooks?tenant=default&source=" + name;
+
+    for (String shown : List.of(list, "/api/v1/hooks/" + id, "/api/v1/hooks/" + id + "/events")) {
+      assertThat(api.get(shown).is(200).body())
+          .contains("i-(hidden)", "t-(hidden)")
+          .doesNotContain("s3cret");
+    }
+    assertThat(api.get(list + "&event-type=*s3c*").json().path("items")).isEmpty();
+    assertThat(api.get(list + "&event-id=i-a-long-s3cret").json().path("items")).isEmpty();
+    assertThat(api.get(list + "&event-id=i-(hidden)").json().path("items")).hasSize(1);
   }
 
   @Test

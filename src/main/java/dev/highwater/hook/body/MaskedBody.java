@@ -148,14 +148,26 @@ public final class MaskedBody {
     if (bytes == null) {
       return this;
     }
-    var spans = new SecretSpans(bytes);
+    // Any other charset spells a token as ASCII does.
+    BytesWithCharset text = BytesWithCharset.of(bytes, UTF_8);
+    boolean converts = !text.charset().equals(UTF_8) && bytes.length <= MAX_CONVERTED_BYTES;
+    var spans = new SecretSpans(converts ? text.decode().getBytes(UTF_8) : bytes);
     spans.addCopies(tokens, false);
+    if (converts && spans.isEmpty()) {
+      // It may be binary data that only starts like UTF-16.
+      converts = false;
+      spans = new SecretSpans(bytes);
+      spans.addCopies(tokens, false);
+    }
     if (spans.isEmpty()) {
       return this;
     }
-    return spans.isOverBound()
-        ? withheld(fields, hook)
-        : new MaskedBody(fields, hook, Extent.VALUES, spans.masked(), values);
+    if (spans.isOverBound()) {
+      return withheld(fields, hook);
+    }
+    byte[] masked =
+        converts ? new String(spans.masked(), UTF_8).getBytes(text.charset()) : spans.masked();
+    return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
   }
 
   /** The secrets of a hook's target and headers, which may repeat one from its body's start. */
@@ -275,21 +287,25 @@ public final class MaskedBody {
     return !fields.isEmpty();
   }
 
-  /** Masks the body's secrets in a consumer's text, which may quote them in any format. */
+  /**
+   * Masks the body's secrets and tokens in a consumer's text, which may quote them in any format.
+   */
   public String maskQuoted(String text, boolean isCutOff) {
-    if (fields.isEmpty()) {
+    List<String> tokens = RequestSecrets.tokensOf(hook);
+    if (fields.isEmpty() && tokens.isEmpty()) {
       return text;
     }
+    List<String> secrets = Stream.concat(tokens.stream(), values.stream()).toList();
     var spans = new SecretSpans(text.getBytes(UTF_8));
     new SecretFieldFinder(spans, fields, true).findAfterNames();
-    spans.addCopies(values, isCutOff);
+    spans.addCopies(secrets, isCutOff);
     // A consumer may also quote the body encoded, as a serverless function's event has it.
     var encoded =
         new CredentialMasker(
-            values.stream()
+            secrets.stream()
                 .filter(value -> value.length() <= MAX_ENCODED_VALUE_LENGTH)
                 .distinct()
-                .limit(MAX_ENCODED_VALUES)
+                .limit(MAX_ENCODED_VALUES + tokens.size())
                 .toList());
     return extent == Extent.WHOLE
         ? RequestSecrets.HIDDEN

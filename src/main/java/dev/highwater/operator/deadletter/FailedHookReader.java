@@ -69,7 +69,7 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
 
   private FailedHook describe(HookHead start, @Nullable ResponseExcerpt response)
       throws StoreException {
-    EventRule rule = sources.eventRuleOf(start.content().source());
+    EventRule rule = sources.eventRuleOf(start.content());
     HookHead head = hooks.withEventFields(start, rule);
     var headers = sources.secretsOf(head.content()).masked().headers();
     var body = rule.shownBodyOf(head);

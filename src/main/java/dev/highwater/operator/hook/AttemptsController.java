@@ -72,7 +72,8 @@ final class AttemptsController {
                 sent.maskQuoted(new String(response.body(), UTF_8), response.isTruncated()));
       }
       // Binary data may be the hook's body, compressed or in another charset.
-      boolean isText = response.isText() || sent.hasSecretFields();
+      boolean isText =
+          response.isText() || sent.hasSecretFields() || quotesSecret(response, secrets, sent);
       return new ResponseView(
           HookViews.Header.of(response.headers()).stream()
               .map(
@@ -83,6 +84,13 @@ final class AttemptsController {
           isText ? text : Base64.getEncoder().encodeToString(response.body()),
           isText ? "text" : "base64",
           response.isTruncated());
+    }
+
+    private static boolean quotesSecret(
+        ResponseExcerpt response, RequestSecrets secrets, MaskedBody sent) {
+      // Without its zero bytes, UTF-16 spells a secret as ASCII does.
+      String text = new String(response.body(), UTF_8).replace("\0", "");
+      return !secrets.mask(sent.maskQuoted(text, response.isTruncated())).equals(text);
     }
   }
 

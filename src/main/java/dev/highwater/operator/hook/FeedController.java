@@ -133,7 +133,7 @@ final class FeedController {
             });
     String subPath =
         HookPath.of(hook.source(), sources.secretsOf(stored).stripped().target()).subPath();
-    EventRule events = sources.eventRuleOf(hook.source());
+    EventRule events = sources.eventRuleOf(stored);
     var body = events.shownBodyOf(head);
     return new FeedItem(
         hook.id().toString(),

@@ -65,7 +65,7 @@ final class HookEventsController {
 
   private EventRule.Events eventsOf(HookId id) throws StoreException {
     HookHead head = orNotFound(id, hooks.findHead(id)).head();
-    EventRule rule = sources.eventRuleOf(head.content().source());
+    EventRule rule = sources.eventRuleOf(head.content());
     if (rule.readsBatches()) {
       return eventsOf(orNotFound(id, hooks.find(id)).hook().content(), sources);
     }
@@ -78,7 +78,7 @@ final class HookEventsController {
     ReadBudget.requireToParse(hook);
     Hook.Content shown = sources.maskedBodyOf(hook).readable();
     return sources
-        .eventRuleOf(hook.source())
+        .eventRuleOf(hook)
         .eventsOf(
             sources.secretsOf(hook).masked().headers(),
             new LazyDecodedBody(shown.headers(), shown.body()));

@@ -122,7 +122,7 @@ final class HookPartsController {
     if (found == null) {
       return new Sibling(number, id.toString(), null, null, null);
     }
-    EventRule rule = sources.eventRuleOf(found.head().content().source());
+    EventRule rule = sources.eventRuleOf(found.head().content());
     HookHead head = hooks.withEventFields(found.head(), rule);
     var headers = sources.secretsOf(head.content()).masked().headers();
     var body = rule.shownBodyOf(head);

@@ -83,6 +83,6 @@ public final class HookRedactor {
 
   /** Returns the rule for the hook's event id and type. Apply it to the masked hook. */
   EventRule eventRuleOf(Hook.Content hook) {
-    return sources.eventRuleOf(hook.source());
+    return sources.eventRuleOf(hook);
   }
 }

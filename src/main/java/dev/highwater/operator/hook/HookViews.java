@@ -271,7 +271,7 @@ public final class HookViews {
         Map<String, PullView> pulls) {
       Hook hook = found.hook();
       Hook.Content content = secrets.masked(hook.content());
-      EventRule events = secrets.eventRuleOf(content);
+      EventRule events = secrets.eventRuleOf(hook.content());
       var body = events.shownBodyOf(found.head());
       DeliverySummary summary = found.summary();
       return new HookDetail(

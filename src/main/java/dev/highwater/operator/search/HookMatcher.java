@@ -88,7 +88,7 @@ public final class HookMatcher {
     if (!testsEvent()) {
       return true;
     }
-    EventRule rule = sources.eventRuleOf(hook.source());
+    EventRule rule = sources.eventRuleOf(hook);
     return rule.find(maskedHeaders(hook), body, this::isWanted) != null;
   }
 
@@ -119,9 +119,7 @@ public final class HookMatcher {
   public HookSummary summaryOf(HookHead hook, DeliverySummary deliveries) {
     Headers masked = maskedHeaders(hook.content());
     EventRule.Event shown =
-        sources
-            .eventRuleOf(hook.content().source())
-            .find(masked, shownBodyOf(hook), this::isWanted);
+        sources.eventRuleOf(hook.content()).find(masked, shownBodyOf(hook), this::isWanted);
     return HookSummary.of(
         hook,
         masked,

@@ -136,6 +136,29 @@ class MaskedBodyTest {
   }
 
   @Test
+  void masksAHeadersTokenThatAConsumerQuotesEncodedOrCutOff() {
+    var body =
+        MaskedBody.of(
+            Set.of(),
+            hook(VERIFIED, new byte[0], "authorization", "Bearer a-token-of-some-length"));
+
+    assertThat(body.maskQuoted("got a-token-of", true)).isEqualTo("got (hidden)");
+    String encoded =
+        Base64.getEncoder().encodeToString("no a-token-of-some-length".getBytes(UTF_8));
+    assertThat(body.maskQuoted(encoded, false)).isEqualTo("bm8g(hidden)==");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-32BE", "ISO-8859-1"})
+  void masksAHeadersTokenInAnyCharset(Charset charset) {
+    byte[] sent = "{\"é\":\"a-token-of-some-length\"}".getBytes(charset);
+    var hook = hook(VERIFIED, sent, "authorization", "Bearer a-token-of-some-length");
+
+    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+        .isEqualTo("{\"é\":\"(hidden)\"}".getBytes(charset));
+  }
+
+  @Test
   void noDamageAfterTheSecretRevealsIt() {
     var random = new Random(20261226);
     String alphabet = "{}[]\":,\\%&= 2a";
