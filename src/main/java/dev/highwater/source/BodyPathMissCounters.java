@@ -112,7 +112,7 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule(ORDER_BY, sink.name()),
                 order.text(),
-                request -> lacksOneKey(order, events, request.view())));
+                request -> lacksOneKey(order.in(request.view()), events, request.view())));
       }
       BodyPath version = pathIn(sink.common().version());
       if (version != null) {
@@ -120,7 +120,9 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule(VERSION, sink.name()),
                 version.text(),
-                request -> StateVersion.parse(version.readWithClaims(request.view())) == null));
+                request ->
+                    StateVersion.parse(version.in(request.view()).readWithClaims(request.view()))
+                        == null));
       }
     }
     counters = List.copyOf(all);

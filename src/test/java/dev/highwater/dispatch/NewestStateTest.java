@@ -129,6 +129,19 @@ class NewestStateTest extends KeyedOrderFixture {
     assertThat(skipOf(4)).isEqualTo(by(DeliveryNote.Rule.VERSION, 3));
   }
 
+  @Test
+  void aPathForOneEventReadsAnArrayOfThem() throws StoreException {
+    FakeSink sink = start(VERSION);
+
+    send(3);
+    sendBatches(false, "a2", "a2 c1", "a1 a5");
+    send(4);
+
+    awaitPending(0);
+    assertThat(sink.seqs()).containsExactly(1L, 3L, 4L);
+    assertThat(skipOf(5)).isEqualTo(by(DeliveryNote.Rule.VERSION, 4));
+  }
+
   @ParameterizedTest
   @CsvSource({"a9 b1", "a2 a9"})
   void anEventThatTheFilterRejectsSetsNoVersion(String batch) throws StoreException {

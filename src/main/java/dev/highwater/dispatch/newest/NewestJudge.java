@@ -256,9 +256,7 @@ public final class NewestJudge {
     }
     StateVersion others = other.version();
     boolean isAsHigh =
-        others == null || version == null
-            ? others == null && version == null
-            : others.isAtLeast(version);
+        others == null ? version == null : version != null && others.isAtLeast(version);
     return isAsHigh ? other : null;
   }
 

@@ -50,6 +50,11 @@ public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
    */
   @Nullable StateVersion of(Hook.Content hook, List<List<String>> eventLists) {
     var body = new LazyDecodedBody(hook.headers(), hook.body());
+    return new VersionRule(path.in(body), keyPath == null ? null : keyPath.in(body), id)
+        .read(body, eventLists);
+  }
+
+  private @Nullable StateVersion read(LazyDecodedBody body, List<List<String>> eventLists) {
     StateVersion first = versionIn(body);
     if (first == null) {
       return null;

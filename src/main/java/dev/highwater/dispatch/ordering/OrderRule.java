@@ -100,7 +100,8 @@ public sealed interface OrderRule {
 
     @Override
     public boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
-      return path.differsWithin(new LazyDecodedBody(hook.headers(), hook.body()), eventLists);
+      var body = new LazyDecodedBody(hook.headers(), hook.body());
+      return path.in(body).differsWithin(body, eventLists);
     }
   }
 

@@ -95,12 +95,21 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
 
   /** Whether it starts like a JSON object or array. Zero bytes of wide charsets are skipped. */
   boolean looksLikeJson() {
+    int first = firstVisibleByte();
+    return first == '{' || first == '[';
+  }
+
+  boolean looksLikeJsonArray() {
+    return firstVisibleByte() == '[';
+  }
+
+  private int firstVisibleByte() {
     for (int i = start; i < bytes.length; i++) {
       if ((bytes[i] & 0xFF) > ' ') {
-        return bytes[i] == '{' || bytes[i] == '[';
+        return bytes[i];
       }
     }
-    return false;
+    return 0;
   }
 
   /** Where the text ends without trailing line breaks and NULs. Wide charsets are not trimmed. */

@@ -396,6 +396,14 @@ public final class LazyDecodedBody implements BodyValues {
     return seen[0];
   }
 
+  /** Whether the body itself is one JSON array, and not an empty one. */
+  public boolean isArrayWithItems() {
+    return decoded() instanceof Json(var document)
+        && document.text().looksLikeJsonArray()
+        && !hasLines()
+        && hasItems(List.of());
+  }
+
   /** See {@link JsonDocument#findItem}. */
   BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
     BodyPathResult own = findOwnItem(path, wanted);

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchFilter {
   private static final int MAX_RESULTS = 1024;
-  private static final Pattern INDEX = Pattern.compile("-?\\d+");
 
   /** Checks rules against a hook's first event. */
   interface FirstEventCheck {
@@ -78,13 +76,14 @@ final class BatchFilter {
 
   /** See {@link HookFilter#shareOf}. */
   static HookFilter.Share shareOf(
-      List<Rule> rules, ExpressionInput hook, @Nullable BodyPath keyPath) {
+      List<Rule> rules, ExpressionInput hook, @Nullable BodyPath orderBy) {
     var filter = new BatchFilter(hook);
     Batch batch = batchOf(rules, hook);
     var _ = filter.sort(rules, batch);
     if (filter.varying.isEmpty()) {
       return HookFilter.Share.ALL;
     }
+    BodyPath keyPath = orderBy == null ? null : orderBy.in(hook.body());
     String key = keyPath == null ? null : keyPath.select(hook.body()).text();
     Predicate<BodyValues> among =
         event -> keyPath == null || Objects.equals(key, keyPath.select(event).text());
@@ -101,15 +100,11 @@ final class BatchFilter {
   private static Batch batchOf(List<Rule> rules, ExpressionInput hook) {
     Batch batch = hook.batch();
     boolean isUndeclaredList =
-        !batch.hasLists()
+        !batch.outerLists().contains(List.<String>of())
             && rules.stream()
-                .anyMatch(rule -> rule instanceof BodyRule body && startsWithName(body.path()))
-            && hook.body().hasItems(List.of());
+                .anyMatch(rule -> rule instanceof BodyRule body && body.path().startsWithName())
+            && hook.body().isArrayWithItems();
     return isUndeclaredList ? new Batch(hook.body(), _ -> {}, List.of(List.of("0"))) : batch;
-  }
-
-  private static boolean startsWithName(BodyPath path) {
-    return !path.steps().isEmpty() && !INDEX.matcher(path.steps().getFirst()).matches();
   }
 
   /** Collects the rules whose result depends on the event, and returns the others. */
@@ -171,7 +166,7 @@ final class BatchFilter {
     for (Rule rule : varying) {
       if (rule instanceof BodyRule(var path, var condition)) {
         BodyPathResult value = path.select(event);
-        if (isListAtRoot && value.isAbsent() && startsWithName(path)) {
+        if (isListAtRoot && value.isAbsent() && path.startsWithName()) {
           // The path was written for a request with one event, and finds nothing in a list.
           value = path.select(new ElementValues(event, List.of(List.of())));
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyPath {
   private static final int MAX_LENGTH = 512;
+  private static final Pattern INDEX = Pattern.compile("-?\\d+");
   private static final Pattern PLAIN = Pattern.compile("[\\w.-]+");
 
   /** Names that JSONPath refuses, such as {@code @type}, {@code first name} or {@code data[id]}. */
@@ -126,6 +128,27 @@ public final class BodyPath {
     return readings.reversed();
   }
 
+  /** Whether it can find nothing in an array. */
+  boolean startsWithName() {
+    return !steps().isEmpty() && !INDEX.matcher(steps().getFirst()).matches();
+  }
+
+  /**
+   * This path as it applies to a body. One that was written for a single event leads into the first
+   * item if the body is an array, since senders such as CloudEvents mix both forms.
+   */
+  public BodyPath in(LazyDecodedBody body) {
+    if (select(body).isPresent() || !startsWithName() || !body.isArrayWithItems()) {
+      return this;
+    }
+    return new BodyPath(
+        text,
+        normalised,
+        readings.stream()
+            .map(steps -> Stream.concat(Stream.of("0"), steps.stream()).toList())
+            .toList());
+  }
+
   /** The value for a filter or for ordering; see {@link LazyDecodedBody#select}. */
   public BodyPathResult select(BodyValues body) {
     return firstFound(readings, body::select);
@@ -133,7 +156,13 @@ public final class BodyPath {
 
   /** The text of that value, for a caller with a single lookup; null if it has none. */
   public @Nullable String select(Headers headers, byte[] body) {
-    return select(new LazyDecodedBody(headers, body)).text();
+    return selectOfFirstEvent(new LazyDecodedBody(headers, body)).text();
+  }
+
+  /** Like {@link #select} of {@link #in}, with a single lookup if that finds the value. */
+  BodyPathResult selectOfFirstEvent(LazyDecodedBody body) {
+    BodyPathResult value = select(body);
+    return value.isPresent() || !body.isArrayWithItems() ? value : in(body).select(body);
   }
 
   /** If false, all events share the value, so none needs to be read. */

@@ -199,7 +199,7 @@ public record HookFilter(List<Rule> rules) {
     ExpressionException failure = null;
     for (int i = 0; i < rules.size(); i++) {
       if (rules.get(i) instanceof BodyRule(var path, var condition)) {
-        BodyPathResult value = path.select(hook.body());
+        BodyPathResult value = path.selectOfFirstEvent(hook.body());
         if (!value.isUnreadable() && !condition.holds(value)) {
           return describe(i, "body " + path.text(), condition, value);
         }
@@ -283,7 +283,7 @@ public record HookFilter(List<Rule> rules) {
 
   /** Whether one of these paths finds nothing that its rules can test. */
   public boolean misses(BodyPath path, LazyDecodedBody body) {
-    BodyPathResult value = path.select(body);
+    BodyPathResult value = path.selectOfFirstEvent(body);
     return !value.isPresent()
         || (value.scalar() == null
             && rules.stream()

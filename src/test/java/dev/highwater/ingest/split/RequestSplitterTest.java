@@ -422,8 +422,28 @@ class RequestSplitterTest {
     assertThat(passes(source, path, type, "application/json", batch)).isEqualTo(passes);
   }
 
+  @ParameterizedTest
+  @CsvSource({"a,a,false", "a,b,true", "b,a,true"})
+  void anArrayIsExcludedOnlyIfAllItsItemsAre(String first, String second, boolean passes) {
+    Source source = SourceFixture.parse(SHOP, Map.of("type", "none"));
+    String batch = "[{'type':'%s'},{'type':'%s'}]".formatted(first, second);
+
+    assertThat(
+            passes(
+                source,
+                Map.of("filter[0].body", "type", "filter[0].not-in", "a"),
+                "application/json",
+                batch))
+        .isEqualTo(passes);
+  }
+
   private static boolean passes(
       Source source, String path, String value, String contentType, String body) {
+    return passes(source, Map.of("filter[0].body", path, "filter[0].in", value), contentType, body);
+  }
+
+  private static boolean passes(
+      Source source, Map<String, String> settings, String contentType, String body) {
     var hook =
         new Hook.Content(
             HookId.of(1, 2, 3),
@@ -436,7 +456,7 @@ class RequestSplitterTest {
             VerificationStatus.VERIFIED,
             "",
             null);
-    var rule = new HashMap<>(Map.of("filter[0].body", path, "filter[0].in", value));
+    var rule = new HashMap<>(settings);
     return FilterSettings.extractFrom(rule).filter().matches(new ExpressionInput(source, hook));
   }
 
