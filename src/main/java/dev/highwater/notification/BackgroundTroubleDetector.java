@@ -79,7 +79,7 @@ public final class BackgroundTroubleDetector implements TroubleDetector {
                   Diagnosis.of(
                       "Archiving is failing",
                       archiveError,
-                      "Make the archive location reachable and writable, or correct"
+                      "If the location is the cause, make it reachable and writable, or correct"
                           + " highwater.archive and restart. Hooks stay on disk until they are"
                           + " archived.")));
     }

@@ -182,7 +182,12 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
         return task.finish();
       } catch (RuntimeException | Error e) {
         segmentWriter.discardUnsealed();
-        failed(new IOException("the archive thread failed unexpectedly", e));
+        failed(
+            new IOException(
+                e instanceof OutOfMemoryError
+                    ? "the node ran out of memory; raise -Xmx"
+                    : "the archive thread failed unexpectedly; see the log",
+                e));
         throw e;
       }
     }

@@ -117,10 +117,17 @@ final class SegmentBuilder {
     return compressed.size();
   }
 
+  /** Frees its memory, and with it that of its sealed segment. */
+  void free() {
+    compressed.free();
+  }
+
   /** Finishes the segment, which covers seqs up to {@code last}. */
   Segment seal(long generation, long last, byte @Nullable [] keyHistory) {
+    String sha256;
     try {
       out.close();
+      sha256 = compressed.sha256();
     } catch (IOException e) {
       throw new UncheckedIOException("in-memory segment compression failed", e);
     }
@@ -140,7 +147,7 @@ final class SegmentBuilder {
             hooks,
             list,
             compressed.size(),
-            compressed.sha256(),
+            sha256,
             keyHistory);
     return new Segment(index, index.encode(), compressed);
   }

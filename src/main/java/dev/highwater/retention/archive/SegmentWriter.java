@@ -144,9 +144,15 @@ final class SegmentWriter {
     }
     savePosition(new ArchivePositionValue(position.archive(), segment.index().last()), skipped);
     sealedSegment = null;
-    skipped.clear();
-    builder = new SegmentBuilder(next);
+    startSegment();
     return segment.index();
+  }
+
+  private void startSegment() {
+    SegmentBuilder finished = builder;
+    builder = new SegmentBuilder(next);
+    skipped.clear();
+    finished.free();
   }
 
   /**
@@ -256,8 +262,7 @@ final class SegmentWriter {
   void discardUnsealed() {
     if (sealedSegment == null) {
       next = position.upTo() + 1;
-      skipped.clear();
-      builder = new SegmentBuilder(next);
+      startSegment();
     }
   }
 
