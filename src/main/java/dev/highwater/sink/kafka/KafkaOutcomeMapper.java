@@ -13,6 +13,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.NotEnoughReplicasAfterAppendException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
@@ -89,6 +90,8 @@ final class KafkaOutcomeMapper {
       case InvalidRecordException invalid ->
           DeliveryOutcome.Transient.refusal(
               "the topic refuses the record; a compacted topic needs a key");
+      case InvalidTimestampException time ->
+          failed("the broker refuses the record's timestamp; check its clock and this node's");
       case TopicAuthorizationException topic -> failed("not authorized to write to the topic");
       case AuthorizationException other -> failed("not authorized");
       case NotEnoughReplicasException few -> failed("too few replicas are in sync");

@@ -6,6 +6,7 @@ import dev.highwater.sink.DeliveryOutcome;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
@@ -62,6 +63,10 @@ class KafkaOutcomeMapperTest {
             new KafkaException("canary", new ClusterAuthorizationException("canary")),
             "not authorized",
             true),
+        Arguments.of(
+            new InvalidTimestampException("canary"),
+            "the broker refuses the record's timestamp; check its clock and this node's",
+            false),
         Arguments.of(new KafkaException("canary"), "KafkaException", true),
         Arguments.of(new IllegalStateException("canary"), "IllegalStateException", true),
         Arguments.of(new IllegalArgumentException("canary"), "IllegalArgumentException", false));
