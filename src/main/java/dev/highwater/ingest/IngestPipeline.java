@@ -490,7 +490,7 @@ final class IngestPipeline {
       RateLimiter rates,
       Reservation reservation) {
     IncomingHooks hooks = parts.hooks();
-    if (!reservation.permit.grow(Math.clamp(hooks.bytes() - bodyBytes, 0, Integer.MAX_VALUE))) {
+    if (!reservation.permit.grow(Math.clamp(hooks.heapBytes() - bodyBytes, 0, Integer.MAX_VALUE))) {
       return new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD), bodyBytes);
     }
     if (!incoming.sourceIsCurrent().getAsBoolean()) {

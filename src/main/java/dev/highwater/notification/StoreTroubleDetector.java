@@ -78,8 +78,10 @@ public final class StoreTroubleDetector implements TroubleDetector {
                 : Diagnosis.of(
                         "Hooks are rejected, because the store cannot write",
                         fence.reason(),
-                        "Repair the disk or free space on it. Accepted hooks are safe, and the node"
-                            + " resumes by itself.")
+                        (fence.reason().contains("OutOfMemoryError")
+                                ? "Raise -Xmx."
+                                : "Repair the disk or free space on it.")
+                            + " Accepted hooks are safe, and the node resumes by itself.")
                     .withSince(fence.since())
                     .withStatus(UNAVAILABLE));
   }

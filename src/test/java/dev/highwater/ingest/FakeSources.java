@@ -12,6 +12,7 @@ import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.SuccessResponse;
+import dev.highwater.source.config.SourceFixture;
 import dev.highwater.source.handshake.HandshakeResponder;
 import dev.highwater.source.handshake.HandshakeSettings;
 import dev.highwater.source.signature.CertificateSubjectPattern;
@@ -94,6 +95,9 @@ final class FakeSources implements SourceDirectory {
         "POST");
     add("default", "small", anyone, DedupeRule.NONE, 100, SuccessResponse.DEFAULT, "POST");
     add("default", "large", anyone, DedupeRule.NONE, 16 << 20, SuccessResponse.DEFAULT, "POST");
+    sources.put(
+        "default/split",
+        SourceFixture.parse(SourceRef.of("split"), Map.of("split", "$", "sinks[0].name", "first")));
     add("default", "faulty", throwing, DedupeRule.NONE, LIMIT, SuccessResponse.DEFAULT, "POST");
     add("default", "puts", anyone, DedupeRule.NONE, LIMIT, SuccessResponse.DEFAULT, "POST", "PUT");
     add("acme", "shop", anyone, DedupeRule.NONE, LIMIT, SuccessResponse.DEFAULT, "POST");

@@ -141,6 +141,16 @@ class RefusedRequestsTest extends PublicPortFixture {
   }
 
   @Test
+  void tinyPartsCountWithTheHeapThatTheyTake() throws IOException {
+    queue.byteBound = 100_000;
+    try (RawHttpClient wire = connect()) {
+      assertThat(wire.post("/webhooks/split", "[" + "0,".repeat(49) + "0]").status())
+          .isEqualTo(201);
+      assertProblem(wire.post("/webhooks/split", "[" + "0,".repeat(99) + "0]"), 503, "overload");
+    }
+  }
+
+  @Test
   void rejectsUnreadWhenTheDeclaredLengthExceedsCapacity() throws IOException {
     queue.byteBound = 100_000;
     try (RawHttpClient wire = connect()) {

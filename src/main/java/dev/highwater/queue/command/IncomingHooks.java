@@ -21,6 +21,8 @@ public record IncomingHooks(
   /** About what the rows of a hook take beside its request. */
   private static final int ROW_BYTES = 256;
 
+  private static final int OBJECT_BYTES_PER_HOOK = 1024;
+
   /** About as many as a full group of ordinary hooks has. A request with more delays others. */
   public static final int MAX_QUICK_ROWS = 1_000;
 
@@ -43,6 +45,11 @@ public record IncomingHooks(
       }
     }
     return bytes;
+  }
+
+  /** The heap that they take until they are stored. For tiny parts that is mostly objects. */
+  public long heapBytes() {
+    return bytes() + (long) OBJECT_BYTES_PER_HOOK * all.size();
   }
 
   /** The number of hooks and deliveries. */
