@@ -53,6 +53,8 @@ public final class EventRule {
   /** Masked in ids and types; see {@link #shownFor}. */
   private final List<String> tokens;
 
+  private final @Nullable String knownId;
+
   /** One event of a hook. */
   public record Event(@Nullable String id, @Nullable String type) {}
 
@@ -95,9 +97,10 @@ public final class EventRule {
     indexed += secretFields.isEmpty() ? "" : " without " + new TreeSet<>(secretFields);
     this.fingerprint = id.equals(EventField.NONE) ? 0 : (int) EventKey.hashOf(indexed);
     this.tokens = List.of();
+    this.knownId = null;
   }
 
-  private EventRule(EventRule rule, List<String> tokens) {
+  private EventRule(EventRule rule, List<String> tokens, @Nullable String knownId) {
     this.id = rule.id;
     this.type = rule.type;
     this.lists = rule.lists;
@@ -107,15 +110,18 @@ public final class EventRule {
     this.secretFields = rule.secretFields;
     this.fingerprint = rule.fingerprint;
     this.tokens = tokens;
+    this.knownId = knownId;
   }
 
   /**
    * This rule for one hook, whose ids and types may repeat a token of its URL or headers. Masking
    * those values is far cheaper than masking the body.
+   *
+   * @param knownId is not masked: the caller has named it, and must be able to find and erase it
    */
-  public EventRule shownFor(Hook.Content hook) {
+  public EventRule shownFor(Hook.Content hook, @Nullable String knownId) {
     List<String> own = RequestSecrets.tokensOf(hook);
-    return own.equals(tokens) ? this : new EventRule(this, own);
+    return own.isEmpty() ? this : new EventRule(this, own, knownId);
   }
 
   private String withoutTokens(String value) {
@@ -129,7 +135,12 @@ public final class EventRule {
   /** Of a whole body, this and {@link #typeOf} give the first event's. */
   public @Nullable String idOf(Headers headers, BodyValues body) {
     String value = id.read(headers, body);
-    return value == null ? null : normalizeId(withoutTokens(value));
+    if (value == null) {
+      return null;
+    }
+    return knownId != null && knownId.equals(normalizeId(value))
+        ? knownId
+        : normalizeId(withoutTokens(value));
   }
 
   public @Nullable String typeOf(Headers headers, BodyValues body) {
@@ -266,15 +277,12 @@ public final class EventRule {
 
   /** The same for a stored hook. */
   public EventKey keyOf(Hook.Content hook) {
-    return shownFor(hook).keyOf(hook.headers(), shownBodyOf(hook));
+    return keyOf(hook.headers(), shownBodyOf(hook));
   }
 
   /** The same for an arriving hook, whose body verification has already decoded. */
   public EventKey keyOf(Hook.Content hook, LazyDecodedBody decoded) {
-    if (!hasIds()) {
-      return keyOf(hook.headers(), decoded);
-    }
-    return secretFields.isEmpty() ? shownFor(hook).keyOf(hook.headers(), decoded) : keyOf(hook);
+    return secretFields.isEmpty() || !hasIds() ? keyOf(hook.headers(), decoded) : keyOf(hook);
   }
 
   /**
@@ -362,7 +370,8 @@ public final class EventRule {
         && keyPaths.equals(rule.keyPaths)
         && fingerprint == rule.fingerprint
         && secretFields.equals(rule.secretFields)
-        && tokens.equals(rule.tokens);
+        && tokens.equals(rule.tokens)
+        && Objects.equals(knownId, rule.knownId);
   }
 
   @Override

@@ -54,9 +54,9 @@ public interface SourceDirectory {
     return source == null ? EventRule.NONE : source.events();
   }
 
-  /** The same for showing or searching one hook's ids and types. */
+  /** The same for showing one hook's ids and types. */
   default EventRule eventRuleOf(Hook.Content hook) {
-    return eventRuleOf(hook.source()).shownFor(hook);
+    return eventRuleOf(hook.source()).shownFor(hook, null);
   }
 
   /** Returns the hook's secrets, also if its source was deleted. */

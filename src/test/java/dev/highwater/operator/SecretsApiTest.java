@@ -172,8 +172,9 @@ class SecretsApiTest extends OperatorApiFixture {
           .doesNotContain("s3cret");
     }
     assertThat(api.get(list + "&event-type=*s3c*").json().path("items")).isEmpty();
-    assertThat(api.get(list + "&event-id=i-a-long-s3cret").json().path("items")).isEmpty();
-    assertThat(api.get(list + "&event-id=i-(hidden)").json().path("items")).hasSize(1);
+    assertThat(api.get(list + "&event-id=i-a-long-s3cret").json().path("items"))
+        .as("whoever knows the whole id can still find and erase it")
+        .hasSize(1);
   }
 
   @Test

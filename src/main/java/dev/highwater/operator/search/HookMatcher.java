@@ -88,8 +88,11 @@ public final class HookMatcher {
     if (!testsEvent()) {
       return true;
     }
-    EventRule rule = sources.eventRuleOf(hook);
-    return rule.find(maskedHeaders(hook), body, this::isWanted) != null;
+    return ruleFor(hook).find(maskedHeaders(hook), body, this::isWanted) != null;
+  }
+
+  private EventRule ruleFor(Hook.Content hook) {
+    return sources.eventRuleOf(hook.source()).shownFor(hook, query.eventId());
   }
 
   /** Whether the query has an event id or type. */
@@ -118,8 +121,7 @@ public final class HookMatcher {
   /** Of a batch that {@link #matches}, shows the first event that does. */
   public HookSummary summaryOf(HookHead hook, DeliverySummary deliveries) {
     Headers masked = maskedHeaders(hook.content());
-    EventRule.Event shown =
-        sources.eventRuleOf(hook.content()).find(masked, shownBodyOf(hook), this::isWanted);
+    EventRule.Event shown = ruleFor(hook.content()).find(masked, shownBodyOf(hook), this::isWanted);
     return HookSummary.of(
         hook,
         masked,
