@@ -289,8 +289,8 @@ public final class ReplayThrottle {
     long pending = pending(state, backlog);
     long freeBytes = limits.maxBacklogBytes().toBytes() / 2 - state.pendingBytes();
     long unreported = pending - state.pending();
-    long room =
-        Math.min(limits.maxBacklog() / 2 - pending, freeBytes / Math.max(1, maxBody) - unreported);
+    long bodies = Math.ceilDiv(freeBytes, Math.max(1, maxBody));
+    long room = Math.min(limits.maxBacklog() / 2 - pending, bodies - unreported);
     return Math.max(room, backlog.own() == 0 ? 1 : 0);
   }
 

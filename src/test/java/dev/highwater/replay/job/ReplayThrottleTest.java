@@ -60,7 +60,8 @@ class ReplayThrottleTest {
   @ParameterizedTest
   @CsvSource({
     "an empty sink, 0, 0, 0, 0, 10",
-    "small hooks, 10, 0, 10, 10, 9",
+    "small hooks, 10, 0, 10, 10, 10",
+    "less than a largest body left, 10, 0, 10, 10485759, 1",
     "at half of the rows, 20, 0, 20, 20, 0",
     "at half of the bytes, 10, 0, 10, 10485760, 0",
     "not yet reported by a peer, 10, 0, 0, 0, 0",
