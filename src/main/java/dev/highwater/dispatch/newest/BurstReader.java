@@ -15,6 +15,7 @@ import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
@@ -176,13 +177,13 @@ final class BurstReader {
   }
 
   /**
-   * Returns the hook unless it is gone, replayed, forged, unsplit, or would not be sent to the
-   * sink.
+   * Returns the hook unless it is gone, replayed, forged, unsplit, not uploaded, or would not be
+   * sent to the sink.
    */
   private @Nullable Hook candidate(DeliveryLane lane, SinkInstance sink, long seq)
       throws StoreException {
     Delivery delivery = pending(store, lane, seq);
-    if (delivery == null || delivery.isReplay()) {
+    if (delivery == null || delivery.isReplay() || isUnknownToPeers(seq)) {
       return null;
     }
     try (var handle = store.acquire()) {
@@ -199,6 +200,13 @@ final class BurstReader {
       return null;
     } catch (OutOfMemoryError e) {
       throw new StoreException("out of memory while reading hooks", e);
+    }
+  }
+
+  /** Whether a cluster's node has accepted the hook without the database, and not uploaded it. */
+  boolean isUnknownToPeers(long seq) throws StoreException {
+    try (var handle = store.acquire()) {
+      return handle.get(RowKind.UNREPLICATED, ClusterKeyCodec.unreplicated(seq)) != null;
     }
   }
 

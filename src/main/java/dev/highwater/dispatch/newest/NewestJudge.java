@@ -15,11 +15,9 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.StateVersion;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.queue.rows.VersionRows;
-import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
-import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
 import dev.highwater.store.codec.RememberedVersion;
 import java.math.BigDecimal;
@@ -91,7 +89,7 @@ public final class NewestJudge {
     if (delivery.isReplay()) {
       return null;
     }
-    if (key != null && policy.remembersVersions() && isUnknownToPeers(hook)) {
+    if (key != null && policy.remembersVersions() && bursts.isUnknownToPeers(hook.seq())) {
       // A peer that takes over would send its older hooks afterwards, and nothing would follow.
       return new DeliveryStateChange.Postponed(now + UPLOAD_WAIT_MILLIS);
     }
@@ -125,12 +123,6 @@ public final class NewestJudge {
     return policy.delay() > 0 && until > now && delivery.lastAttemptAt() == 0 && !isRequested
         ? new DeliveryStateChange.Waiting(until, DeliveryNote.Rule.DELAY)
         : null;
-  }
-
-  private boolean isUnknownToPeers(Hook hook) throws StoreException {
-    try (var handle = store.acquire()) {
-      return handle.get(RowKind.UNREPLICATED, ClusterKeyCodec.unreplicated(hook.seq())) != null;
-    }
   }
 
   /** An operator's retry ends the waits of a delivery, but a newer hook may still replace it. */
