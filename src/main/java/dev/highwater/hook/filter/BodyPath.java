@@ -138,7 +138,7 @@ public final class BodyPath {
    * item if the body is an array, since senders such as CloudEvents mix both forms.
    */
   public BodyPath in(LazyDecodedBody body) {
-    if (select(body).isPresent() || !startsWithName() || !body.isArrayWithItems()) {
+    if (!body.isArrayWithItems() || !startsWithName() || select(body).isPresent()) {
       return this;
     }
     return new BodyPath(
