@@ -185,7 +185,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
         failed(
             new IOException(
                 e instanceof OutOfMemoryError
-                    ? "the node ran out of memory; raise -Xmx"
+                    ? "the node ran out of memory"
                     : "the archive thread failed unexpectedly; see the log",
                 e));
         throw e;

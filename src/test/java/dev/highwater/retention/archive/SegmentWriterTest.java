@@ -353,6 +353,13 @@ class SegmentWriterTest {
         });
   }
 
+  @Test
+  void anEmptyLocationIsNotCalledIntact() throws IOException {
+    Files.createDirectories(directory.resolve("archive"));
+
+    assertThat(verified()).singleElement().asString().startsWith("There is no archive segment in ");
+  }
+
   private List<String> verified() throws IOException {
     return verified(_ -> {});
   }

@@ -13,6 +13,7 @@ import dev.highwater.sink.FakeServer;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
+import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.time.Duration;
@@ -95,6 +96,15 @@ class KafkaSinkTest {
     assertThat(ids())
         .isEqualTo(
             IntStream.rangeClosed(1, 10).mapToObj(seq -> TestAttempts.id(seq).toString()).toList());
+  }
+
+  @Test
+  void aProducerDoesNotTimeItselfByTheWallClock() throws Exception {
+    var settings = SinkSettingsBinder.bind(KafkaSinkSettings.class, settings(topic));
+    try (var producer =
+        new ProducerConnector().connect(settings.producerSpec(OutboundProxy.NONE))) {
+      assertThat(producer).extracting("sender.time").isInstanceOf(MonotonicTime.class);
+    }
   }
 
   @Test
