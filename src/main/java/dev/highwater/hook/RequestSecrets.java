@@ -116,7 +116,11 @@ public final class RequestSecrets {
                 hook.headers().all(SecretLocations.RECORDED_HEADER))
             .flatMap(Collection::stream)
             .flatMap(name -> hook.headers().all(name).stream())
-            .map(value -> basicPasswordIn(value).orElse(value.substring(value.indexOf(' ') + 1)))
+            .flatMap(
+                value ->
+                    Stream.concat(
+                        basicPasswordIn(value).stream(),
+                        Stream.of(value.substring(value.indexOf(' ') + 1))))
             .filter(secret -> secret.length() >= ConfiguredSecrets.MIN_LENGTH)
             .distinct()
             .limit(MAX_TOKENS);

@@ -152,12 +152,12 @@ public final class MaskedBody {
     BytesWithCharset text = BytesWithCharset.of(bytes, UTF_8);
     boolean converts = !text.charset().equals(UTF_8) && bytes.length <= MAX_CONVERTED_BYTES;
     var spans = new SecretSpans(converts ? text.decode().getBytes(UTF_8) : bytes);
-    spans.addCopies(tokens, false);
+    spans.addCopiesInAnySpelling(tokens);
     if (converts && spans.isEmpty()) {
       // It may be binary data that only starts like UTF-16.
       converts = false;
       spans = new SecretSpans(bytes);
-      spans.addCopies(tokens, false);
+      spans.addCopiesInAnySpelling(tokens);
     }
     if (spans.isEmpty()) {
       return this;
@@ -226,7 +226,7 @@ public final class MaskedBody {
     }
     List<String> values = new ArrayList<>(spans.spellings());
     values.addAll(HookPart.secretsOf(hook.headers()));
-    spans.addCopies(values, false);
+    spans.addCopiesInAnySpelling(values);
     if (spans.isEmpty()) {
       return unchanged(fields, hook);
     }

@@ -29,6 +29,7 @@ final class SecretSpans {
   /** Shorter values occur in ordinary text. */
   private static final int MIN_COPY_LENGTH = 8;
 
+  private static final Pattern NEVER_ESCAPED = Pattern.compile("[\\w.-]*");
   private static final Pattern NUMBER = Pattern.compile("[-+.\\deE]+");
   private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
@@ -93,11 +94,7 @@ final class SecretSpans {
   void addCopies(Collection<String> values, boolean isCutOff) {
     for (String value : values) {
       boolean isNumber = NUMBER.matcher(value).matches();
-      // Knuth-Morris-Pratt, because a sender could make a plain search take quadratic time.
-      int[] fallback = new int[value.length() + 1];
-      for (int i = 1; i < value.length(); i++) {
-        fallback[i + 1] = extend(value, fallback, fallback[i], value.charAt(i));
-      }
+      int[] fallback = fallbackOf(value);
       int matched = 0;
       for (int i = 0; i < text.length(); i++) {
         matched = extend(value, fallback, matched, text.charAt(i));
@@ -114,6 +111,45 @@ final class SecretSpans {
         add(text.length() - matched, text.length(), "");
       }
     }
+  }
+
+  /** Adds each occurrence of these values, also with its punctuation escaped for a URL or JSON. */
+  void addCopiesInAnySpelling(Collection<String> values) {
+    addCopies(values, false);
+    if (text.indexOf('%') >= 0 || text.indexOf('\\') >= 0) {
+      values.stream()
+          .filter(value -> !NEVER_ESCAPED.matcher(value).matches())
+          .map(UnescapingCursor::unescape)
+          .filter(value -> value.length() >= MIN_COPY_LENGTH)
+          .distinct()
+          .forEach(this::addEscapedCopies);
+    }
+  }
+
+  private void addEscapedCopies(String value) {
+    int[] fallback = fallbackOf(value);
+    // Where the latest characters began, as a ring.
+    int[] starts = new int[value.length()];
+    int oldest = 0;
+    int matched = 0;
+    for (var cursor = new UnescapingCursor(text); cursor.hasNext(); ) {
+      starts[oldest] = cursor.position();
+      oldest = (oldest + 1) % starts.length;
+      matched = extend(value, fallback, matched, cursor.next());
+      if (matched == value.length()) {
+        add(starts[oldest], cursor.position(), "");
+        matched = 0;
+      }
+    }
+  }
+
+  /** Knuth-Morris-Pratt, because a sender could make a plain search take quadratic time. */
+  private static int[] fallbackOf(String value) {
+    int[] fallback = new int[value.length() + 1];
+    for (int i = 1; i < value.length(); i++) {
+      fallback[i + 1] = extend(value, fallback, fallback[i], value.charAt(i));
+    }
+    return fallback;
   }
 
   private static int extend(String value, int[] fallback, int matched, char next) {

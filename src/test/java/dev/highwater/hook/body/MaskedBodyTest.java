@@ -158,6 +158,36 @@ class MaskedBodyTest {
         .isEqualTo("{\"é\":\"(hidden)\"}".getBytes(charset));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\\/n4Bq+7xKp\\/L2m=",
+        "/n4Bq+7xKp/L2m\\u003d",
+        "%2Fn4Bq%2b7xKp/L2m%3D",
+        "%252Fn4Bq%252B7xKp%252FL2m%253D",
+        "%5C%2Fn4Bq%2B7xKp%5C%2FL2m%5Cu003D",
+        "\\\\\\/n4Bq+7xKp\\\\\\/L2m="
+      })
+  void masksAHeadersTokenHoweverItIsEscaped(String copy) {
+    byte[] sent = ("{\"a\":\"100% " + copy + "\"}").getBytes(UTF_8);
+    var hook = hook(VERIFIED, sent, "authorization", "Bearer /n4Bq+7xKp/L2m=");
+
+    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+        .asString(UTF_8)
+        .isEqualTo("{\"a\":\"100% (hidden)\"}");
+  }
+
+  @Test
+  void masksBasicCredentialsAsAUrlOrTheHeaderHasThem() {
+    String encoded = Base64.getEncoder().encodeToString("hook:p@ss:w0rd!Longer".getBytes(UTF_8));
+    byte[] sent = ("https://hook:p%40ss%3Aw0rd!Longer@h/ Basic " + encoded).getBytes(UTF_8);
+    var hook = hook(VERIFIED, sent, "authorization", "Basic " + encoded);
+
+    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+        .asString(UTF_8)
+        .isEqualTo("https://hook:(hidden)@h/ Basic (hidden)");
+  }
+
   @Test
   void noDamageAfterTheSecretRevealsIt() {
     var random = new Random(20261226);
