@@ -7,6 +7,8 @@ import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +40,10 @@ class UnusedTransportTest {
     EgressPolicySelector rules = source -> EgressPolicy.ANY;
     Object second =
         method.getParameterTypes()[1] == TlsBundles.class ? TestTls.BUNDLES : OutboundProxy.NONE;
-    Object factory = method.invoke(constructor.newInstance(), rules, second);
+    Object[] arguments = {rules, second, InstantSource.system()};
+    Object factory =
+        method.invoke(
+            constructor.newInstance(), Arrays.copyOf(arguments, method.getParameterCount()));
     assertThat(factory).isInstanceOf(SinkFactory.class);
     // Spring scans all of these for annotations.
     assertThat(factory.getClass().getDeclaredMethods()).isNotEmpty();
