@@ -39,6 +39,10 @@ public record EchoRule(
       return true;
     }
     List<String> values = marker.in(request);
-    return expected == null ? !values.isEmpty() : values.equals(List.of(expected));
+    boolean isMarked = expected == null ? !values.isEmpty() : values.equals(List.of(expected));
+    // A challenge is not stored, so a batch that has other events too is a hook.
+    return isMarked
+        && !(marker instanceof RequestValue.Field(var path)
+            && path.differsWithin(request.view(), List.of()));
   }
 }

@@ -1,0 +1,32 @@
+package dev.highwater.source.handshake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.filter.BodyPath;
+import dev.highwater.source.signature.UnverifiedRequest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("fast")
+class EchoRuleTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          type   | {"type":"ping"}                     | true
+          0.type | [{"type":"ping"},{"type":"ping"}]   | true
+          0.type | [{"type":"ping"},{"type":"order"}]  | false
+          type   | {"type":"ping"} {"type":"order"}    | false
+          """)
+  void aBatchIsAChallengeOnlyIfAllItsEventsAre(String path, String body, boolean isChallenge) {
+    var rule =
+        new EchoRule(new RequestValue.Field(BodyPath.parse(path)), "ping", null, null, null, null);
+    var request = new UnverifiedRequest("POST", "/", Headers.none(), body.getBytes(UTF_8), 1, null);
+
+    assertThat(rule.matches(request)).isEqualTo(isChallenge);
+  }
+}
