@@ -78,10 +78,20 @@ public final class EventField {
    */
   public static EventField ofConfigured(DedupeKeySpec key) {
     EventField field = of(key);
-    boolean readsBody = DedupeKeyExtractor.paths(key).findAny().isPresent();
-    return readsBody
-        ? new EventField(field.description, field.headerNames, true, field.reader)
-        : field;
+    if (DedupeKeyExtractor.paths(key).findAny().isEmpty()) {
+      return field;
+    }
+    return new EventField(
+        field.description,
+        field.headerNames,
+        true,
+        field.readsList ? field.reader : field::readOrInItem);
+  }
+
+  /** A sender may mix single events with arrays of them. */
+  private @Nullable String readOrInItem(Headers headers, BodyValues body) {
+    String value = read(headers, body);
+    return value != null ? value : read(headers, new ElementValues(body, List.of(List.of())));
   }
 
   /** This configured field for a source that splits. It also reads a request that stayed whole. */

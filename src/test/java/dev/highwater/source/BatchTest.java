@@ -54,6 +54,23 @@ class BatchTest {
           SourceRef.of("mail"), Map.of("event-id.body", "0.id", "event-type.body", "$[0].event"));
 
   @Test
+  void anIdAndTypeForOneEventAreReadInEachItemOfAnArray() {
+    Source mixed =
+        SourceFixture.parse(
+            source.ref(), Map.of("event-id.body", "id", "event-type.body", "event"));
+    Headers none = Headers.none();
+
+    assertThat(
+            mixed.events().eventsOf(none, new LazyDecodedBody(none, THREE.getBytes(UTF_8))).all())
+        .map(event -> event.id() + ":" + event.type())
+        .containsExactly("a:processed", "b:bounce", "c:open");
+    assertThat(filter("[0].when=event.type == 'bounce'").matches(input(mixed, none, THREE)))
+        .isTrue();
+    assertThat(filter("[0].when=event.type == 'click'").matches(input(mixed, none, THREE)))
+        .isFalse();
+  }
+
+  @Test
   void numberedParametersOfAGetAreEvents() {
     Source callbacks =
         SourceFixture.parse(SourceRef.of("callbacks"), Map.of("event-id.body", "events.0.id"));
