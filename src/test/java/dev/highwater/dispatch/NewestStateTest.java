@@ -130,6 +130,17 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
+  void aHookWhoseKeyHadMalformedBytesIsNeverSkipped() throws StoreException {
+    FakeSink sink = start(VERSION);
+
+    rig.acceptBodies(
+        "default", "shop", "{\"k\":\"M\uFFFDller\",\"v\":2}", "{\"k\":\"M\uFFFDller\",\"v\":1}");
+
+    awaitPending(0);
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
+  }
+
+  @Test
   void aPathForOneEventReadsAnArrayOfThem() throws StoreException {
     FakeSink sink = start(VERSION);
 

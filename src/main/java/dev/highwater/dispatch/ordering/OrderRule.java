@@ -42,7 +42,7 @@ public sealed interface OrderRule {
       return value == null ? null : digest(value);
     }
 
-    /** Whether the hook is a batch that may have events of other keys than its own, or of none. */
+    /** Whether the hook may have events of other keys than its own or of none, as a batch can. */
     default boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
       return false;
     }
@@ -101,7 +101,10 @@ public sealed interface OrderRule {
     @Override
     public boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
       var body = new LazyDecodedBody(hook.headers(), hook.body());
-      return path.in(body).differsWithin(body, eventLists);
+      BodyPath key = path.in(body);
+      // Keys that differ only in malformed bytes read alike.
+      String value = key.select(body).text();
+      return (value != null && value.indexOf('\uFFFD') >= 0) || key.differsWithin(body, eventLists);
     }
   }
 

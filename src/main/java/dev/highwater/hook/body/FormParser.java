@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class FormParser {
   private static final int MAX_PART_HEADER_BYTES = 8192;
   private static final int MAX_SNIFFED_BYTES = 256;
+  private static final int MAX_CHARSET_BYTES = 64;
   private static final Pattern FIRST_NAME = Pattern.compile("\\w[\\w.%+\\[\\]-]*=");
 
   private FormParser() {}
@@ -52,6 +53,17 @@ final class FormParser {
     return flawed
         ? urlEncoded(bytes, body.start(), end, MimeParameters.charset(contentType, UTF_8))
         : null;
+  }
+
+  /** The charset that a form names in a field, as PayPal's IPN and browsers do; else UTF-8. */
+  static Charset charsetNamedIn(List<FormField> fields) {
+    for (FormField field : fields) {
+      if ((field.isNamed("charset") || field.isNamed("_charset_"))
+          && field.valueBytes() <= MAX_CHARSET_BYTES) {
+        return MimeParameters.charset(";charset=" + field.value(), UTF_8);
+      }
+    }
+    return UTF_8;
   }
 
   static boolean isUrlEncoded(String contentType) {

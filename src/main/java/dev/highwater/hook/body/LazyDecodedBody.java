@@ -452,11 +452,22 @@ public final class LazyDecodedBody implements BodyValues {
       lenient =
           switch (decoded()) {
             case Json(var document) -> repair(document.text());
-            case Form form -> repair(form.text());
+            case Form form -> inNamedCharset(repair(form.text()));
             case Opaque opaque -> opaque;
           };
     }
     return lenient;
+  }
+
+  private Decoded inNamedCharset(Decoded body) {
+    if (body instanceof Form(var fields, var text) && FormParser.isUrlEncoded(contentType())) {
+      Charset named = MimeParameters.charset(contentType(), FormParser.charsetNamedIn(fields));
+      if (!named.equals(MimeParameters.charset(contentType(), UTF_8))) {
+        return new Form(
+            FormParser.urlEncoded(text.bytes(), text.start(), text.trimmedEnd(), named), text);
+      }
+    }
+    return body;
   }
 
   private Decoded repair(BytesWithCharset text) {

@@ -95,6 +95,13 @@ class BodyEncodingsTest {
     return all;
   }
 
+  @Test
+  void aFormMayNameItsCharsetInAField() {
+    var ipn = new Sent("IPN", FORM, "last_name=M%FCller&charset=windows-1252");
+
+    assertThat(BodyPath.parse("last_name").select(ipn.view()).text()).isEqualTo("Müller");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
