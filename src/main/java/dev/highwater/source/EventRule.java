@@ -125,11 +125,7 @@ public final class EventRule {
   }
 
   private String withoutTokens(String value) {
-    String shown = value;
-    for (String token : tokens) {
-      shown = shown.replace(token, RequestSecrets.HIDDEN);
-    }
-    return shown;
+    return tokens.isEmpty() ? value : MaskedBody.maskValue(value, tokens);
   }
 
   /** Of a whole body, this and {@link #typeOf} give the first event's. */

@@ -170,6 +170,20 @@ public final class MaskedBody {
     return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
   }
 
+  /** Masks a hook's {@linkplain RequestSecrets#tokensOf tokens} in one value from its body. */
+  public static String maskValue(String value, List<String> tokens) {
+    String shown = value;
+    for (String token : tokens) {
+      shown = shown.replace(token, RequestSecrets.HIDDEN);
+    }
+    var spans = new SecretSpans(shown.getBytes(UTF_8));
+    spans.addCopiesInAnySpelling(tokens);
+    if (spans.isEmpty()) {
+      return shown;
+    }
+    return spans.isOverBound() ? RequestSecrets.HIDDEN : new String(spans.masked(), UTF_8);
+  }
+
   /** The secrets of a hook's target and headers, which may repeat one from its body's start. */
   public static RequestSecrets secretsOf(
       SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {

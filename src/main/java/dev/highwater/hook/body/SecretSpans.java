@@ -118,15 +118,18 @@ final class SecretSpans {
     addCopies(values, false);
     if (text.indexOf('%') >= 0 || text.indexOf('\\') >= 0) {
       values.stream()
-          .filter(value -> !NEVER_ESCAPED.matcher(value).matches())
-          .map(UnescapingCursor::unescape)
-          .filter(value -> value.length() >= MIN_COPY_LENGTH)
+          .filter(
+              value -> !NEVER_ESCAPED.matcher(value).matches() && !NUMBER.matcher(value).matches())
           .distinct()
           .forEach(this::addEscapedCopies);
     }
   }
 
-  private void addEscapedCopies(String value) {
+  private void addEscapedCopies(String plain) {
+    String value = UnescapingCursor.unescape(plain);
+    if (value.length() < MIN_COPY_LENGTH) {
+      return;
+    }
     int[] fallback = fallbackOf(value);
     // Where the latest characters began, as a ring.
     int[] starts = new int[value.length()];
@@ -137,7 +140,9 @@ final class SecretSpans {
       oldest = (oldest + 1) % starts.length;
       matched = extend(value, fallback, matched, cursor.next());
       if (matched == value.length()) {
-        add(starts[oldest], cursor.position(), "");
+        if (!text.startsWith(plain, starts[oldest])) {
+          add(starts[oldest], cursor.position(), "");
+        }
         matched = 0;
       }
     }

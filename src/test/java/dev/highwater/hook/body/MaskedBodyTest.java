@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.MaskedBody.Extent;
@@ -175,6 +176,8 @@ class MaskedBodyTest {
     assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
         .asString(UTF_8)
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
+    assertThat(MaskedBody.maskValue("u?t=" + copy, RequestSecrets.tokensOf(hook)))
+        .isEqualTo("u?t=(hidden)");
   }
 
   @Test
