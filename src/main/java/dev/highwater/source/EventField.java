@@ -91,7 +91,9 @@ public final class EventField {
   /** A sender may mix single events with arrays of them. */
   private @Nullable String readOrInItem(Headers headers, BodyValues body) {
     String value = read(headers, body);
-    return value != null ? value : read(headers, new ElementValues(body, List.of(List.of())));
+    return value != null || !body.isArray()
+        ? value
+        : read(headers, new ElementValues(body, List.of(List.of())));
   }
 
   /** This configured field for a source that splits. It also reads a request that stayed whole. */

@@ -71,6 +71,15 @@ class BatchTest {
   }
 
   @Test
+  void anObjectWithNumberedMembersIsOneEventEvenWithoutAnId() {
+    EventRule rule = SourceFixture.parse(source.ref(), Map.of("event-id.body", "id")).events();
+    byte[] body = "{\"17\":{\"id\":\"x\"},\"18\":{\"id\":\"y\"}}".getBytes(UTF_8);
+
+    assertThat(rule.eventsOf(Headers.none(), new LazyDecodedBody(Headers.none(), body)).all())
+        .containsExactly(new EventRule.Event(null, null));
+  }
+
+  @Test
   void numberedParametersOfAGetAreEvents() {
     Source callbacks =
         SourceFixture.parse(SourceRef.of("callbacks"), Map.of("event-id.body", "events.0.id"));

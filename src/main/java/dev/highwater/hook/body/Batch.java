@@ -323,6 +323,11 @@ public final class Batch {
     }
 
     @Override
+    public boolean isArray() {
+      return body.isArray();
+    }
+
+    @Override
     public @Nullable LazyDecodedBody query() {
       return body.query();
     }
@@ -376,6 +381,11 @@ public final class Batch {
     @Override
     public byte[] sha256() {
       return outer.sha256();
+    }
+
+    @Override
+    public boolean isArray() {
+      return outer.isArray();
     }
 
     @Override

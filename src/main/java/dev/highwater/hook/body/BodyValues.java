@@ -27,4 +27,9 @@ public interface BodyValues {
   default BodyValues orQuery() {
     return this;
   }
+
+  /** Whether the body starts like a JSON array. Reads no further. */
+  default boolean isArray() {
+    return false;
+  }
 }

@@ -398,10 +398,14 @@ public final class LazyDecodedBody implements BodyValues {
 
   /** Whether the body itself is one JSON array, and not an empty one. */
   public boolean isArrayWithItems() {
-    return decoded() instanceof Json(var document)
-        && document.text().looksLikeJsonArray()
-        && !hasLines()
-        && hasItems(List.of());
+    return isArray() && !hasLines() && hasItems(List.of());
+  }
+
+  @Override
+  public boolean isArray() {
+    return isPrefix
+        ? BytesWithCharset.of(raw, UTF_8).looksLikeJsonArray()
+        : decoded() instanceof Json(var document) && document.text().looksLikeJsonArray();
   }
 
   /** See {@link JsonDocument#findItem}. */
