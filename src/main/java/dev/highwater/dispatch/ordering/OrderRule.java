@@ -102,9 +102,10 @@ public sealed interface OrderRule {
     public boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
       var body = new LazyDecodedBody(hook.headers(), hook.body());
       BodyPath key = path.in(body);
-      // Keys that differ only in malformed bytes read alike.
-      String value = key.select(body).text();
-      return (value != null && value.indexOf('\uFFFD') >= 0) || key.differsWithin(body, eventLists);
+      // Keys that differ only in malformed bytes read alike. A scan rules that out without a parse.
+      String doubtful = key.read(body) == null ? key.select(body).text() : null;
+      return (doubtful != null && doubtful.indexOf('\uFFFD') >= 0)
+          || key.differsWithin(body, eventLists);
     }
   }
 

@@ -99,12 +99,14 @@ final class BatchFilter {
   /** A name finds nothing in an array, so a rule with one says that the array holds events. */
   private static Batch batchOf(List<Rule> rules, ExpressionInput hook) {
     Batch batch = hook.batch();
-    boolean isUndeclaredList =
-        !batch.outerLists().contains(List.<String>of())
-            && rules.stream()
-                .anyMatch(rule -> rule instanceof BodyRule body && body.path().startsWithName())
-            && hook.body().isArrayWithItems();
-    return isUndeclaredList ? new Batch(hook.body(), _ -> {}, List.of(List.of("0"))) : batch;
+    for (Rule rule : rules) {
+      if (rule instanceof BodyRule(var path, _) && hook.body().isArray() && path.startsWithName()) {
+        return batch.outerLists().contains(List.<String>of()) || !hook.body().isArrayWithItems()
+            ? batch
+            : new Batch(hook.body(), _ -> {}, List.of(List.of("0")));
+      }
+    }
+    return batch;
   }
 
   /** Collects the rules whose result depends on the event, and returns the others. */

@@ -81,7 +81,7 @@ public final class HookRedactor {
         .orElse(CommonSinkSettings.DEFAULT);
   }
 
-  /** Returns the rule for the hook's event id and type. Apply it to the masked hook. */
+  /** Returns the rule for a stored hook's event id and type. Apply it to the masked hook. */
   EventRule eventRuleOf(Hook.Content hook) {
     return sources.eventRuleOf(hook);
   }
