@@ -21,12 +21,15 @@ final class CloseCheckingStoreHandle implements StoreHandle {
   private final StoreService service;
   private final StorageEngine engine;
   private final BodyRowAccess bodyRows;
+  private final PrefixCache prefixes;
   private final Thread holder = Thread.currentThread();
   private final AtomicBoolean returned = new AtomicBoolean();
   private @Nullable List<CheckedCursor> cursors;
 
-  CloseCheckingStoreHandle(StoreService service, StorageEngine engine, BodyRowAccess bodyRows) {
+  CloseCheckingStoreHandle(
+      StoreService service, StorageEngine engine, BodyRowAccess bodyRows, PrefixCache prefixes) {
     this.bodyRows = bodyRows;
+    this.prefixes = prefixes;
     this.service = service;
     this.engine = engine;
   }
@@ -47,19 +50,53 @@ final class CloseCheckingStoreHandle implements StoreHandle {
 
   private <T> @Nullable T read(ColumnFamily family, byte[] key, Function<MemorySegment, T> decoder)
       throws StoreException {
-    ValuePrefix prefix = getPrefix(family, key);
+    ValuePrefix prefix = getCachedPrefix(family, key);
     if (prefix == null || prefix.isWhole()) {
       return prefix == null ? null : decoder.apply(MemorySegment.ofArray(prefix.bytes()));
     }
     ReadBudget.requireToRead(prefix.length());
-    return bodyRows.<@Nullable T>read(
-        family, () -> engine.readOffHeap(family, key, prefix.length(), decoder));
+    try {
+      return bodyRows.<@Nullable T>read(
+          family, () -> engine.readOffHeap(family, key, prefix.length(), decoder));
+    } catch (StoreException e) {
+      prefixes.drop(new BodyRowKey(family, key));
+      throw e;
+    }
   }
 
   @Override
   public @Nullable ValuePrefix getPrefix(ColumnFamily family, byte[] key) throws StoreException {
     checkHeld();
-    return bodyRows.<@Nullable ValuePrefix>read(family, () -> engine.getPrefix(family, key));
+    return bodyRows.<@Nullable ValuePrefix>read(family, () -> loadPrefix(family, key));
+  }
+
+  @Override
+  public @Nullable ValuePrefix getCachedPrefix(ColumnFamily family, byte[] key)
+      throws StoreException {
+    checkHeld();
+    var row = new BodyRowKey(family, key);
+    ValuePrefix cached = prefixes.get(row);
+    if (cached != null) {
+      return cached;
+    }
+    return bodyRows.<@Nullable ValuePrefix>read(
+        family,
+        () -> {
+          // Another reader may have loaded it while this one waited.
+          ValuePrefix loaded = prefixes.get(row);
+          return loaded != null ? loaded : loadPrefix(family, key);
+        });
+  }
+
+  private @Nullable ValuePrefix loadPrefix(ColumnFamily family, byte[] key) throws StoreException {
+    return BodyRowAccess.hasBodies(family)
+        ? prefixes.load(engine, new BodyRowKey(family, key))
+        : engine.getPrefix(family, key);
+  }
+
+  @Override
+  public byte @Nullable [] lastCachedKey(RowKind kind, byte[] lower, byte[] upper) {
+    return prefixes.last(kind.family(), lower, upper);
   }
 
   @Override
@@ -71,12 +108,12 @@ final class CloseCheckingStoreHandle implements StoreHandle {
 
   @Override
   public void write(StoreBatch batch) throws StoreException {
-    attempt(() -> engine.write(batch, false));
+    attempt(() -> prefixes.write(engine, batch, false));
   }
 
   @Override
   public void writeSynced(StoreBatch batch) throws StoreException {
-    attempt(() -> engine.write(batch, true));
+    attempt(() -> prefixes.write(engine, batch, true));
   }
 
   @Override

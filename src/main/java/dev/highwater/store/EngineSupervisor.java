@@ -39,6 +39,7 @@ final class EngineSupervisor {
   private final LongAdder failedReopens = new LongAdder();
 
   private volatile @Nullable StorageEngine engine;
+  private volatile PrefixCache prefixes = new PrefixCache();
   private volatile long openCount;
   private volatile EngineStats engineStats = EngineStats.NONE;
 
@@ -101,6 +102,11 @@ final class EngineSupervisor {
   /** The engine, which is non-null and open while the caller is inside the gate. */
   @Nullable StorageEngine engine() {
     return engine;
+  }
+
+  /** Belongs to the engine, since a write that failed may or may not survive a reopen. */
+  PrefixCache prefixes() {
+    return prefixes;
   }
 
   /** How many times the engine has been opened. */
@@ -222,6 +228,7 @@ final class EngineSupervisor {
       }
       opened = openOnce();
     }
+    prefixes = new PrefixCache();
     engine = opened;
     failures.reset();
     lastOpened = System.nanoTime();

@@ -81,7 +81,12 @@ public final class HookReader {
   }
 
   public static @Nullable HookHead head(StoreHandle handle, long seq) throws StoreException {
-    ValuePrefix prefix = prefix(handle, seq);
+    ValuePrefix prefix;
+    try {
+      prefix = handle.getCachedPrefix(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
+    } catch (StoreException e) {
+      prefix = corruptPrefix(e);
+    }
     return prefix == null ? null : head(handle, seq, prefix);
   }
 
@@ -127,7 +132,7 @@ public final class HookReader {
   public static @Nullable QuarantineHead quarantined(StoreHandle handle, HookId id)
       throws StoreException {
     byte[] key = QuarantineKeyCodec.entry(id);
-    ValuePrefix prefix = handle.getPrefix(ColumnFamily.QUARANTINE, key);
+    ValuePrefix prefix = handle.getCachedPrefix(ColumnFamily.QUARANTINE, key);
     QuarantineHead head =
         prefix == null ? null : QuarantineCodec.decodeHead(id, prefix.bytes(), prefix.length());
     if (prefix == null || head != null) {
@@ -137,13 +142,17 @@ public final class HookReader {
     return value == null ? null : QuarantineHead.of(QuarantineCodec.decode(id, value));
   }
 
-  /** The start of a hook's row, which is undecodable if its blob is corrupt. */
+  /** The start of a hook's row on the disk, which is undecodable if its blob is corrupt. */
   public static @Nullable ValuePrefix prefix(StoreHandle handle, long seq) throws StoreException {
     try {
       return handle.getPrefix(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
     } catch (StoreException e) {
-      CorruptionTolerantHookCursor.rethrowUnlessCorruptBlob(e);
-      return ValuePrefix.of(CorruptionTolerantHookCursor.corruptValue());
+      return corruptPrefix(e);
     }
+  }
+
+  private static ValuePrefix corruptPrefix(StoreException e) throws StoreException {
+    CorruptionTolerantHookCursor.rethrowUnlessCorruptBlob(e);
+    return ValuePrefix.of(CorruptionTolerantHookCursor.corruptValue());
   }
 }

@@ -5,6 +5,7 @@ import dev.highwater.store.codec.SplitValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes that are applied atomically. Encoded in RocksDB's write batch format, so a whole group
@@ -35,6 +36,8 @@ public final class StoreBatch {
   private byte[] bytes;
   private int size = HEADER;
   private int count;
+  private @Nullable BodyRowKey firstBodyRow;
+  private @Nullable BodyRowKey lastBodyRow;
 
   public StoreBatch() {
     this(4096);
@@ -66,7 +69,7 @@ public final class StoreBatch {
       return;
     }
     tag(family, (byte) (PUT | LARGE), (byte) (FAMILY_PUT | LARGE), key.length);
-    slice(key);
+    key(family, key);
     varint(value.length());
     largeValues.add(value);
     largeBytes = Math.addExact(largeBytes, value.length());
@@ -74,7 +77,7 @@ public final class StoreBatch {
 
   private void putCopy(ColumnFamily family, byte[] key, byte[] value) {
     tag(family, PUT, FAMILY_PUT, key.length + value.length);
-    slice(key);
+    key(family, key);
     slice(value);
   }
 
@@ -89,7 +92,7 @@ public final class StoreBatch {
 
   public void delete(ColumnFamily family, byte[] key) {
     tag(family, DELETE, FAMILY_DELETE, key.length);
-    slice(key);
+    key(family, key);
   }
 
   /** Deletes the keys in {@code [from, to)}. */
@@ -99,13 +102,22 @@ public final class StoreBatch {
 
   public void deleteRange(ColumnFamily family, byte[] from, byte[] to) {
     tag(family, DELETE_RANGE, FAMILY_DELETE_RANGE, from.length + to.length);
-    slice(from);
-    slice(to);
+    key(family, from);
+    key(family, to);
   }
 
   /** Reserves capacity up front; growing in steps would hold large values in memory three times. */
   public void reserve(long moreBytes) {
     ensureCapacity((int) Math.min(moreBytes, Integer.MAX_VALUE - 8 - size));
+  }
+
+  /** The lowest of the rows with bodies that the batch changes, or null if there is none. */
+  @Nullable BodyRowKey firstBodyRow() {
+    return firstBodyRow;
+  }
+
+  @Nullable BodyRowKey lastBodyRow() {
+    return lastBodyRow;
   }
 
   /** The number of changes. */
@@ -141,6 +153,8 @@ public final class StoreBatch {
     count = 0;
     largeValues.clear();
     largeBytes = 0;
+    firstBodyRow = null;
+    lastBodyRow = null;
   }
 
   /** Calls the visitor with each change, in order. */
@@ -232,6 +246,19 @@ public final class StoreBatch {
       varint(family.id());
     }
     count++;
+  }
+
+  private void key(ColumnFamily family, byte[] key) {
+    slice(key);
+    if (BodyRowAccess.hasBodies(family)) {
+      var row = new BodyRowKey(family, key);
+      if (firstBodyRow == null || row.compareTo(firstBodyRow) < 0) {
+        firstBodyRow = row;
+      }
+      if (lastBodyRow == null || row.compareTo(lastBodyRow) > 0) {
+        lastBodyRow = row;
+      }
+    }
   }
 
   private void slice(byte[] data) {

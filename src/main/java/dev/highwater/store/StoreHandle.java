@@ -38,6 +38,20 @@ public interface StoreHandle extends AutoCloseable {
     return value == null ? null : ValuePrefix.of(value);
   }
 
+  /**
+   * Like {@link #getPrefix}, but from memory if the row is large and was used recently. It may
+   * therefore miss damage on the disk. The caller must not change the bytes.
+   */
+  default @Nullable ValuePrefix getCachedPrefix(ColumnFamily family, byte[] key)
+      throws StoreException {
+    return getPrefix(family, key);
+  }
+
+  /** The highest key in {@code [lower, upper)} whose prefix is in memory, or null. */
+  default byte @Nullable [] lastCachedKey(RowKind kind, byte[] lower, byte[] upper) {
+    return null;
+  }
+
   List<byte @Nullable []> multiGet(ColumnFamily family, List<byte[]> keys) throws StoreException;
 
   default List<byte @Nullable []> multiGet(RowKind kind, List<byte[]> keys) throws StoreException {

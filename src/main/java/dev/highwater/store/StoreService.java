@@ -185,7 +185,7 @@ public final class StoreService implements Store, AutoCloseable {
     if (holders != null) {
       holders.add(Thread.currentThread());
     }
-    return new CloseCheckingStoreHandle(this, open, bodyRows);
+    return new CloseCheckingStoreHandle(this, open, bodyRows, supervisor.prefixes());
   }
 
   void handleReturned(Thread holder) {

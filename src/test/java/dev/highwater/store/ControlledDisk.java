@@ -3,6 +3,7 @@ package dev.highwater.store;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -30,6 +31,7 @@ public final class ControlledDisk implements StorageEngine.Factory {
   private final Fault syncFault = new Fault();
   private final Fault writeFault = new Fault();
   private final Fault readFault = new Fault();
+  private final AtomicLong hookRowsRead = new AtomicLong();
   private final Fault openFault = new Fault();
   private boolean applyFailedWrite;
   private int scanFailsAfter = -1;
@@ -233,6 +235,17 @@ public final class ControlledDisk implements StorageEngine.Factory {
     return read(() -> openAttempts);
   }
 
+  /** Counts single look-ups and the rows that scans reach. */
+  public long hookRowsRead() {
+    return hookRowsRead.get();
+  }
+
+  private void countRead(ColumnFamily family) {
+    if (family == ColumnFamily.HOOKS) {
+      hookRowsRead.incrementAndGet();
+    }
+  }
+
   public long closes() {
     return read(() -> closes);
   }
@@ -336,6 +349,7 @@ public final class ControlledDisk implements StorageEngine.Factory {
     @Override
     public byte @Nullable [] get(ColumnFamily family, byte[] key) throws StoreException {
       maybeFail(readFault);
+      countRead(family);
       return engine.get(family, key);
     }
 
@@ -407,7 +421,7 @@ public final class ControlledDisk implements StorageEngine.Factory {
         throws StoreException {
       maybeFail(readFault);
       scanBegins(lower);
-      return new ControlledCursor(engine.scan(family, lower, upper, direction));
+      return new ControlledCursor(family, engine.scan(family, lower, upper, direction));
     }
 
     @Override
@@ -453,10 +467,12 @@ public final class ControlledDisk implements StorageEngine.Factory {
   }
 
   private final class ControlledCursor extends ForwardingCursor {
+    private final ColumnFamily family;
     private int rows;
 
-    ControlledCursor(StorageEngine.Cursor cursor) {
+    ControlledCursor(ColumnFamily family, StorageEngine.Cursor cursor) {
       super(cursor);
+      this.family = family;
     }
 
     @Override
@@ -471,7 +487,11 @@ public final class ControlledDisk implements StorageEngine.Factory {
         lock.unlock();
       }
       rows++;
-      return super.next();
+      boolean found = super.next();
+      if (found) {
+        countRead(family);
+      }
+      return found;
     }
   }
 }

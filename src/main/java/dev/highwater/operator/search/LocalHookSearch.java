@@ -162,7 +162,7 @@ public final class LocalHookSearch implements HookSearch {
     List<SourceRef> sources = query.matchesAllSources() ? null : sourcesOf(handle, query);
     try (SearchCandidateIterator all =
         sources == null
-            ? SearchCandidateIterator.AllHooks.of(handle, from, end)
+            ? new SearchCandidateIterator.AllHooks(handle, from, end)
             : SearchCandidateIterator.OfSources.of(handle, sources, from, end)) {
       return scan.scan(all, max);
     }

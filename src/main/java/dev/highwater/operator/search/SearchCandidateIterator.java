@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
 
 /** Iterates over the seqs that may match a search, newest first. Close it before its handle. */
 sealed interface SearchCandidateIterator extends AutoCloseable {
@@ -23,25 +24,48 @@ sealed interface SearchCandidateIterator extends AutoCloseable {
   @Override
   void close();
 
-  /** Every hook in a range. */
-  record AllHooks(CorruptionTolerantHookCursor cursor) implements SearchCandidateIterator {
-    static AllHooks of(StoreHandle handle, long from, long below) throws StoreException {
-      return new AllHooks(
-          new CorruptionTolerantHookCursor(handle, from, below, Direction.BACKWARD));
+  /** Every hook in a range. A cursor loads each body, so it goes around the cached large hooks. */
+  final class AllHooks implements SearchCandidateIterator {
+    private final StoreHandle handle;
+    private final long from;
+    private long below;
+
+    /** Covers the seqs between {@link #cached} and {@link #below}. */
+    private @Nullable CorruptionTolerantHookCursor cursor;
+
+    private long cached;
+
+    AllHooks(StoreHandle handle, long from, long below) {
+      this.handle = handle;
+      this.from = from;
+      this.below = below;
     }
 
     @Override
     public long next() throws StoreException {
-      if (!cursor.next()) {
-        return NONE;
+      if (cursor == null) {
+        byte[] key =
+            handle.lastCachedKey(RowKind.HOOK, HookKeyCodec.hook(from), HookKeyCodec.hook(below));
+        cached = key == null ? NONE : HookKeyCodec.seqOfHook(key);
+        cursor =
+            new CorruptionTolerantHookCursor(
+                handle, Math.max(from, cached + 1), below, Direction.BACKWARD);
       }
-      var _ = cursor.skipValue();
-      return HookKeyCodec.seqOfHook(cursor.key());
+      if (cursor.next()) {
+        var _ = cursor.skipValue();
+        return HookKeyCodec.seqOfHook(cursor.key());
+      }
+      close();
+      below = Math.max(from, cached);
+      return cached;
     }
 
     @Override
     public void close() {
-      cursor.close();
+      if (cursor != null) {
+        cursor.close();
+        cursor = null;
+      }
     }
   }
 

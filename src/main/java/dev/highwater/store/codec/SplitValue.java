@@ -1,6 +1,7 @@
 package dev.highwater.store.codec;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * A row's value in three pieces, so that a large body reaches the store without a copy on the heap.
@@ -37,6 +38,15 @@ public record SplitValue(byte[] head, byte[] body, byte[] tail) implements Large
   @Override
   public byte[] joined() {
     return isWhole() ? head : LargeValue.super.joined();
+  }
+
+  /** A copy of the first bytes, with zeros beyond the value's end. */
+  public byte[] start(int bytes) {
+    var start = ByteBuffer.allocate(bytes);
+    for (byte[] piece : List.of(head, body, tail)) {
+      start.put(piece, 0, Math.min(piece.length, start.remaining()));
+    }
+    return start.array();
   }
 
   @Override

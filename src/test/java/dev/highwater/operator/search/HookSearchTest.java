@@ -394,6 +394,27 @@ class HookSearchTest {
   }
 
   @Test
+  void listsLargeHooksAmongSmallOnesOnceAndInOrder() throws StoreException {
+    List<HookId> sent = new ArrayList<>();
+    for (char size : "LLsLssLLs".toCharArray()) {
+      sent.add(accept(SHOP, size == 'L' ? "x".repeat(1 << 20) : "x"));
+    }
+
+    for (int limit : new int[] {1, 2, 20}) {
+      assertThat(all(HookQuery.ALL, limit)).isEqualTo(sent.reversed());
+    }
+  }
+
+  @Test
+  void aLargeHookIsListedAndShownWithoutReadingItsRow() throws StoreException {
+    HookId id = accept(SHOP, "x".repeat(1 << 20));
+
+    assertThat(all(HookQuery.ALL, 9)).containsExactly(id);
+    assertThat(requireNonNull(hooks.findHead(id)).head().bodyBytes()).isEqualTo(1 << 20);
+    assertThat(rig.disk.hookRowsRead()).isZero();
+  }
+
+  @Test
   void findsADeliveryThatBecomesDueDuringTheScan() throws StoreException {
     HookId id = accept(SHOP, "1");
     // A frozen clock keeps a busy machine from ending the scan.
