@@ -113,10 +113,13 @@ final class SecretSpans {
     }
   }
 
-  /** Adds each occurrence of these values, also with its punctuation escaped for a URL or JSON. */
+  /**
+   * Adds each occurrence of these values, also with its punctuation escaped for a URL, JSON or
+   * HTML.
+   */
   void addCopiesInAnySpelling(Collection<String> values) {
     addCopies(values, false);
-    if (text.indexOf('%') >= 0 || text.indexOf('\\') >= 0) {
+    if (text.indexOf('%') >= 0 || text.indexOf('&') >= 0 || text.indexOf('\\') >= 0) {
       values.stream()
           .filter(
               value -> !NEVER_ESCAPED.matcher(value).matches() && !NUMBER.matcher(value).matches())

@@ -1,17 +1,26 @@
 package dev.highwater.hook.body;
 
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Reads text without its URL and JSON escapes, however they are nested, so that differently escaped
- * copies of a value read alike. That is lossy: backslashes vanish, and a space reads as a plus.
+ * Reads text without its URL, JSON and HTML escapes, however they are nested, so that differently
+ * escaped copies of a value read alike. That is lossy: backslashes vanish, and a space reads as a
+ * plus.
  */
 final class UnescapingCursor {
+  /** What follows the ampersand. */
+  private static final Pattern ENTITY =
+      Pattern.compile("(?:#[xX](\\p{XDigit}{1,4})|#(\\d{1,4})|amp|lt|gt|quot|apos);");
+
   private final String text;
+  private final Matcher entity;
   private int position;
 
   UnescapingCursor(String text) {
     this.text = text;
+    this.entity = ENTITY.matcher(text);
   }
 
   static String unescape(String text) {
@@ -33,8 +42,13 @@ final class UnescapingCursor {
 
   char next() {
     char next = nextPercentDecoded();
-    while (next == '\\' && hasNext()) {
-      if (text.startsWith("u00", position) && isHexPair(position + 3)) {
+    while (hasNext()) {
+      if (next == '&' && entity.region(position, text.length()).lookingAt()) {
+        position = entity.end();
+        next = meaningOfEntity();
+      } else if (next != '\\') {
+        break;
+      } else if (text.startsWith("u00", position) && isHexPair(position + 3)) {
         position += 3;
         next = nextHexPair();
       } else {
@@ -42,6 +56,21 @@ final class UnescapingCursor {
       }
     }
     return next == ' ' ? '+' : next;
+  }
+
+  private char meaningOfEntity() {
+    return switch (entity.group()) {
+      case "amp;" -> '&';
+      case "lt;" -> '<';
+      case "gt;" -> '>';
+      case "quot;" -> '"';
+      case "apos;" -> '\'';
+      default ->
+          (char)
+              (entity.group(1) != null
+                  ? Integer.parseInt(entity.group(1), 16)
+                  : Integer.parseInt(entity.group(2)));
+    };
   }
 
   private char nextPercentDecoded() {

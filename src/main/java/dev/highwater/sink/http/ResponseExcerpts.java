@@ -45,7 +45,7 @@ final class ResponseExcerpts {
             || encoding == null
             || encoding.inflatedLength(raw, ErrorResponse.MAX_BYTES) != plain.length;
 
-    String text = decode(plain, response.headers());
+    String text = decode(plain, response.headers(), masker);
     boolean isText = !BINARY.matcher(text).find();
     byte[] masked =
         isText
@@ -54,16 +54,18 @@ final class ResponseExcerpts {
     return ResponseExcerpt.shortened(headers, masked, isText, isCut);
   }
 
-  private static String decode(byte[] body, Headers headers) {
+  private static String decode(byte[] body, Headers headers, CredentialMasker masker) {
+    // ASCII mislabelled as UTF-16 would decode to text in which no credential is recognised.
+    String bytes = new String(body, ISO_8859_1);
+    boolean mayBeAscii = bytes.indexOf(0) < 0;
     if (startsWith(body, 0xFE, 0xFF) || startsWith(body, 0xFF, 0xFE)) {
-      return new String(body, StandardCharsets.UTF_16);
+      return mayBeAscii && !masker.mask(bytes, false).equals(bytes)
+          ? bytes
+          : new String(body, StandardCharsets.UTF_16);
     }
     Charset declared =
         MimeParameters.charset(Objects.toString(headers.first("content-type"), ""), UTF_8);
-    // ASCII mislabelled as UTF-16 would decode to text in which no credential is recognised.
-    boolean mislabelled =
-        !new String(new byte[] {'a'}, declared).equals("a")
-            && new String(body, ISO_8859_1).indexOf(0) < 0;
+    boolean mislabelled = mayBeAscii && !new String(new byte[] {'a'}, declared).equals("a");
     if (!declared.equals(UTF_8) && !mislabelled) {
       return new String(body, declared);
     }

@@ -166,6 +166,8 @@ class MaskedBodyTest {
         "/n4Bq+7xKp/L2m\\u003d",
         "%2Fn4Bq%2b7xKp/L2m%3D",
         "%252Fn4Bq%252B7xKp%252FL2m%253D",
+        "&#x2F;n4Bq&#43;7xKp&#x2f;L2m&#x3D;",
+        "\\u0026#47;n4Bq&amp;#43;7xKp\\/L2m=",
         "%5C%2Fn4Bq%2B7xKp%5C%2FL2m%5Cu003D",
         "\\\\\\/n4Bq+7xKp\\\\\\/L2m="
       })

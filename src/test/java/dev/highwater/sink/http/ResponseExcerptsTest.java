@@ -123,6 +123,12 @@ class ResponseExcerptsTest {
   }
 
   @Test
+  void hidesACredentialInAsciiAfterAFalseByteOrderMark() {
+    assertThat(text(excerpt(("\377\376bad " + TOKEN).getBytes(ISO_8859_1))))
+        .endsWith("bad (hidden)");
+  }
+
+  @Test
   void keepsBinaryBytesButNotCredentials() {
     ResponseExcerpt excerpt = excerpt(("\1\377" + TOKEN + "\200").getBytes(ISO_8859_1));
     assertThat(excerpt.isText()).isFalse();
