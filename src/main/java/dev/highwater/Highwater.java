@@ -10,6 +10,7 @@ import dev.highwater.boot.check.CheckSettingsCommand;
 import dev.highwater.boot.check.VerifyBackupOrArchiveCommand;
 import dev.highwater.boot.check.VerifyStoreCommand;
 import dev.highwater.cli.CliRunner;
+import dev.highwater.cli.StandardOutput;
 import dev.highwater.net.SystemTrustStore;
 import dev.highwater.retention.archive.ArchiveVerifier;
 import dev.highwater.retention.backup.BackupVerifier;
@@ -80,7 +81,8 @@ public class Highwater {
       // A command that needs TLS reports its own failure.
       var _ = SystemTrustStore.install();
       var commands = new CliRunner(Clock.system(ZoneId.systemDefault()));
-      System.exit(commands.run(args, writer(System.out), writer(System.err)));
+      int status = commands.run(args, writer(System.out), writer(System.err));
+      System.exit(StandardOutput.checked(status, System.out, System.err));
     }
     String noTrust = SystemTrustStore.install();
     if (noTrust != null) {
@@ -89,7 +91,8 @@ public class Highwater {
     var launch = new LaunchArguments(arguments);
     launch.warnings().forEach(warning -> System.err.println("Warning: " + warning));
     if (launch.check() != null) {
-      System.exit(checkAndReport(launch, arguments.contains(LaunchArguments.JSON)));
+      int status = checkAndReport(launch, arguments.contains(LaunchArguments.JSON));
+      System.exit(StandardOutput.checked(status, System.out, System.err));
     }
     if (launch.mistake() != null) {
       // Only a warning: a command line that started the first release must still start a node.
