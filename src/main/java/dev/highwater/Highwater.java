@@ -15,6 +15,7 @@ import dev.highwater.net.SystemTrustStore;
 import dev.highwater.retention.archive.ArchiveVerifier;
 import dev.highwater.retention.backup.BackupVerifier;
 import dev.highwater.store.StoreException;
+import dev.highwater.task.CarrierWatchdog;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -104,6 +105,7 @@ public class Highwater {
       return;
     }
     shortenDnsCache();
+    CarrierWatchdog.start();
     try {
       var application = new SpringApplication(Highwater.class);
       application.addInitializers(new DeferredFrameworkBeans());

@@ -214,7 +214,11 @@ final class PullCommand implements Callable<Integer> {
         for (JsonNode item : items) {
           room--;
           heldChars.addAndGet(charsOf(item));
-          Thread.ofVirtual().name("highwater-forward").start(() -> forward(forwarder, item, free));
+          // Virtual threads that load classes together can deadlock, and these are few.
+          Thread.ofPlatform()
+              .daemon()
+              .name("highwater-forward")
+              .start(() -> forward(forwarder, item, free));
         }
       } catch (ApiClientException e) {
         if (PullClient.isPermanent(e)) {
