@@ -44,16 +44,12 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
   List<PullItem> load(PullSinks.Installed sink, List<Lease> leases, LeaseTimer timer)
       throws StoreException {
     timer.pauseIfLarge(leases.stream().mapToLong(Lease::bytes).sum());
-    Batch batch =
-        ReadBudget.retrying(
-            () -> {
-              try {
-                return render(sink, leases);
-              } catch (ReadBudgetExceededException e) {
-                timer.pause();
-                throw e;
-              }
-            });
+    Batch batch;
+    try {
+      batch = renderInTurn(sink, leases, timer);
+    } catch (ReadBudgetExceededException e) {
+      batch = renderSmall(sink, leases, e);
+    }
     if (!batch.surplus().isEmpty()) {
       board.release(sink.address(), batch.surplus());
     }
@@ -62,6 +58,42 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     }
     timer.pauseIfLarge(batch.items().stream().mapToLong(item -> item.message().bytes()).sum());
     return batch.items();
+  }
+
+  private Batch renderInTurn(PullSinks.Installed sink, List<Lease> leases, LeaseTimer timer)
+      throws StoreException {
+    return ReadBudget.retrying(
+        () -> {
+          try {
+            return render(sink, leases);
+          } catch (ReadBudgetExceededException e) {
+            timer.pause();
+            throw e;
+          }
+        });
+  }
+
+  /** Leaves out the hooks that need the budget, so that they do not hold up the others. */
+  private Batch renderSmall(
+      PullSinks.Installed sink, List<Lease> leases, ReadBudgetExceededException shortage)
+      throws StoreException {
+    List<Lease> small = new ArrayList<>();
+    List<LeaseId> left = new ArrayList<>();
+    long bytes = 0;
+    for (Lease lease : leases) {
+      if (ReadBudget.isFreeToRead(bytes + lease.bytes())) {
+        bytes += lease.bytes();
+        small.add(lease);
+      } else {
+        left.add(lease.id());
+      }
+    }
+    if (small.isEmpty()) {
+      throw shortage;
+    }
+    Batch batch = render(sink, small);
+    batch.surplus().addAll(left);
+    return batch;
   }
 
   private Batch render(PullSinks.Installed sink, List<Lease> leases) throws StoreException {

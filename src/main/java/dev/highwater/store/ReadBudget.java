@@ -132,6 +132,11 @@ public final class ReadBudget {
     require(bytesToRead(rowBytes));
   }
 
+  /** Whether loading that much is not charged, and so never waits. */
+  public static boolean isFreeToRead(long rowBytes) {
+    return bytesToRead(rowBytes) <= FREE_BYTES;
+  }
+
   public static long bytesToRead(long rowBytes) {
     return COPIES_TO_READ * rowBytes;
   }

@@ -14,6 +14,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import dev.highwater.pull.LeaseBoard;
 import dev.highwater.pull.OfferSignals;
+import dev.highwater.store.UsedReadBudget;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -72,6 +73,22 @@ public abstract class PullConformance extends OperatorConformance {
         .isEqualTo("{\"applied\":1,\"stale\":[\"junk\"]}");
     assertThat(applied("/nack", List.of(item), ",'dead':true")).isZero();
     assertThat(awaitState(a, id, "delivered").at("/deliveries/0/attempts").asInt()).isOne();
+  }
+
+  @Test
+  protected void whileMemoryIsShortSmallHooksAreLeasedWithoutALargeOne() {
+    definePull("");
+    String large = send(0, "x".repeat(600_000));
+    String small = send(0, "small");
+    awaitOffers(2);
+
+    try (var _ = UsedReadBudget.take()) {
+      assertThat(ids(items("'max':2"))).containsExactly(small);
+    }
+
+    JsonNode item = lease(1, "").getFirst();
+    assertThat(item.path("id").asString()).isEqualTo(large);
+    assertThat(item.path("attempt").asInt()).isOne();
   }
 
   @Test

@@ -5,10 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.operator.TestApiClient;
-import dev.highwater.store.ReadAccount;
-import dev.highwater.store.ReadBudget;
+import dev.highwater.store.UsedReadBudget;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -226,8 +224,7 @@ public abstract class SearchApiConformance {
     String body = largeBody();
     String path = "/api/v1/hooks/" + send("crowded", body);
 
-    try (var _ = reserve(Long.MAX_VALUE);
-        var _ = reserve(Runtime.getRuntime().maxMemory() / 32);
+    try (var _ = UsedReadBudget.take();
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var download = CompletableFuture.supplyAsync(() -> api().get(path + "/body"), threads);
 
@@ -240,18 +237,6 @@ public abstract class SearchApiConformance {
       assertThat(download.join().response().headers().firstValue("retry-after")).contains("1");
     }
     api().get(path + "/body").is(200);
-  }
-
-  /** The node runs in this process. Small reads have a thirty-second of its heap to themselves. */
-  private static ReadAccount reserve(long bytes) {
-    ReadAccount account = ReadBudget.PROCESS.open(Duration.ofMinutes(1));
-    var _ =
-        ReadBudget.retrying(
-            () -> {
-              ReadBudget.require(bytes);
-              return true;
-            });
-    return account;
   }
 
   private static String largeBody() {
