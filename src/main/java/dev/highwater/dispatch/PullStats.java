@@ -49,6 +49,11 @@ public final class PullStats {
     return isPull && (leasedAt == NEVER || (offered > 0 && leasedAt < stamp));
   }
 
+  /** When the latest lease began; valid while there is one. */
+  public long leasedAt() {
+    return leasedAt;
+  }
+
   public void leasedAt(long stamp) {
     leasedAt = stamp;
   }

@@ -249,7 +249,7 @@ public final class SinkStats {
   }
 
   /** Whether each delivery must wait for the previous one to finish. */
-  boolean isSerial() {
+  public boolean isSerial() {
     return serial;
   }
 

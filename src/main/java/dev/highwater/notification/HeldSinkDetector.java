@@ -31,6 +31,10 @@ public final class HeldSinkDetector implements TroubleDetector {
   /** Long enough for a deployment of the consumer. */
   static final Duration UNPULLED = Duration.ofMinutes(5);
 
+  private static final String AWAIT_LEASES =
+      "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
+          + " their leases expire, at the latest after the sink's max-lease.";
+
   private final Supplier<List<SinkStats>> sinks;
   private final Function<SinkStats, @Nullable SinkHold> holds;
   private final LongSupplier stamp;
@@ -80,6 +84,8 @@ public final class HeldSinkDetector implements TroubleDetector {
         if (blocked.waiting() > 0) {
           found.add(blocked(sink, blocked));
         }
+      } else if (waitsForOneLease(sink)) {
+        found.add(behindOneLease(sink, timeOfStamp.apply(sink.pull().leasedAt())));
       } else if (oldest.isPresent() && sink.breaker().state() == BreakerStatus.State.CLOSED) {
         long due = oldest.getAsLong();
         if (sink.pending() > 0
@@ -97,6 +103,26 @@ public final class HeldSinkDetector implements TroubleDetector {
   private boolean awaitsConsumer(SinkStats sink) {
     return sink.pull().leased() >= sink.pending()
         || sink.pull().lacksConsumerSince(stamp.getAsLong() - LATE.toMillis() / 2);
+  }
+
+  /** Such a lease holds up the whole sink as an absent consumer does, so it gets the same time. */
+  private boolean waitsForOneLease(SinkStats sink) {
+    return sink.isSerial()
+        && sink.pull().leased() > 0
+        && sink.pending() > sink.pull().leased()
+        && sink.pull().leasedAt() < stamp.getAsLong() - UNPULLED.toMillis();
+  }
+
+  private static Trouble behindOneLease(SinkStats sink, Instant since) {
+    return stalled(
+        sink,
+        Diagnosis.of(
+                "Sink " + nameOf(sink) + " is stalled behind a lease",
+                "The sink delivers in order, and its oldest hook has been leased for over five minutes.",
+                AWAIT_LEASES)
+            .withSince(since)
+            .withCount(sink.pending() - sink.pull().leased())
+            .withLink(pageOf(sink)));
   }
 
   private static Trouble unpulled(SinkStats sink, Instant since) {
@@ -152,8 +178,7 @@ public final class HeldSinkDetector implements TroubleDetector {
                 "Sink " + nameOf(sink) + " is stalled behind running leases",
                 "The order of its keys must be rebuilt after an erasure, a change of order-by or a"
                     + " store failure. It hands out nothing until its running leases have ended.",
-                "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
-                    + " their leases expire, at the latest after the sink's max-lease.")
+                AWAIT_LEASES)
             .withSince(since)
             .withCount(sink.pending() - sink.pull().leased())
             .withLink(pageOf(sink)));
@@ -208,6 +233,12 @@ public final class HeldSinkDetector implements TroubleDetector {
       remedy =
           "Pause the sinks whose consumers hang, shorten their timeout, or raise the heap and"
               + " highwater.dispatch.max-bytes.";
+    } else if (sink.pull().leased() > 0 && sink.pull().offered() == 0) {
+      cause =
+          "None is on offer: they wait for running leases, because of order-by or max-in-flight, or for the rate limit.";
+      remedy =
+          AWAIT_LEASES
+              + " If it is working, raise max-in-flight or the rate limit, and add consumers.";
     }
     return Trouble.unannounced(
         TroubleKind.LATE_SINK,

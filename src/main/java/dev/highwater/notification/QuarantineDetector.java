@@ -27,7 +27,7 @@ public record QuarantineDetector(QuarantineQuota quota, Predicate<SourceRef> exi
                 "They failed verification and are not delivered. Their sender will not retry them.",
                 !exists.test(source)
                     ? "Configure the source again and release them, or purge them."
-                    : "Once the secret is right, release them with `replay %s --kind quarantine`. Purge those that remain."
+                    : "Once the secret or the setting that they fail is right, release them with `replay %s --kind quarantine`. Purge those that remain."
                         .formatted(source))
             // Every member has a copy of each.
             .withClusterCount(quota.usage(source).rows())

@@ -7,6 +7,7 @@ import dev.highwater.ingest.rejection.Rejection;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ final class RejectionAdvice {
   /**
    * Explains a run by its commonest rejection.
    *
-   * @param outcome an error code, or {@code quarantined}
+   * @param outcome an error code
    * @param recent the source's entries in the rejection log, which hold the hints
    * @param sinks the source's sinks
    * @param fullSink a sentence on the one that is at its limit, if any is
@@ -43,13 +44,7 @@ final class RejectionAdvice {
       List<SinkStats> sinks,
       @Nullable String fullSink,
       boolean isDiskLow) {
-    if (outcome.equals(RejectionRun.KEPT)) {
-      return Diagnosis.of(
-              "Source " + source + " is quarantining requests",
-              "They fail verification. If the provider sent them, the secret is probably wrong.",
-              CHECK_SECRET + " Then release the quarantined requests.")
-          .withLink("#/quarantine");
-    }
+
     IngestErrorCode code =
         Stream.of(IngestErrorCode.values())
             .filter(known -> known.code().equals(outcome))
@@ -77,6 +72,22 @@ final class RejectionAdvice {
                 + (isSinkLimit && isDiskLow ? LOW_DISK : "")
                 + NOT_KEPT)
         .withStatus(code.status());
+  }
+
+  /** The rejection log has no hints for them, so this goes by the usual reason, if it is known. */
+  static Diagnosis ofQuarantined(SourceRef source, @Nullable String reason) {
+    String usual = Objects.requireNonNullElse(reason, "no_match");
+    return Diagnosis.of(
+            "Source " + source + " is quarantining requests",
+            usual.equals("no_match")
+                ? "They fail verification. If the provider sent them, the secret is probably wrong."
+                : "They fail verification, mostly with the reason " + usual + ".",
+            actionFor(IngestErrorCode.VERIFICATION_FAILED, usual)
+                + " Then release the quarantined requests."
+                + (usual.equals("timestamp_out_of_tolerance")
+                    ? " Those that came late or from a wrong clock need the higher tolerance."
+                    : ""))
+        .withLink("#/quarantine");
   }
 
   static Diagnosis ofFlagged(SourceRef source, String reason) {

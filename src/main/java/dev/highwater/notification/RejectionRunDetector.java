@@ -74,6 +74,11 @@ public final class RejectionRunDetector implements TroubleDetector {
      * them; otherwise 0.
      */
     long failuresBeforeSuccess(SourceRef source);
+
+    /** The reason for which most recent requests failed verification; null if none has. */
+    default @Nullable String usualFailure(SourceRef source) {
+      return null;
+    }
   }
 
   /** The node's state, as far as it refuses all hooks of a source. */
@@ -99,6 +104,7 @@ public final class RejectionRunDetector implements TroubleDetector {
   }
 
   private record RejectedWording(
+      RequestCounts counts,
       RejectionLog log,
       OwnState state,
       Function<SourceRef, List<SinkStats>> sinks,
@@ -142,6 +148,9 @@ public final class RejectionRunDetector implements TroubleDetector {
     }
 
     private Diagnosis diagnose(SourceRef source, RejectionRun listed, String reason) {
+      if (reason.equals(RejectionRun.KEPT)) {
+        return listed.dated(RejectionAdvice.ofQuarantined(source, counts.usualFailure(source)));
+      }
       return listed.dated(
           RejectionAdvice.ofRejected(
               source,
@@ -190,7 +199,7 @@ public final class RejectionRunDetector implements TroubleDetector {
         corrections::isCorrectedAfter,
         state,
         settings,
-        new RejectedWording(log, state, sinks, isDiskLow));
+        new RejectedWording(counts, log, state, sinks, isDiskLow));
   }
 
   public static RejectionRunDetector ofFlagged(

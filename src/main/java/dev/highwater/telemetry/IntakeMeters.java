@@ -43,6 +43,19 @@ final class IntakeMeters
   /** Failures in a row, and the number of verified hooks before them. */
   private record Streak(long verifiedBefore, long failures) {}
 
+  /** The Boyer-Moore vote, by which stray requests do not hide the provider's own failure. */
+  private record Majority(VerificationFailure reason, int lead) {
+    /** Bounds how many failures it takes to show a new cause. */
+    private static final int MAX_LEAD = 8;
+
+    Majority with(Majority vote) {
+      if (vote.reason == reason) {
+        return new Majority(reason, Math.min(MAX_LEAD, lead + 1));
+      }
+      return lead == 0 ? vote : new Majority(reason, lead - 1);
+    }
+  }
+
   /** Bytes received, and the acknowledgement latency of accepted hooks. */
   private record Traffic(Counter bytes, Timer ackLatency) {
     void add(boolean accepted, long bodyBytes, long nanos) {
@@ -60,6 +73,7 @@ final class IntakeMeters
   private final ConcurrentMap<Miss, Counter> misses = new ConcurrentHashMap<>();
   private final ConcurrentMap<Failure, Long> flagged = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Streak> streaks = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SourceRef, Majority> usualFailures = new ConcurrentHashMap<>();
   private final ConcurrentMap<Series, Counter> splits = new ConcurrentHashMap<>();
   private final Traffic all;
   private final Map<String, Traffic> byTenant;
@@ -197,9 +211,16 @@ final class IntakeMeters
         return; // the source was deleted
       }
       known = failures.computeIfAbsent(failure, this::counter);
-      removeIfDeleted(source);
     }
     known.increment();
+    usualFailures.merge(source, new Majority(reason, 1), Majority::with);
+    removeIfDeleted(source);
+  }
+
+  @Override
+  public @Nullable String usualFailure(SourceRef source) {
+    Majority usual = usualFailures.get(source);
+    return usual == null ? null : usual.reason().code();
   }
 
   @Override
@@ -290,6 +311,7 @@ final class IntakeMeters
     removeSeries(failures, failure -> failure.source().equals(source));
     removeSeries(splits, series -> Objects.equals(series.source(), source));
     streaks.remove(source);
+    usualFailures.remove(source);
     flagged.keySet().removeIf(failure -> failure.source().equals(source));
   }
 

@@ -102,6 +102,19 @@ class ProblemListTest {
   }
 
   @Test
+  void quarantinedRequestsAreExplainedByTheirUsualFailure() {
+    ProblemMonitor node = rejecting();
+    requests.counts.put("quarantined", 3L);
+    requests.usualFailure = "timestamp_out_of_tolerance";
+    assertThat(after(SECOND, node).getFirst().action())
+        .contains("tolerance")
+        .doesNotContain("secret");
+
+    requests.usualFailure = "no_match";
+    assertThat(after(SECOND, node).getFirst().cause()).contains("secret is probably wrong");
+  }
+
+  @Test
   void theCommonestRejectionExplainsARunUntilAHookVerifies() {
     ProblemMonitor node = rejecting();
     reject(2, 401, "verification_failed", "The secret differs.");
@@ -354,6 +367,29 @@ class ProblemListTest {
   }
 
   @Test
+  void anAbandonedLeaseIsNamedAndStallsASinkThatDeliversOneHookAtATime() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.oldestDue(0);
+    sink.serial(true);
+    sink.pull().pull(true);
+    sink.pull().update(0, 1, 0);
+    sink.pull().leasedAt(0);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink), _ -> null, () -> now.toEpochMilli(), Instant::ofEpochMilli));
+    assertThat(after(HeldSinkDetector.UNPULLED, node).getFirst().cause())
+        .contains("wait for running leases");
+    assertThat(after(SECOND, node))
+        .extracting(Problem::kind, Problem::since, Problem::count)
+        .containsExactly(tuple("stalled", Instant.EPOCH, 6L));
+
+    sink.pull().leasedAt(now.toEpochMilli());
+    assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("behind");
+  }
+
+  @Test
   void aPullSinkIsStalledOnceItsOrderRepairHasWaitedForLeasesForAMinute() {
     SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
     sink.pull().update(0, 2, 0);
@@ -550,6 +586,12 @@ class ProblemListTest {
   private static final class Requests implements RejectionRunDetector.RequestCounts {
     final Map<String, Long> counts = new HashMap<>();
     long failuresBeforeSuccess;
+    @Nullable String usualFailure;
+
+    @Override
+    public @Nullable String usualFailure(SourceRef source) {
+      return usualFailure;
+    }
 
     @Override
     public Map<SourceRef, Map<String, Long>> bySourceAndOutcome(Set<String> ignoredOutcomes) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
+import dev.highwater.source.config.SourceFixture;
+import dev.highwater.source.signature.VerificationFailure;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Collection;
 import java.util.List;
@@ -45,6 +47,30 @@ class IntakeMetersTest {
         .satisfies(counter -> assertThat(counter.count()).isEqualTo(15));
     assertThat(registry.get("highwater.intake.tenant.ack").timer().count()).isEqualTo(1);
     assertThat(registry.get("highwater.intake.body.bytes").counter().count()).isEqualTo(115);
+  }
+
+  @Test
+  void strayRequestsDoNotChangeTheUsualFailureButANewCauseDoes() {
+    SourceRef shop = SourceRef.of("shop");
+    var sources =
+        new EmptyDirectory() {
+          @Override
+          public Source find(SourceRef ref) {
+            return SourceFixture.of(ref, "none");
+          }
+        };
+    var meters = new IntakeMeters(registry, sources, List.of());
+    for (int i = 0; i < 30; i++) {
+      meters.verificationFailed(shop, VerificationFailure.NO_MATCH);
+      meters.verificationFailed(shop, VerificationFailure.NO_MATCH);
+      meters.verificationFailed(shop, VerificationFailure.MISSING_SIGNATURE);
+      assertThat(meters.usualFailure(shop)).isEqualTo("no_match");
+    }
+
+    for (int i = 0; i < 9; i++) {
+      meters.verificationFailed(shop, VerificationFailure.TIMESTAMP_OUT_OF_TOLERANCE);
+    }
+    assertThat(meters.usualFailure(shop)).isEqualTo("timestamp_out_of_tolerance");
   }
 
   @Test
