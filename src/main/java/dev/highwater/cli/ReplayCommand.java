@@ -127,7 +127,7 @@ final class ReplayCommand implements Callable<Integer> {
       bar.show(replay.path("share").asDouble(), line(replay));
       if (!waits.isEmpty() && told.add(waits)) {
         bar.interrupt();
-        out.note("The replay is " + waits + ".");
+        out.note("The replay is " + waits + (waits.endsWith(".") ? "" : "."));
       }
       LockSupport.parkNanos(POLL_INTERVAL_NANOS);
       replay = node.get(path);
@@ -227,15 +227,18 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String line(JsonNode replay) {
     long left = replay.path("left").asLong();
+    String outcomes =
+        replay.path("delivered").asLong()
+            + " delivered, "
+            + replay.path("dead").asLong()
+            + " dead-lettered, ";
+    if (left == 0) {
+      return outcomes + "0 remaining";
+    }
     long perSecond = Math.max(1, replay.path("rate").asLong());
-    return replay.path("delivered").asLong()
-        + " delivered, "
-        + replay.path("dead").asLong()
-        + " dead-lettered, "
-        + left
-        + " remaining"
-        + (left == 0
-            ? ""
-            : ", about " + DurationFormatter.format(Duration.ofSeconds(left / perSecond + 1)));
+    String time = DurationFormatter.format(Duration.ofSeconds(left / perSecond + 1));
+    // These count the hooks to look at, of which some may be of other sources or times.
+    boolean isBound = List.of("stored", "archived").contains(replay.path("kind").asString(""));
+    return outcomes + (isBound ? "at most " : "") + left + " remaining, about " + time;
   }
 }

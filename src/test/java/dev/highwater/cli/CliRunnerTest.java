@@ -281,6 +281,21 @@ class CliRunnerTest {
   }
 
   @Test
+  void replayFromTheArchiveShowsWhatItWaitsForAndThatItsCountIsABound() {
+    responses.put(
+        "POST /api/v1/replays",
+        """
+        {"id":"7","kind":"archived","state":"running","left":9,"rate":100,
+         "note":"waiting for the archive: no route"}""");
+    responses.put("GET /api/v1/replays/7", "{\"id\":\"7\",\"state\":\"done\"}");
+
+    assertThat(run("replay", "shop", "--kind", "archived")).isZero();
+
+    assertThat(out.toString()).contains("at most 9 remaining", "dead-lettered, 0 remaining");
+    assertThat(err.toString()).contains("The replay is waiting for the archive: no route.");
+  }
+
+  @Test
   void replayTakesListsWithCommas() {
     responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
 
