@@ -15,14 +15,16 @@ import java.util.List;
  * Stores the archive position. If a crash loses it, some hooks are archived twice.
  *
  * @param skipped hooks restored from the archive that the segment skipped
+ * @param start the {@link ArchiveStart} to store with the first segment; otherwise unknown
  */
-record SaveArchivePositionWriteCommand(ArchivePositionValue position, List<HookId> skipped)
+record SaveArchivePositionWriteCommand(
+    ArchivePositionValue position, List<HookId> skipped, long start)
     implements WriteCommand<Boolean> {
   private static final int LOG_BYTES_PER_ROW = 48;
 
   @Override
   public long bytes() {
-    return (long) LOG_BYTES_PER_ROW * (skipped.size() + 1);
+    return (long) LOG_BYTES_PER_ROW * (skipped.size() + 2);
   }
 
   /** It lets retention remove hooks, so it must get through on a full disk. */
@@ -35,6 +37,9 @@ record SaveArchivePositionWriteCommand(ArchivePositionValue position, List<HookI
   public Decision<Boolean> decide(StoreHandle view, long at) {
     List<Change> changes = new ArrayList<>();
     changes.add(Change.put(RowKind.MARKER, MetadataKeyCodec.archived(), position.encode()));
+    if (start != ArchiveStart.UNKNOWN) {
+      changes.add(ArchiveStart.storing(start));
+    }
     skipped.forEach(id -> changes.add(Change.delete(RowKind.RESTORED, HookKeyCodec.restored(id))));
     return Decision.write(changes);
   }

@@ -142,7 +142,9 @@ final class SegmentWriter {
       upload(segment);
       uploaded = true;
     }
-    savePosition(new ArchivePositionValue(position.archive(), segment.index().last()), skipped);
+    long last = segment.index().last();
+    long start = position.upTo() == 0 ? Math.min(oldestStored(last), last) : ArchiveStart.UNKNOWN;
+    savePosition(new ArchivePositionValue(position.archive(), last), skipped, start);
     sealedSegment = null;
     startSegment();
     return segment.index();
@@ -267,31 +269,39 @@ final class SegmentWriter {
   }
 
   /**
-   * Moves the position back to before the oldest stored hook, and returns it. Not to 0, because a
-   * replay must still tell that the deleted ones are missing. Call before the first upload.
+   * Moves the position back to before the oldest stored hook, and returns it. That is 0 only if the
+   * first archived hook is still stored, because a replay must tell that deleted ones are missing.
+   * Call before the first upload.
    */
   long rewindToOldest() throws IOException, StoreException, InterruptedException {
-    long upTo = position.upTo();
-    try (StoreHandle handle = store.acquire();
-        var cursor = new CorruptionTolerantHookCursor(handle, 0, upTo + 1, Direction.FORWARD)) {
-      if (cursor.next()) {
-        upTo = HookKeyCodec.seqOfHook(cursor.key()) - 1;
-      }
+    long oldest = oldestStored(position.upTo());
+    long upTo;
+    try (StoreHandle handle = store.acquire()) {
+      upTo = oldest <= ArchiveStart.read(handle) ? 0 : oldest - 1;
     }
     savePosition(new ArchivePositionValue(position.archive(), upTo));
     discardUnsealed();
     return upTo;
   }
 
-  /** Stores a position without a new segment. */
-  void savePosition(ArchivePositionValue reached) throws IOException, InterruptedException {
-    savePosition(reached, List.of());
+  /** The seq of the oldest stored hook up to that seq, or else the next seq. */
+  private long oldestStored(long upTo) throws StoreException {
+    try (StoreHandle handle = store.acquire();
+        var cursor = new CorruptionTolerantHookCursor(handle, 0, upTo + 1, Direction.FORWARD)) {
+      return cursor.next() ? HookKeyCodec.seqOfHook(cursor.key()) : upTo + 1;
+    }
   }
 
-  private void savePosition(ArchivePositionValue reached, List<HookId> covered)
+  /** Stores a position without a new segment. */
+  void savePosition(ArchivePositionValue reached) throws IOException, InterruptedException {
+    savePosition(reached, List.of(), ArchiveStart.UNKNOWN);
+  }
+
+  private void savePosition(ArchivePositionValue reached, List<HookId> covered, long start)
       throws IOException, InterruptedException {
     writer
-        .executeInterruptibly(new SaveArchivePositionWriteCommand(reached, List.copyOf(covered)))
+        .executeInterruptibly(
+            new SaveArchivePositionWriteCommand(reached, List.copyOf(covered), start))
         .orElseThrow(_ -> new IOException("cannot save the archive position in the store"));
     position = reached;
   }
