@@ -4,7 +4,9 @@ import static dev.highwater.replay.ReplayRig.MAIN;
 import static dev.highwater.replay.ReplayRig.OTHER;
 import static dev.highwater.replay.ReplayRig.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -12,29 +14,40 @@ import dev.highwater.hook.HookPart;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.HookSelection;
 import dev.highwater.hook.ReplayJob.State;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.WritePathRig;
 import dev.highwater.replay.job.ArchiveReplayer;
 import dev.highwater.retention.HookEraser;
 import dev.highwater.retention.archive.ArchiveRig;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.ReadAccount;
+import dev.highwater.store.ReadBudget;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.HookKeyCodec;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,7 +204,7 @@ class ArchiveReplaysTest {
 
     ArchiveRig.archive(rig.path);
 
-    assertThat(rig.archive.count(0, Long.MAX_VALUE)).isEqualTo(2);
+    assertThat(rig.archive.count(SOURCE, 0, Long.MAX_VALUE)).isEqualTo(2);
     try (var handle = rig.path.store.acquire();
         var marks =
             handle.scan(
@@ -323,6 +336,255 @@ class ArchiveReplaysTest {
     assertThat(replayedSince(first).note()).contains("the archive has no segment before");
     assertThat(replayedSince(second).note()).isEmpty();
     assertThat(replayedSince(0).note()).as("asked for whatever there is").isEmpty();
+  }
+
+  @Test
+  void nothingIsLackingFromAnArchiveThatWasFilledAgainWithEveryHook() throws Exception {
+    ArchiveRig.start(rig.path);
+    archiveSeparately("a", "b");
+    long before = rig.path.hooks().getFirst().content().arrivedAt() - 1;
+
+    ArchiveRig.startOver(rig.path);
+
+    ReplayJob job = replayedSince(before);
+    assertThat(job.cursor().moved()).isEqualTo(4);
+    assertThat(job.note()).isEmpty();
+  }
+
+  @Test
+  void aHookThatWasDeletedBeforeTheArchiveWasFilledAgainIsLacking() throws Exception {
+    ArchiveRig.start(rig.path);
+    archiveSeparately("a");
+    long first = rig.path.hooks().getFirst().content().arrivedAt();
+    removeAll();
+    archiveSeparately("b");
+
+    for (int time = 0; time < 2; time++) {
+      ArchiveRig.startOver(rig.path);
+
+      assertThat(replayedSince(first).note()).contains("the archive has no segment before");
+    }
+  }
+
+  @Test
+  void aJobSaysWhyItCannotReadTheArchiveWhileItRetries() throws Exception {
+    archiveSeparately("a", "b");
+    HookId job = created(List.of("main"), Map.of());
+    Files.move(directory.resolve("archive"), directory.resolve("away"));
+
+    turns(2);
+    assertThat(view(job).job().state()).isEqualTo(State.RUNNING);
+    assertThat(view(job).job().note())
+        .startsWith("waiting for the archive: ")
+        .contains("archive does not exist");
+
+    Files.move(directory.resolve("away"), directory.resolve("archive"));
+    rig.runToTheEnd();
+    assertThat(view(job).job().state()).isEqualTo(State.DONE);
+    assertThat(view(job).job().note()).isEmpty();
+  }
+
+  @Test
+  void otherSourcesDoNotCountAsRemaining() throws Exception {
+    acceptForAnotherSource();
+    rig.accept("a", "b", "c");
+    rig.settle();
+    ArchiveRig.archive(rig.path);
+
+    HookId job = created(List.of("main"), Map.of(), 1);
+    assertThat(view(job).remaining()).isEqualTo(3);
+
+    turns(1);
+    assertThat(view(job).remaining()).isEqualTo(3 - view(job).job().cursor().moved());
+  }
+
+  @Test
+  void aPeriodOfManySegmentsIsCountedFromTheirNames() throws Exception {
+    for (int segment = 0; segment < 17; segment++) {
+      acceptForAnotherSource();
+      ArchiveRig.archive(rig.path);
+    }
+    archiveSeparately("a");
+
+    ReplayJob job = replayedSince(0);
+
+    assertThat(job.total()).isEqualTo(18);
+    assertThat(job.cursor().passed()).isEqualTo(18);
+  }
+
+  private void acceptForAnotherSource() {
+    Hook.Content content = rig.path.content(SourceRef.of("other"), "x", null, "POST");
+    WritePathRig.get(rig.path.submit(content, new int[0]));
+  }
+
+  @Test
+  void aFetchLeavesNeitherTheSegmentNorABodyOnTheHeap() throws Exception {
+    String body = noise(8 << 20);
+    archiveSeparately(body);
+    removeAll();
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    var allocated = new AtomicLong();
+    rig.scanThread =
+        fetch -> {
+          long before = threads.getCurrentThreadAllocatedBytes();
+          fetch.run();
+          allocated.addAndGet(threads.getCurrentThreadAllocatedBytes() - before);
+        };
+
+    replayedSince(0);
+
+    assertThat(allocated.get()).isLessThan(body.length() / 2);
+    assertThat(rig.path.bodies().equals(List.of(body))).isTrue();
+  }
+
+  @Test
+  void aLargeSegmentOfSmallHooksNeedsNoneOfTheReadBudget() throws Exception {
+    rig.accept(IntStream.range(0, 120).mapToObj(i -> noise(16_000 + i)).toArray(String[]::new));
+    rig.settle();
+    ArchiveRig.archive(rig.path);
+    HookId job = created(List.of("main"), Map.of());
+
+    var replay = new FutureTask<>(rig::runToTheEnd, null);
+    try (var _ = new WholeBudget()) {
+      Thread.startVirtualThread(replay);
+      await().until(() -> replay.isDone() || ReadBudget.PROCESS.waiting() > 0);
+      assertThat(replay).isDone();
+    } finally {
+      replay.get();
+    }
+
+    assertThat(view(job).job().cursor().moved()).isEqualTo(120);
+  }
+
+  @Test
+  void aScanThatWaitsForMemoryGoesOnWithoutAnotherDownload() throws Exception {
+    List<String> bodies = List.of("a", "b", noise(300_000), "c");
+    rig.accept(bodies.toArray(String[]::new));
+    rig.settle();
+    ArchiveRig.archive(rig.path);
+    removeAll();
+    HookId job = created(List.of("main"), Map.of());
+
+    var replay = new FutureTask<>(rig::runToTheEnd, null);
+    try (var _ = new WholeBudget()) {
+      Thread.startVirtualThread(replay);
+      await().until(() -> ReadBudget.PROCESS.waiting() > 0);
+      Files.move(directory.resolve("archive"), directory.resolve("away"));
+    } finally {
+      replay.get();
+    }
+
+    assertThat(rig.path.bodies().equals(bodies)).isTrue();
+    assertThat(view(job).job().cursor().passed()).isEqualTo(4);
+  }
+
+  /** Holds both pools of the read budget. */
+  private static final class WholeBudget implements AutoCloseable {
+    private final List<ReadAccount> accounts = new ArrayList<>();
+
+    WholeBudget() {
+      long all = Runtime.getRuntime().maxMemory() / 4;
+      for (long bytes : new long[] {all, all - ReadBudget.PROCESS.capacity()}) {
+        accounts.add(ReadBudget.PROCESS.open(Duration.ZERO));
+        ReadBudget.require(bytes);
+      }
+    }
+
+    @Override
+    public void close() {
+      accounts.reversed().forEach(ReadAccount::close);
+    }
+  }
+
+  /** Hardly compressible text. */
+  private static String noise(int length) {
+    byte[] bytes = new byte[length / 4 * 3];
+    new Random(length).nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+
+  @Test
+  void aSegmentIsNotDownloadedIntoSpaceThatNewHooksNeed() throws Exception {
+    archiveSeparately("a");
+    rig.headroom.set(10);
+
+    ReplayJob job = replayedSince(0);
+
+    assertThat(job.state()).isEqualTo(State.PAUSED);
+    assertThat(job.note()).contains("has no room for a segment");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aDownloadedSegmentHasNoNameAndIsFreedOnAFullDiskAndAfterTheJob() throws Exception {
+    rig.accept(IntStream.range(0, 30).mapToObj(i -> "n" + i).toArray(String[]::new));
+    rig.settle();
+    ArchiveRig.archive(rig.path);
+    HookId job = created(List.of("main"), Map.of(), 1);
+
+    turns(1);
+    assertThat(openSegments()).singleElement().asString().endsWith("(deleted)");
+
+    rig.headroom.set(0);
+    turns(1);
+    assertThat(openSegments()).isEmpty();
+
+    rig.headroom.set(Long.MAX_VALUE);
+    turns(6);
+    assertThat(openSegments()).hasSize(1);
+
+    rig.replays.cancel(job);
+    turns(1);
+    assertThat(openSegments()).isEmpty();
+  }
+
+  private List<String> openSegments() throws IOException {
+    String prefix = directory.toRealPath().resolve("segment-").toString();
+    List<String> open = new ArrayList<>();
+    try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+      for (Path descriptor : descriptors) {
+        try {
+          open.add(Files.readSymbolicLink(descriptor).toString());
+        } catch (NoSuchFileException _) {
+          // Another thread has closed it.
+        }
+      }
+    }
+    return open.stream().filter(file -> file.startsWith(prefix)).toList();
+  }
+
+  @Test
+  void aDeletedEnvelopeIsFoundInAnEarlierSegmentThanItsParts() throws Exception {
+    String envelope = "{\"text\":\"long\"}";
+    Hook.Content first = rig.path.content(SOURCE, "{}", null, "POST");
+    rig.path.submit(WritePathRig.envelopeOf(first, envelope), new int[0]).join();
+    ArchiveRig.archive(rig.path);
+    for (int number = 1; number <= 30; number++) {
+      var part = new HookPart(number, 30, List.of("items"), "{}", EnvelopeIds.of(first.id()));
+      Hook.Content content = rig.path.content(SOURCE, "{}", null, "POST");
+      rig.path.submit(content.with(part.recordIn(content.headers())), MAIN).join();
+    }
+    rig.settle();
+    ArchiveRig.archive(rig.path);
+    HookId job = created(List.of("main"), Map.of("filter[0].when", "envelope.text == 'long'"));
+    while (view(job).job().cursor().moved() == 0) {
+      turns(1);
+    }
+
+    removeAll();
+    rig.runToTheEnd();
+
+    assertThat(rig.path.bodies()).startsWith(envelope).containsOnlyOnce(envelope);
+    assertThat(view(job).job().cursor().moved()).isEqualTo(30);
+    assertThat(view(job).job().cursor().passed()).isEqualTo(31);
+  }
+
+  private void turns(int count) {
+    for (int turn = 0; turn < count; turn++) {
+      rig.runner.advance();
+      rig.settle();
+      rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    }
   }
 
   private List<Path> archiveSeparately(String... bodies) throws Exception {

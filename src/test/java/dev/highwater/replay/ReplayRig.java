@@ -65,6 +65,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,11 @@ final class ReplayRig implements AutoCloseable {
   /** Number of background scans started. */
   final AtomicLong scans = new AtomicLong();
 
+  volatile Executor scanThread = Runnable::run;
+
+  /** The disk space that is left for downloaded segments. */
+  final AtomicLong headroom = new AtomicLong(Long.MAX_VALUE);
+
   /** The outcome each sink returns, by name. */
   final Map<String, DeliveryOutcome> outcomes;
 
@@ -121,7 +127,7 @@ final class ReplayRig implements AutoCloseable {
       List<RecordedAttempt> attempts)
       throws StoreException {
     this.path = path;
-    this.archive = ArchiveRig.archive(path.directory());
+    this.archive = ArchiveRig.archive(path.directory(), headroom::get);
     this.forged = forged;
     this.outcomes = outcomes;
     this.attempts = attempts;
@@ -198,7 +204,7 @@ final class ReplayRig implements AutoCloseable {
 
   private void scan(Runnable search) {
     scans.incrementAndGet();
-    search.run();
+    scanThread.execute(search);
   }
 
   static ReplayRig fresh(Path directory) throws StoreException {

@@ -31,7 +31,7 @@ record ClusterReplayEstimator(
         long last = quarantine.lastSeq();
         yield new Extent(0, last, quarantine.count(source, from, to, last));
       }
-      case ARCHIVED -> new Extent(0, 0, archive.count(from, to));
+      case ARCHIVED -> new Extent(0, 0, archive.count(source, from, to));
     };
   }
 

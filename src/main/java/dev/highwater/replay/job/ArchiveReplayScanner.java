@@ -20,21 +20,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds archived hooks for one replay job, oldest first, keeping a segment in memory between scans.
- * Not thread-safe.
+ * Finds archived hooks for one replay job, oldest first. A {@link #fetch} brings a segment to the
+ * disk, and scans read from there. It holds no body between scans. For one thread at a time, except
+ * for {@link #takesSpace} and {@link #close}.
  */
-public final class ArchiveReplayScanner {
-  /** Approximate body bytes per scan, after which progress is saved. */
+public final class ArchiveReplayScanner implements AutoCloseable {
+  /** Body bytes per scan, unless its first hook is larger. A part's envelope comes on top. */
   private static final long MAX_BYTES = 4L * 1024 * 1024;
 
-  private static final Duration MAX_TIME = Duration.ofSeconds(2);
+  /** Other replays wait during a scan. */
+  private static final Duration MAX_TIME = Duration.ofMillis(250);
 
-  private final ReplayJob job;
   private final ArchiveReader archive;
   private final ArchiveCursor hooks;
   private final ReplayStorage storage;
   private final HookFilter filter;
-  private final ScannedEnvelope envelope = new ScannedEnvelope();
+  private @Nullable ArchivedEnvelope archivedEnvelope;
 
   /**
    * A hook to deliver.
@@ -65,18 +66,12 @@ public final class ArchiveReplayScanner {
    * @param last whether the range is exhausted
    * @param note in the last result, what the archive lacks of the range; otherwise empty
    */
-  public record Result(List<Item> items, Progress reached, boolean last, String note) {
-    long bytes() {
-      return items.stream().mapToLong(item -> item.hook().content().body().length).sum();
-    }
-  }
+  public record Result(List<Item> items, Progress reached, boolean last, String note) {}
 
   /** Starts at the job's cursor. */
-  ArchiveReplayScanner(ArchiveReader archive, ReplayStorage storage, ReplayJob job)
-      throws IOException {
+  ArchiveReplayScanner(ArchiveReader archive, ReplayStorage storage, ReplayJob job) {
     this.archive = archive;
     this.storage = storage;
-    this.job = job;
     this.hooks = archive.hooks(job.source(), job.from(), job.to(), positionOf(job));
     this.filter = FilterSettings.extractFrom(job.choice().filter()).filter();
   }
@@ -85,89 +80,140 @@ public final class ArchiveReplayScanner {
     return new ArchivePosition(job.cursor().sink(), job.cursor().seq());
   }
 
-  long largestSegment() {
-    return hooks.largestSegment();
+  /** Moves to the job's cursor. Returns false if only a new scanner can start there. */
+  boolean moveTo(ReplayJob job) {
+    return hooks.moveTo(positionOf(job));
   }
 
-  /** Whether this scanner is positioned at the job's cursor. */
-  boolean isAt(ReplayJob current) {
-    return hooks.position().equals(positionOf(current));
+  boolean needsFetch() {
+    return hooks.needsFetch() || (archivedEnvelope != null && archivedEnvelope.needsFetch());
+  }
+
+  /** Downloads what the next scan needs. */
+  void fetch() throws IOException {
+    if (archivedEnvelope != null && archivedEnvelope.needsFetch()) {
+      archivedEnvelope.fetch();
+    } else {
+      hooks.fetch();
+    }
   }
 
   /**
-   * Scans the next hooks.
+   * Scans from the job's cursor as far as it can without a fetch, and reserves the memory to store
+   * the result. It can be run again if that is short.
    *
    * @param limit maximum deliveries; one hook's deliveries are never split
    */
-  Result next(Source source, List<StoredHookReplayScanner.Target> targets, int limit)
+  Result next(ReplayJob job, Source source, List<StoredHookReplayScanner.Target> targets, int limit)
       throws IOException, StoreException {
-    long end = System.nanoTime() + MAX_TIME.toNanos();
-    long before = hooks.scanned();
-    List<Item> items = new ArrayList<>();
-    int deliveries = 0;
-    long bytes = 0;
-    ArchivePosition start = hooks.position();
-    // A slow download must still end in progress, as the job may lose its segment afterwards.
-    while (deliveries < limit
-        && bytes < MAX_BYTES
-        && (System.nanoTime() - end < 0 || hooks.position().equals(start))) {
-      switch (hooks.next()) {
-        case ArchiveCursor.End exhausted -> {
-          return new Result(items, reached(before), true, hooks.missing());
-        }
-        case ArchiveCursor.Skipped others -> {}
-        case ArchiveCursor.Found(Hook hook) -> {
-          ReadBudget.requireToParse(hook.content());
-          // An envelope comes before its parts, when it is not yet known whether any is wanted.
-          boolean isEnvelope = EnvelopeIds.isEnvelope(hook.content().id());
-          if (isEnvelope) {
-            envelope.set(hook.content().id(), hook.content());
-          }
-          HookId lacking = envelope.lackingFor(hook.content());
-          if (lacking != null) {
-            // The job was resumed among a request's parts.
-            Hook.Content stored = storage.envelope(lacking);
-            envelope.set(lacking, stored != null ? stored : findArchived(lacking, hook));
-          }
-          int[] sinkIds =
-              isEnvelope
-                  ? new int[0]
-                  : sinksOf(new ExpressionInput(source, hook.content()).with(envelope), targets);
-          if (isEnvelope || sinkIds.length > 0) {
-            items.add(
-                new Item(hook, sinkIds, envelope.contentFor(hook.content()), reached(before)));
-            deliveries += sinkIds.length;
-            bytes += hook.content().body().length;
-          }
-        }
-      }
-    }
-    return new Result(items, reached(before), false, "");
+    moveTo(job);
+    return new Scan(job, source, targets).run(limit);
   }
 
-  /** Reads an envelope again. It was stored just before the parts of its request. */
-  private Hook.@Nullable Content findArchived(HookId id, Hook part) throws IOException {
-    long generation = hooks.position().generation();
-    var start = new ArchivePosition(generation, Math.max(0, part.seq() - EnvelopeIds.MAX_PARTS));
-    ArchiveCursor earlier = archive.hooks(job.source(), job.from(), job.to(), start);
-    while (earlier.position().generation() == generation && earlier.position().seq() < part.seq()) {
-      switch (earlier.next()) {
-        case ArchiveCursor.End exhausted -> {
-          return null;
-        }
-        case ArchiveCursor.Skipped others -> {}
-        case ArchiveCursor.Found(Hook hook) -> {
-          if (hook.content().id().equals(id)) {
-            return hook.content();
-          }
+  /** One scan, and the bodies that it holds. */
+  private final class Scan {
+    private final ReplayJob job;
+    private final Source source;
+    private final List<StoredHookReplayScanner.Target> targets;
+    private final long scannedBefore = hooks.scanned();
+    private final ScannedEnvelope envelope = new ScannedEnvelope();
+    private final List<Item> items = new ArrayList<>();
+    private Progress reached = progress();
+    private boolean last;
+    private int deliveries;
+    private long itemBytes;
+
+    /** Of the envelopes that were loaded for their parts, and are not among the items. */
+    private long envelopeBytes;
+
+    Scan(ReplayJob job, Source source, List<StoredHookReplayScanner.Target> targets) {
+      this.job = job;
+      this.source = source;
+      this.targets = targets;
+    }
+
+    Result run(int limit) throws IOException, StoreException {
+      long end = System.nanoTime() + MAX_TIME.toNanos();
+      while (!last && !needsFetch() && deliveries < limit && nextFits()) {
+        advance();
+        if (System.nanoTime() - end > 0 && !reached.position().equals(positionOf(job))) {
+          break;
         }
       }
+      return new Result(items, reached, last, last ? hooks.missing() : "");
     }
-    return null;
-  }
 
-  private Progress reached(long before) {
-    return new Progress(hooks.position(), hooks.scanned() - before);
+    private boolean nextFits() throws IOException {
+      int next = hooks.nextBytes();
+      return next == 0 || itemBytes + envelopeBytes == 0 || itemBytes + next <= MAX_BYTES;
+    }
+
+    /** A method of its own, so that an unwanted hook is unreachable when the next is loaded. */
+    private void advance() throws IOException, StoreException {
+      ArchiveCursor.Step step = hooks.next();
+      last = step instanceof ArchiveCursor.End;
+      if (step instanceof ArchiveCursor.Found(Hook hook)) {
+        if (!loadEnvelopeOf(hook)) {
+          // The scan after the fetch meets this hook again.
+          return;
+        }
+        select(hook);
+      }
+      reached = progress();
+    }
+
+    /** Returns false if the envelope must be fetched first. */
+    private boolean loadEnvelopeOf(Hook part) throws IOException, StoreException {
+      HookId id = envelope.lackingFor(part.content());
+      if (id == null) {
+        return true;
+      }
+      Hook.Content content = storage.envelope(id);
+      if (content == null) {
+        if (archivedEnvelope == null || !archivedEnvelope.id().equals(id)) {
+          closeEnvelope();
+          var at = new ArchivePosition(hooks.position().generation(), part.seq());
+          archivedEnvelope = new ArchivedEnvelope(archive, job, id, at);
+          return false;
+        }
+        content = archivedEnvelope.load();
+      }
+      if (content != null) {
+        envelopeBytes += content.body().length;
+        reserve();
+        ReadBudget.requireToParse(content);
+      }
+      envelope.set(id, content);
+      return true;
+    }
+
+    private void select(Hook hook) {
+      Hook.Content content = hook.content();
+      ReadBudget.requireToParse(content);
+      // An envelope comes before its parts, when it is not yet known whether any is wanted.
+      boolean isEnvelope = EnvelopeIds.isEnvelope(content.id());
+      if (isEnvelope) {
+        envelope.set(content.id(), content);
+      }
+      int[] sinkIds =
+          isEnvelope
+              ? new int[0]
+              : sinksOf(new ExpressionInput(source, content).with(envelope), targets);
+      if (isEnvelope || sinkIds.length > 0) {
+        items.add(new Item(hook, sinkIds, envelope.contentFor(content), progress()));
+        deliveries += sinkIds.length;
+        itemBytes += content.body().length;
+        reserve();
+      }
+    }
+
+    private void reserve() {
+      ReadBudget.requireToWrite(itemBytes + envelopeBytes);
+    }
+
+    private Progress progress() {
+      return new Progress(hooks.position(), hooks.scanned() - scannedBefore);
+    }
   }
 
   private int[] sinksOf(ExpressionInput hook, List<StoredHookReplayScanner.Target> targets) {
@@ -180,8 +226,21 @@ public final class ArchiveReplayScanner {
         .toArray();
   }
 
+  /** Whether it has a segment on disk. */
+  boolean takesSpace() {
+    return hooks.takesSpace() || (archivedEnvelope != null && archivedEnvelope.takesSpace());
+  }
+
+  private void closeEnvelope() {
+    if (archivedEnvelope != null) {
+      archivedEnvelope.close();
+    }
+  }
+
+  /** Frees the disk space, and makes a running fetch fail. */
   @Override
-  public String toString() {
-    return "the archive for " + job;
+  public void close() {
+    hooks.close();
+    closeEnvelope();
   }
 }

@@ -8,7 +8,7 @@ import dev.highwater.source.Source;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
 import java.io.IOException;
-import java.lang.ref.SoftReference;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Advances archive replays. Fetching a segment can take seconds, so it runs in {@link
- * ReplayScanExecutor}. Each active job holds a segment in memory, so jobs take turns on {@link
- * ArchiveReplaySlots}. Owned by the replay thread.
+ * Advances archive replays. Fetching a segment can take long, so it runs in {@link
+ * ReplayScanExecutor} and goes to the disk. Its hooks are then loaded and stored within one account
+ * of the {@link ReadBudget}. Jobs take turns on {@link ArchiveReplaySlots}, which bounds the disk
+ * space. Owned by the replay thread.
  */
 public final class ArchiveReplayer {
   private static final Logger log = LoggerFactory.getLogger(ArchiveReplayer.class);
@@ -33,39 +33,47 @@ public final class ArchiveReplayer {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
-  /** Maximum jobs with a segment in memory. */
+  /** Maximum jobs with a segment on disk. */
   public static final int MAX_CONCURRENT = ReplayScanExecutor.MAX_CONCURRENT;
 
   private final ReplayStorage storage;
   private final ArchiveReader archive;
-  private final ReplayScanExecutor<ScanResult> scans;
-
-  /** Between scans a segment is outside the budget, so the collector may take it. */
-  private final Map<HookId, SoftReference<ArchiveReplayScanner>> searches = new HashMap<>();
-
+  private final Runnable wake;
+  private final ReplayScanExecutor<ArchiveReplayScanner> fetches;
   private final ArchiveReplaySlots slots;
+
+  /** While a job's fetch runs, this thread may only close its scanner. */
+  private final Map<HookId, ArchiveReplayScanner> scanners = new HashMap<>();
 
   private final Map<HookId, Retry> retries = new HashMap<>();
 
-  /** A scan's result and the scanner that can continue from it. */
-  private record ScanResult(ArchiveReplayScanner search, ArchiveReplayScanner.Result found) {}
-
-  /** Monotonic times of the first failure and the next retry. */
-  private record Retry(long since, long until) {}
+  /** The message and monotonic time of the first failure, and the time of the next retry. */
+  private record Retry(String cause, long since, long until) {}
 
   ArchiveReplayer(ReplayStorage storage, ArchiveReader archive, Executor threads, Runnable wake) {
     this.storage = storage;
     this.archive = archive;
-    this.scans = new ReplayScanExecutor<>(threads, wake);
-    this.slots = new ArchiveReplaySlots(ReadBudget.PROCESS.capacity(), scans, searches::remove);
+    this.wake = wake;
+    this.fetches = new ReplayScanExecutor<>(threads, wake);
+    this.slots = new ArchiveReplaySlots(MAX_CONCURRENT, fetches, this::release);
   }
 
-  /** Drops the state of all other jobs. */
+  /** Drops the state of all other jobs, and every segment if new hooks need the space. */
   void retainJobs(Collection<HookId> running) {
-    scans.retainJobs(running);
-    searches.keySet().retainAll(running);
+    for (var job : Map.copyOf(scanners).entrySet()) {
+      if (!running.contains(job.getKey())
+          || (archive.isOutOfSpace() && job.getValue().takesSpace())) {
+        release(job.getKey());
+      }
+    }
     slots.retainJobs(running);
     retries.keySet().retainAll(running);
+  }
+
+  /** Says why the job cannot read the archive at present. Empty if it can. */
+  String note(HookId job) {
+    Retry retry = retries.get(job);
+    return retry == null ? "" : "waiting for the archive: " + retry.cause();
   }
 
   /**
@@ -87,55 +95,91 @@ public final class ArchiveReplayer {
     if (!slots.acquire(job.id(), now)) {
       return 0;
     }
-    Retry retry = retries.get(job.id());
-    if (scans.mayBegin(job.id()) && (retry == null || now - retry.until() >= 0)) {
-      // Removed from the map, so the scan thread has exclusive use.
-      SoftReference<ArchiveReplayScanner> search = searches.remove(job.id());
-      scans.begin(job, () -> scan(search, job, source, targets, limit));
+    fetchIfDue(job, now);
+    if (fetches.isRunning(job.id())) {
+      ReplayScanExecutor.Scan<ArchiveReplayScanner> fetch = fetches.pollFinished(job.id());
+      if (fetch == null) {
+        return 0;
+      }
+      if (fetch.failure() != null) {
+        failed(job, fetch.failure(), now);
+        return 0;
+      }
+      // A small segment takes one step, and the next fetch should not wait for a poll.
+      wake.run();
     }
-    ReplayScanExecutor.Scan<ScanResult> scan = scans.pollFinished(job.id());
-    if (scan == null) {
+    ArchiveReplayScanner scanner = scannerAt(job);
+    if (scanner.needsFetch()) {
       return 0;
     }
-    ScanResult result = scan.result();
-    if (result == null) {
-      failed(job, Objects.requireNonNull(scan.failure()), now);
+    try {
+      return ReadBudget.PROCESS.inBackground(() -> step(scanner, job, source, targets, limit));
+    } catch (UncheckedIOException e) {
+      failed(job, Objects.requireNonNull(e.getCause()), now);
       return 0;
     }
-    retries.remove(job.id());
-
-    searches.put(job.id(), new SoftReference<>(result.search()));
-    // If the job changed meanwhile, the result is discarded and the scan repeated.
-    return ReadBudget.PROCESS.inBackground(
-        () -> {
-          ReadBudget.requireToWrite(result.found().bytes());
-          return storage.requeueArchived(scan.job(), result.found());
-        });
   }
 
-  private ScanResult scan(
-      @Nullable SoftReference<ArchiveReplayScanner> previous,
+  /** Work for the budget has one kind of checked exception, so that of the scan is wrapped. */
+  private int step(
+      ArchiveReplayScanner scanner,
       ReplayJob job,
       Source source,
       List<StoredHookReplayScanner.Target> targets,
       int limit)
-      throws IOException, StoreException {
-    ArchiveReplayScanner search = previous == null ? null : previous.get();
-    if (previous != null) {
-      // A scan that lacks memory stops in the middle of a hook, so its next run starts afresh.
-      previous.clear();
+      throws StoreException {
+    ArchiveReplayScanner.Result found;
+    try {
+      found = scanner.next(job, source, targets, limit);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    ArchiveReplayScanner scanner =
-        search != null && search.isAt(job)
-            ? search
-            : new ArchiveReplayScanner(archive, storage, job);
-    ArchiveReplayScanner.Result found = scanner.next(source, targets, limit);
-    slots.recordNeed(job.id(), scanner.largestSegment() + ReadBudget.bytesToWrite(found.bytes()));
-    return new ScanResult(scanner, found);
+    if (!found.last() && found.reached().position().equals(ArchiveReplayScanner.positionOf(job))) {
+      return 0;
+    }
+    retries.remove(job.id());
+    // If the job changed meanwhile, nothing is stored and the scan is repeated.
+    return storage.requeueArchived(job, found);
+  }
+
+  private void fetchIfDue(ReplayJob job, long now) {
+    Retry retry = retries.get(job.id());
+    if (!fetches.mayBegin(job.id()) || (retry != null && now - retry.until() < 0)) {
+      return;
+    }
+    ArchiveReplayScanner scanner = scannerAt(job);
+    if (scanner.needsFetch()) {
+      fetches.begin(
+          job,
+          () -> {
+            scanner.fetch();
+            return scanner;
+          });
+    }
+  }
+
+  private ArchiveReplayScanner scannerAt(ReplayJob job) {
+    ArchiveReplayScanner scanner = scanners.get(job.id());
+    if (scanner == null || !scanner.moveTo(job)) {
+      release(job.id());
+      scanner = new ArchiveReplayScanner(archive, storage, job);
+      scanners.put(job.id(), scanner);
+    }
+    return scanner;
+  }
+
+  private void release(HookId job) {
+    fetches.discard(job);
+    ArchiveReplayScanner scanner = scanners.remove(job);
+    if (scanner != null) {
+      scanner.close();
+    }
   }
 
   private void failed(ReplayJob job, Throwable failure, long now) throws IOException {
-    Retry previous = retries.get(job.id());
+    // The retry lists the segments again, as one may have expired.
+    release(job.id());
+    Retry previous = retries.remove(job.id());
     long since = previous == null ? now : previous.since();
     if (failure instanceof UnreadableSegmentException unreadable) {
       throw unreadable;
@@ -146,6 +190,8 @@ public final class ArchiveReplayer {
     if (previous == null) {
       log.warn("{} could not read the archive; will retry: {}", job, failure.getMessage());
     }
-    retries.put(job.id(), new Retry(since, now + RETRY_INTERVAL.toNanos()));
+    // Messages can differ by a request id, and each change of the note is a write.
+    String cause = previous == null ? String.valueOf(failure.getMessage()) : previous.cause();
+    retries.put(job.id(), new Retry(cause, since, now + RETRY_INTERVAL.toNanos()));
   }
 }

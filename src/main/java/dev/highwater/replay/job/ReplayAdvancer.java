@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,7 +119,11 @@ public final class ReplayAdvancer {
     }
     List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
     long[] room = throttle.room(job, targets, backlogs, storage.limits(), source.maxBody());
-    String note = throttle.note(job, positions, targets, backlogs, room, now);
+    String note =
+        Stream.of(
+                throttle.note(job, positions, targets, backlogs, room, now), archive.note(job.id()))
+            .filter(wait -> !wait.isEmpty())
+            .collect(Collectors.joining("; "));
     if (!note.equals(job.note())) {
       if (!(replays.annotate(job.id(), note) instanceof ReplayOperationResult.Done)) {
         return Turn.HELD;

@@ -61,7 +61,7 @@ public final class ReplayEstimator {
       }
       case PEN, PEN_UNVERIFIED ->
           new Extent(0, lastSeq, quarantineScanner.count(source, from, to, lastSeq));
-      case ARCHIVED -> new Extent(0, lastSeq, archive.count(from, to));
+      case ARCHIVED -> new Extent(0, lastSeq, archive.count(source, from, to));
     };
   }
 }

@@ -12,6 +12,7 @@ import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
+import dev.highwater.store.StoreSettings;
 import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.encryption.Keyring;
@@ -84,8 +85,11 @@ class ArchiveConfiguration {
       ArchiveProperties settings,
       OutboundProxy proxy,
       Keyring keyring,
-      ArchiveLocations locations) {
-    return new ArchiveReader(settings.location(), settings.s3(), proxy, keyring, locations);
+      ArchiveLocations locations,
+      StoreSettings storeSettings,
+      Store store) {
+    var space = new SegmentFile.Space(storeSettings.directory(), store::headroomBytes);
+    return new ArchiveReader(settings.location(), settings.s3(), proxy, keyring, locations, space);
   }
 
   private static @Nullable ObjectStore open(ArchiveProperties settings, OutboundProxy proxy) {

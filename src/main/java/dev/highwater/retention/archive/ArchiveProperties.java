@@ -47,7 +47,7 @@ public record ArchiveProperties(
     s3 = s3.resolve("highwater.archive.s3");
   }
 
-  /** A replay holds a whole segment on the heap. Never below the default size. */
+  /** A segment is built in memory, which a small heap shows to be scarce. At least the default. */
   public DataSize segmentSizeWithin(long heap) {
     return DataSize.ofBytes(Math.min(segmentSize.toBytes(), Math.max(8 << 20, heap / 16)));
   }

@@ -20,31 +20,27 @@ import org.jspecify.annotations.Nullable;
  * lazily, so reading and archiving do not block each other.
  */
 public final class ArchiveReader implements AutoCloseable {
-  /** Bounds the description, which a replay stores as its note. */
-  private static final int MAX_NAMED_GAPS = 3;
-
   private final @Nullable StorageLocation location;
   private final S3Properties s3;
   private final OutboundProxy proxy;
   private final Keyring keyring;
   private final ArchiveLocations known;
+  private final SegmentFile.Space space;
   private final Map<StorageLocation, ObjectStore> opened = new HashMap<>();
 
   /**
-   * Creates a reader for a single node without a proxy.
+   * Creates a reader.
    *
    * @param location null if archiving is disabled
    */
-  public ArchiveReader(@Nullable StorageLocation location, S3Properties s3, Keyring keyring) {
-    this(location, s3, OutboundProxy.NONE, keyring, ArchiveLocations.only(location));
-  }
-
   ArchiveReader(
       @Nullable StorageLocation location,
       S3Properties s3,
       OutboundProxy proxy,
       Keyring keyring,
-      ArchiveLocations known) {
+      ArchiveLocations known,
+      SegmentFile.Space space) {
+    this.space = space;
     this.known = known;
     this.location = location;
     this.s3 = s3;
@@ -53,42 +49,42 @@ public final class ArchiveReader implements AutoCloseable {
   }
 
   /**
-   * Estimates the hooks of all sources in a time range, counting each overlapping segment in full.
+   * An upper bound on a source's hooks in a time range. It counts each overlapping segment in full,
+   * and in a range of many segments also the hooks of other sources.
    *
    * @param from inclusive, in epoch milliseconds
    * @param to inclusive
    * @throws IOException if the archive is unreadable or disabled
    */
-  public long count(long from, long to) throws IOException {
-    return list(from, to).segments().stream().mapToLong(segment -> segment.name().hooks()).sum();
-  }
-
-  /**
-   * Opens a cursor over a source's hooks in arrival order, starting at the position.
-   *
-   * @throws IOException if the archive is unreadable or disabled
-   */
-  public ArchiveCursor hooks(SourceRef source, long from, long to, ArchivePosition position)
-      throws IOException {
-    Listing listing = list(from, to);
-    return new ArchiveCursor(
-        listing.segments(), listing.describeMissing(), keyring, source, from, to, position);
-  }
-
-  /** The segments of a time range, and a description of each part that the archive lacks. */
-  private record Listing(List<LocatedSegment> segments, List<String> missing) {
-    String describeMissing() {
-      if (missing.isEmpty()) {
-        return "";
-      }
-      int named = Math.min(missing.size(), MAX_NAMED_GAPS);
-      return "hooks of this period may be lacking: "
-          + String.join("; ", missing.subList(0, named))
-          + (named < missing.size() ? "; --verify-archive lists further gaps" : "");
+  public long count(SourceRef source, long from, long to) throws IOException {
+    ArchiveListing listing = list(from, to);
+    long all = listing.segments().stream().mapToLong(segment -> segment.name().hooks()).sum();
+    if (!listing.countsBySource()) {
+      return all;
     }
+    long own = 0;
+    for (LocatedSegment segment : listing.segments()) {
+      try (SegmentReader stored = SegmentReader.open(segment.objects(), segment.name())) {
+        own += stored.index().hooksOf(source);
+      } catch (IOException _) {
+        // The replay reports it, after it has restored the hooks before that segment.
+        return all;
+      }
+    }
+    return own;
   }
 
-  private Listing list(long from, long to) throws IOException {
+  /** Creates a cursor over a source's hooks in arrival order. Reads nothing yet. */
+  public ArchiveCursor hooks(SourceRef source, long from, long to, ArchivePosition position) {
+    return new ArchiveCursor(this, new SegmentFile(space), keyring, source, from, to, position);
+  }
+
+  /** Whether the disk that cursors keep their segments on is too full for new hooks. */
+  public boolean isOutOfSpace() {
+    return space.headroom().getAsLong() == 0;
+  }
+
+  ArchiveListing list(long from, long to) throws IOException {
     Map<Integer, StorageLocation> locations = new TreeMap<>(known.list());
     if (location == null && locations.isEmpty()) {
       throw new IOException("there is no archive: highwater.archive.to is empty");
@@ -117,7 +113,7 @@ public final class ArchiveReader implements AutoCloseable {
     if (oldest != null && oldest.first() > 1 && from > 0 && from < oldest.from()) {
       missing.addFirst("the archive has no segment before " + Instant.ofEpochMilli(oldest.from()));
     }
-    return new Listing(segments, missing);
+    return new ArchiveListing(segments, missing);
   }
 
   private synchronized ObjectStore open(StorageLocation target) {

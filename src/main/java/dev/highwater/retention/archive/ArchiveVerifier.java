@@ -127,12 +127,17 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
 
   /** Returns the segment's size in bytes. */
   private long read(ObjectStore objects, SegmentName name) throws IOException {
+    // Not a file, as the check may run where it cannot write.
+    var data = new SegmentOutputBuffer();
     try (SegmentReader segment = SegmentReader.open(objects, name)) {
-      SegmentReader.HookIterator hooks = segment.hooks(keyring);
-      while (hooks.next() != null) {
+      segment.copyVerified(data, keyring);
+      var rows = new SegmentRows(name + " in " + objects, name.hooks(), data.open(), keyring);
+      while (rows.next() != null) {
         // Decoding verifies each hook's checksum.
       }
       return segment.index().length();
+    } finally {
+      data.free();
     }
   }
 }

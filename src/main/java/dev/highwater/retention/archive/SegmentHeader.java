@@ -49,9 +49,11 @@ record SegmentHeader(
     }
   }
 
-  boolean has(SourceRef source) {
+  long hooksOf(SourceRef source) {
     return sources.stream()
-        .anyMatch(one -> one.tenant().equals(source.tenant()) && one.name().equals(source.name()));
+        .filter(one -> one.tenant().equals(source.tenant()) && one.name().equals(source.name()))
+        .mapToLong(SourceCount::hooks)
+        .sum();
   }
 
   SegmentName name() {

@@ -2,36 +2,22 @@ package dev.highwater.retention.archive;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.highwater.hook.Hook;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.Sha256;
-import dev.highwater.store.ReadBudget;
-import dev.highwater.store.codec.HookCodec;
-import dev.highwater.store.codec.HookKeyCodec;
-import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.MissingKeyException;
-import dev.highwater.store.encryption.RowCipher;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
-import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
+import java.io.OutputStream;
 
 /**
- * Reads one stored segment: first its index, then on demand its data, which is verified in full
- * before any hook is returned. Not thread-safe.
+ * Reads one stored segment: first its index, then on demand its data, which it verifies but does
+ * not hold. Not thread-safe.
  */
 final class SegmentReader implements AutoCloseable {
-  private static final int PIECE_BYTES = 64 * 1024;
-
   private static final int MAX_INDEX_BYTES = 64 * 1024 * 1024;
   private static final int SHA256_HEX_LENGTH = 64;
 
@@ -95,29 +81,26 @@ final class SegmentReader implements AutoCloseable {
   }
 
   /**
-   * Reads and verifies the data.
+   * Copies the data, at most the length in the index. The copy may be used only if this returns.
    *
    * @throws UnreadableSegmentException if it is corrupt
    * @throws IOException on a transient failure, or if its key is missing
    */
-  HookIterator hooks(Keyring keyring) throws IOException {
-    // Allocated once: readNBytes(int) would hold a large segment twice.
-    ReadBudget.require(index.length());
-    byte[] data = new byte[Math.toIntExact(index.length())];
-    int length = in.readNBytes(data, 0, data.length);
+  void copyVerified(OutputStream out, Keyring keyring) throws IOException {
+    var data = new Data();
+    String sha256 = Sha256.copy(data, out);
     try {
-      if (length < index.length()) {
+      if (data.left > 0) {
         throw new UnreadableValueException(
-            "is damaged: it ends %,d bytes early".formatted(index.length() - length));
+            "is damaged: it ends %,d bytes early".formatted(data.left));
       }
-      if (in.read() >= 0 || !Sha256.of(data).equals(index.sha256())) {
+      if (in.read() >= 0 || !sha256.equals(index.sha256())) {
         throw new UnreadableValueException("is damaged: SHA-256 mismatch");
       }
     } catch (UnreadableValueException e) {
       throw damaged(objects, name, e);
     }
     requireKey(keyring);
-    return new HookIterator(data, keyring);
   }
 
   /** A retired key is in the key history of the segments written after it. */
@@ -149,52 +132,21 @@ final class SegmentReader implements AutoCloseable {
     }
   }
 
-  /** Iterates over the segment's hooks in order, from memory. */
-  final class HookIterator {
-    private final DataInputStream rows;
-    private final Keyring keyring;
-    private long left = index.hooks();
+  /** The rest of the object, up to the length in the index. */
+  private final class Data extends InputStream {
+    private long left = index.length();
 
-    private HookIterator(byte[] data, Keyring keyring) throws IOException {
-      this.keyring = keyring;
-      rows = new DataInputStream(new GZIPInputStream(new ByteArrayInputStream(data), 8192));
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
-    /** The next one; null at the end. */
-    @Nullable Hook next() throws UnreadableSegmentException {
-      if (left == 0) {
-        return null;
-      }
-      left--;
-      try {
-        long seq = rows.readLong();
-        int length = rows.readInt();
-        ReadBudget.require(index.length() + ReadBudget.bytesToRead(length));
-        if (SplitValue.isLarge(length)) {
-          return readLarge(seq, length);
-        }
-        byte[] row = rows.readNBytes(length);
-        return HookCodec.decode(seq, RowCipher.decrypt(keyring, HookKeyCodec.hook(seq), row));
-      } catch (IOException | IllegalArgumentException | UnreadableValueException e) {
-        // The checksum matched, so an incompatible version wrote it.
-        throw new UnreadableSegmentException(
-            name + " in " + objects + " cannot be read: " + e.getMessage(), e);
-      }
-    }
-
-    private Hook readLarge(long seq, int length) throws IOException {
-      try (var arena = Arena.ofConfined()) {
-        MemorySegment row = arena.allocate(length);
-        ByteBuffer buffer = row.asByteBuffer();
-        byte[] piece = new byte[PIECE_BYTES];
-        while (buffer.hasRemaining()) {
-          int size = Math.min(piece.length, buffer.remaining());
-          rows.readFully(piece, 0, size);
-          buffer.put(piece, 0, size);
-        }
-        return HookCodec.decode(
-            seq, RowCipher.decryptInPlace(keyring, HookKeyCodec.hook(seq), row));
-      }
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+      int read = left <= 0 ? -1 : in.read(bytes, from, (int) Math.min(length, left));
+      left -= Math.max(0, read);
+      return read;
     }
   }
 

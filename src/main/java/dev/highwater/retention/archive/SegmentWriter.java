@@ -26,6 +26,7 @@ import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.RowCipher;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -255,7 +256,7 @@ final class SegmentWriter {
         name.toString(), new UploadContent(segment.length(), segment::open).throttled(throttle))) {
       // Uploaded before a crash, or the response was lost. Accept it only if it verifies.
       try (var existing = SegmentReader.open(objects, name)) {
-        existing.hooks(store.keyring());
+        existing.copyVerified(OutputStream.nullOutputStream(), store.keyring());
       }
     }
   }

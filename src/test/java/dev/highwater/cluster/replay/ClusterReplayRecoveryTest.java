@@ -13,6 +13,7 @@ import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.claim.ClaimUrlFactory;
 import dev.highwater.retention.archive.ArchiveReader;
 import java.net.URI;
@@ -104,13 +105,13 @@ class ClusterReplayRecoveryTest {
     String kept = a.send("shop", "kept");
     String purged = a.send("shop", "purged");
     String erased = a.send("shop", "erased");
-    awaitArchived(3);
+    awaitArchived("shop", 3);
     // Claiming the obligation again archives a second copy, as after a takeover.
     cluster
         .database()
         .execute(
             "UPDATE hw_delivery SET owner = 0, state = 0, redelivered_at = hw_now() WHERE sink = '@archive'");
-    awaitArchived(6);
+    awaitArchived("shop", 6);
     cluster
         .database()
         .execute(
@@ -140,7 +141,7 @@ class ClusterReplayRecoveryTest {
             "highwater.sources.parts.sinks[0].transform.body=[body, size(envelope.text)]")
         .start();
     String id = a.send("parts", "{\"items\":[1,2],\"text\":\"" + "x".repeat(5_000) + "\"}");
-    awaitArchived(3);
+    awaitArchived("parts", 3);
     cluster.database().execute("DELETE FROM hw_delivery; DELETE FROM hw_hook");
 
     JsonNode done =
@@ -160,7 +161,7 @@ class ClusterReplayRecoveryTest {
         .set("highwater.sources.parts.split=items")
         .start();
     String id = a.send("parts", "{\"items\":[1,2,3,4,5,6],\"text\":\"" + "x".repeat(5_000) + "\"}");
-    awaitArchived(7);
+    awaitArchived("parts", 7);
     startReplay(a.api(), "{'source':'parts','kind':'archived','rate':1}");
     await().until(() -> cluster.consumer().deliveriesOf(id).size() == 2);
 
@@ -171,12 +172,16 @@ class ClusterReplayRecoveryTest {
     assertThat(cluster.database().strings("SELECT id FROM hw_hook")).contains(envelope);
   }
 
-  private void awaitArchived(int copies) {
+  private void awaitArchived(String source, int copies) {
     await()
         .until(
             () ->
                 cluster.database().number("SELECT count(*) FROM hw_delivery WHERE state < 2") == 0);
-    await().until(() -> a.bean(ArchiveReader.class).count(0, Long.MAX_VALUE) == copies);
+    await()
+        .until(
+            () ->
+                a.bean(ArchiveReader.class).count(SourceRef.of(source), 0, Long.MAX_VALUE)
+                    == copies);
   }
 
   private static String claimPath(TestNode node, String id) {

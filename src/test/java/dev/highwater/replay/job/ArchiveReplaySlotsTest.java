@@ -19,28 +19,23 @@ class ArchiveReplaySlotsTest {
   private final List<HookId> released = new ArrayList<>();
   private final ReplayScanExecutor<String> scans =
       new ReplayScanExecutor<>(Runnable::run, () -> {});
-  private final ArchiveReplaySlots slots = new ArchiveReplaySlots(100, scans, released::add);
+  private final ArchiveReplaySlots slots = new ArchiveReplaySlots(1, scans, released::add);
 
   @Test
-  void jobsTakeTurnsOnceTheirSegmentsNoLongerFitTogether() {
-    slots.recordNeed(A, 50);
-    slots.recordNeed(B, 50);
+  void jobsTakeTurnsWhenAllSlotsAreTaken() {
     assertThat(slots.acquire(A, 0)).isTrue();
-    assertThat(slots.acquire(B, 0)).isTrue();
+    assertThat(slots.acquire(B, 0)).isFalse();
 
-    slots.recordNeed(A, 200);
     assertThat(slots.acquire(A, 1)).isTrue();
-    assertThat(slots.acquire(B, 1)).isFalse();
     assertThat(slots.acquire(B, SLICE - 1)).isFalse();
 
     assertThat(slots.acquire(B, SLICE)).isTrue();
     assertThat(slots.acquire(A, SLICE)).isFalse();
-    assertThat(released).containsExactly(B, A);
+    assertThat(released).containsExactly(A);
   }
 
   @Test
   void aFinishedScanKeepsItsSlotOnlyWhileItsJobGetsTurns() {
-    slots.recordNeed(A, 200);
     slots.acquire(A, 0);
     scans.begin(
         new ReplayJob(

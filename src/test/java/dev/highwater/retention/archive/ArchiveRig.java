@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
+import org.springframework.util.FileSystemUtils;
 import org.springframework.util.unit.DataSize;
 
 /** Helpers for a directory archive over a test-controlled write path. */
@@ -65,7 +67,40 @@ public final class ArchiveRig {
 
   /** The archive of that directory, for reading. */
   public static ArchiveReader archive(Path directory) {
-    return new ArchiveReader(location(directory), NO_S3, Keyring.NONE);
+    return archive(directory, () -> Long.MAX_VALUE);
+  }
+
+  /** The same on a disk with that many bytes to spare. */
+  public static ArchiveReader archive(Path directory, LongSupplier headroom) {
+    return reader(location(directory), NO_S3, new SegmentFile.Space(directory, headroom));
+  }
+
+  /** A reader that downloads into that directory. */
+  static ArchiveReader reader(StorageLocation location, S3Properties s3, Path directory) {
+    return reader(location, s3, new SegmentFile.Space(directory, () -> Long.MAX_VALUE));
+  }
+
+  private static ArchiveReader reader(
+      StorageLocation location, S3Properties s3, SegmentFile.Space space) {
+    return new ArchiveReader(
+        location, s3, OutboundProxy.NONE, Keyring.NONE, ArchiveLocations.only(location), space);
+  }
+
+  /** Empties the archive of that directory, and fills it again as a starting node would. */
+  public static void startOver(WritePathRig path) throws Exception {
+    FileSystemUtils.deleteRecursively(path.directory().resolve("archive"));
+    try (ObjectStore objects = location(path.directory()).open(NO_S3, OutboundProxy.NONE)) {
+      segmentWriter(path, objects, settings(path.directory())).rewindToOldest();
+    }
+    archive(path);
+  }
+
+  /** Stores the archive position, as a node does before its first hook. That takes a seq. */
+  public static void start(WritePathRig path) throws Exception {
+    try (ObjectStore objects = location(path.directory()).open(NO_S3, OutboundProxy.NONE)) {
+      SegmentWriter writer = segmentWriter(path, objects, settings(path.directory()));
+      writer.savePosition(writer.position());
+    }
   }
 
   private static StorageLocation location(Path directory) {
@@ -81,15 +116,16 @@ public final class ArchiveRig {
   static List<String> bodies(ArchiveReader archive, SourceRef source, long from, long to)
       throws IOException {
     List<String> bodies = new ArrayList<>();
-    ArchiveCursor hooks = archive.hooks(source, from, to, ArchivePosition.BEGINNING);
-    while (true) {
-      switch (hooks.next()) {
-        case ArchiveCursor.End end -> {
-          return bodies;
+    try (ArchiveCursor hooks = archive.hooks(source, from, to, ArchivePosition.BEGINNING)) {
+      while (true) {
+        switch (hooks.next()) {
+          case ArchiveCursor.End end -> {
+            return bodies;
+          }
+          case ArchiveCursor.Skipped others -> {}
+          case ArchiveCursor.Found(Hook hook) ->
+              bodies.add(new String(hook.content().body(), StandardCharsets.UTF_8));
         }
-        case ArchiveCursor.Skipped others -> {}
-        case ArchiveCursor.Found(Hook hook) ->
-            bodies.add(new String(hook.content().body(), StandardCharsets.UTF_8));
       }
     }
   }

@@ -13,7 +13,6 @@ import dev.highwater.retention.objectstore.OwnerGeneration;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.ArchivePositionValue;
-import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -332,7 +331,7 @@ class ArchiverTest {
 
   private List<String> archived() throws IOException {
     return ArchiveRig.bodies(
-        new ArchiveReader(new StorageLocation.Directory(location), ArchiveRig.NO_S3, Keyring.NONE),
+        ArchiveRig.reader(new StorageLocation.Directory(location), ArchiveRig.NO_S3, directory),
         SOURCE,
         0,
         Long.MAX_VALUE);

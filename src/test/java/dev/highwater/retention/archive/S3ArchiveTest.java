@@ -39,7 +39,7 @@ class S3ArchiveTest {
         assertThat(writer.uploadIfDue(() -> {})).isNotNull();
       }
 
-      try (var archive = new ArchiveReader(location, server.access(), Keyring.NONE)) {
+      try (var archive = ArchiveRig.reader(location, server.access(), directory)) {
         assertThat(ArchiveRig.bodies(archive, SOURCE, 0, Long.MAX_VALUE)).containsExactly("a", "b");
       }
       List<String> output = new ArrayList<>();
@@ -64,7 +64,7 @@ class S3ArchiveTest {
         var path = WritePathRig.fresh(directory);
         ObjectStore objects = s3.freshStore();
         var archive =
-            new ArchiveReader(StorageLocation.of(objects.toString()), s3.access(), Keyring.NONE)) {
+            ArchiveRig.reader(StorageLocation.of(objects.toString()), s3.access(), directory)) {
       SegmentWriter writer =
           ArchiveRig.segmentWriter(path, objects, ArchiveRig.settings(directory));
       for (int i = 0; i < 14; i++) {

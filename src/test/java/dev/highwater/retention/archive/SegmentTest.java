@@ -17,6 +17,7 @@ import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.encryption.Keyring;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -102,7 +103,14 @@ class SegmentTest {
   private static List<Hook> read(SegmentName name, byte[] bytes) throws IOException {
     List<Hook> hooks = new ArrayList<>();
     try (var stored = SegmentReader.open(new OneObject(bytes), name)) {
-      var rows = stored.hooks(Keyring.NONE);
+      var data = new ByteArrayOutputStream();
+      stored.copyVerified(data, Keyring.NONE);
+      var rows =
+          new SegmentRows(
+              name.toString(),
+              name.hooks(),
+              new ByteArrayInputStream(data.toByteArray()),
+              Keyring.NONE);
       for (Hook hook = rows.next(); hook != null; hook = rows.next()) {
         hooks.add(hook);
       }

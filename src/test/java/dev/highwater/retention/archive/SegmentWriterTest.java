@@ -259,7 +259,8 @@ class SegmentWriterTest {
 
     ArchiveReader archive = ArchiveRig.archive(directory);
     assertThat(ArchiveRig.bodies(archive, other, between, Long.MAX_VALUE)).containsExactly("b");
-    assertThat(archive.count(between, Long.MAX_VALUE)).isEqualTo(2);
+    assertThat(archive.count(other, between, Long.MAX_VALUE)).isEqualTo(1);
+    assertThat(archive.count(SOURCE, between, Long.MAX_VALUE)).isEqualTo(1);
     assertThatThrownBy(() -> ArchiveRig.bodies(archive, other, 0, Long.MAX_VALUE))
         .isInstanceOf(UnreadableSegmentException.class);
   }
