@@ -245,14 +245,16 @@ public record Delivery(
     return state == State.PENDING && lastAttemptAt != 0;
   }
 
-  /** Whether a replay or an operator has asked for it. */
+  /** Whether a replay or an operator has asked for it again. A release from quarantine has not. */
   public boolean isRepeat() {
-    return replay != null || redeliveredAt != 0;
+    return redeliveredAt != 0;
   }
 
   /** Whether it was made due again after its end, and not only {@link #resumed}. */
   public boolean isReplay() {
-    return !round().isEmpty();
+    // A round that is a job's id, and no time, began with a release from quarantine.
+    String round = round();
+    return !round.isEmpty() && round.chars().allMatch(Character::isDigit);
   }
 
   /** Whether it ended without being sent, because a filter withheld it or a hook superseded it. */

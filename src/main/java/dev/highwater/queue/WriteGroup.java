@@ -212,7 +212,7 @@ final class WriteGroup {
       write.fail(new IntakeResult.Refused(IngestErrorCode.INTERNAL));
       return null;
     }
-    HookRows.put(batch, hook, encoded, footprint, incoming.replay());
+    HookRows.put(batch, hook, encoded, footprint, incoming.replay(), incoming.restored());
     footprints.add(footprint);
     for (int sinkId : hook.sinkIds()) {
       var row = new NewlyDueCount(sinkId, 1, hook.content().body().length);

@@ -63,6 +63,26 @@ public abstract class NewestStateConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aReplayOfTheQuarantineSkipsOutdatedHooksAndKeepsADelay()
+      throws GeneralSecurityException {
+    String sinks =
+        "{'name':'out','type':'http','url':'%s',%s},{'name':'slow','type':'http','url':'%1$s','delay':'1h'}"
+            .formatted(consumer.url(source), VERSIONED);
+    store(SourceRef.of(source), guardedBy("the-old-secret"), sinks);
+    String old = sendSigned(0, "e1", "{\"k\":1,\"v\":1}", "the-new-secret");
+    store(SourceRef.of(source), guardedBy("the-new-secret"), sinks);
+    String newer = sendSigned(1, "e2", "{\"k\":1,\"v\":2}", "the-new-secret");
+    await().until(() -> delivery(newer).path("state").asString(), "delivered"::equals);
+
+    String job = replay("'kind':'quarantine'");
+
+    await().until(() -> a.get(job).json().path("state").asString(), "done"::equals);
+    await().until(() -> delivery(old).path("progress").asString(), "superseded"::equals);
+    await().until(() -> isDueLater(b.get("/api/v1/hooks/" + old).json().at("/deliveries/1")));
+    assertThat(consumer.attemptsOf(old)).isEmpty();
+  }
+
+  @Test
   protected void partsOfOneRequestSupersedeEachOther() {
     store(
         SourceRef.of(source),

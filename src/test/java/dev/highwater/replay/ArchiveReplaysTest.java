@@ -88,7 +88,7 @@ class ArchiveReplaysTest {
         .extracting(ReplayRig.RecordedAttempt::id)
         .containsExactlyInAnyOrderElementsOf(ids);
     assertThat(rig.attempts).extracting(ReplayRig.RecordedAttempt::replay).containsOnly(job);
-    assertThat(rig.attempts).allMatch(made -> made.dedupeId().endsWith(":" + job));
+    assertThat(rig.attempts).allMatch(made -> made.dedupeId().matches(made.id() + ":\\w{16}:\\d+"));
     assertThat(rig.path.hooks())
         .usingRecursiveComparison()
         .ignoringFields("seq", "at", "sinkIds")

@@ -16,7 +16,6 @@ import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.quarantine.QuarantineReleaseOutcome;
 import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
@@ -257,7 +256,7 @@ final class ClusterReplayStorage implements ReplayStorage {
       } else {
         // Drop the dedupe key: it may since have been claimed by a different hook.
         var row = new HookRow(content.withoutDedupe(), sinks);
-        if (hooks.insertUnowned(tx, row, job.id(), false) instanceof IntakeResult.Stored) {
+        if (hooks.restore(tx, row, job.id())) {
           inserted += sinks.size();
         }
       }

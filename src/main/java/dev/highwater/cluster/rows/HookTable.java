@@ -306,22 +306,31 @@ public final class HookTable {
   }
 
   /**
-   * Inserts a hook for any node to claim, unless its id or dedupe key is taken.
+   * Inserts a hook from the archive for any node to claim, unless its id is taken.
    *
-   * @param replay the job that stores it, or null
-   * @param archive whether it must be archived
+   * @return whether it was inserted
    */
-  public IntakeResult.Accepted insertUnowned(
-      Transaction transaction, HookRow hook, @Nullable HookId replay, boolean archive)
+  public boolean restore(Transaction transaction, HookRow hook, HookId replay)
       throws SQLException, StoreUnavailableException {
-    return insertUnowned(transaction, List.of(hook), null, false, replay, archive);
+    if (!(insertUnowned(transaction, List.of(hook), null, false, null, false)
+        instanceof IntakeResult.Stored)) {
+      return false;
+    }
+    // As a redelivery, it outranks the outcomes of earlier copies.
+    transaction.update(
+        "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ?",
+        replay,
+        hook.id());
+    return true;
   }
 
   /**
-   * The same for the hooks of one request.
+   * Inserts the hooks of one request for any node to claim, unless their ids or keys are taken.
    *
    * @param envelope stored before them if any is new; may be null
    * @param firstDecides whether all are duplicates if the first is
+   * @param replay the job that stores them, or null
+   * @param archive whether they must be archived
    * @return the first that was stored, or else the first one's original
    */
   public IntakeResult.Accepted insertUnowned(
@@ -362,9 +371,8 @@ public final class HookTable {
         SqlConstants.NO_OWNER,
         0);
     if (replay != null) {
-      // As a redelivery, it outranks the outcomes of earlier copies.
       transaction.update(
-          "UPDATE hw_delivery SET replay = ?, redelivered_at = hw_now() WHERE hook_id = ANY (?) AND sink <> ?",
+          "UPDATE hw_delivery SET replay = ? WHERE hook_id = ANY (?) AND sink <> ?",
           replay,
           fresh.stream().map(HookRow::id).toArray(HookId[]::new),
           SinkPath.ARCHIVE);

@@ -66,7 +66,11 @@ public record IncomingHooks(
         all.stream()
             .map(
                 hook ->
-                    new IncomingHook(change.apply(hook.content()), hook.sinkIds(), hook.replay()))
+                    new IncomingHook(
+                        change.apply(hook.content()),
+                        hook.sinkIds(),
+                        hook.replay(),
+                        hook.restored()))
             .toList(),
         firstDecides,
         envelope);

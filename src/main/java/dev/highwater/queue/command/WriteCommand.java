@@ -70,8 +70,14 @@ public interface WriteCommand<R> {
    *
    * @param sinkIds its distinct target sinks
    * @param replay the originating replay job, or null
+   * @param restored whether it was stored before, which makes its deliveries redeliveries
    */
-  record IncomingHook(Hook.Content content, int[] sinkIds, @Nullable HookId replay) {}
+  record IncomingHook(
+      Hook.Content content, int[] sinkIds, @Nullable HookId replay, boolean restored) {
+    public IncomingHook(Hook.Content content, int[] sinkIds, @Nullable HookId replay) {
+      this(content, sinkIds, replay, false);
+    }
+  }
 
   /**
    * One row's new value.

@@ -68,21 +68,24 @@ public final class HookRows {
    * Adds all rows of a hook to the batch.
    *
    * @param replay the originating replay job, or null
+   * @param restored whether its deliveries are redeliveries
    */
   public static void put(
       StoreBatch batch,
       Hook hook,
       SplitValue encoded,
       Footprint footprint,
-      @Nullable HookId replay) {
+      @Nullable HookId replay,
+      boolean restored) {
     putWithoutDeliveries(batch, hook, encoded, footprint);
     long seq = hook.seq();
     byte[] bodyBytes = HookKeyCodec.number(hook.content().body().length);
     for (int sinkId : hook.sinkIds()) {
+      Delivery first = Delivery.pending(seq, sinkId, hook.at(), replay);
       batch.put(
           RowKind.DELIVERY,
           HookKeyCodec.delivery(seq, sinkId),
-          DeliveryCodec.encode(Delivery.pending(seq, sinkId, hook.at(), replay)));
+          DeliveryCodec.encode(restored ? first.redelivered(hook.at(), replay) : first));
       batch.put(RowKind.DUE, HookKeyCodec.due(sinkId, hook.at(), seq), bodyBytes);
     }
   }

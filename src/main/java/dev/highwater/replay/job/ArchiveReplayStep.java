@@ -90,7 +90,7 @@ final class ArchiveReplayStep extends ChainedReplayStep {
       Hook.Content content, int[] sinkIds, ReplayJob job, List<Change> changes) {
     changes.add(Change.put(RowKind.RESTORED, HookKeyCodec.restored(content.id()), new byte[0]));
     // Drop the dedupe key: it may since have been claimed by a different hook.
-    return new IncomingHook(content.withoutDedupe(), sinkIds, job.id());
+    return new IncomingHook(content.withoutDedupe(), sinkIds, job.id(), true);
   }
 
   /** Returns the number of deliveries made due. */
