@@ -54,6 +54,41 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     assertDeliveredInOrder(body, sent);
   }
 
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void queuedRedeliveriesKeepTheirOrder(boolean holderFirst) {
+    String body = "again " + holderFirst;
+    List<String> sent = sendBacklog(body, 12);
+    assertDeliveredInOrder(body, sent);
+    awaitCount(0, "hw_delivery WHERE state = 0");
+    consumer.respondWith("ordered", 500);
+    for (String id : sent) {
+      a.api().post("/api/v1/hooks/" + id + "/redeliver", null).is(202);
+    }
+    awaitOneHolder(sent);
+    awaitCount(
+        sent.size(),
+        "hw_delivery d JOIN hw_member m ON number = owner WHERE state = 0 AND durable_position >= d.position");
+    TestNode holder = leaseHolder();
+    disconnect(a);
+    disconnect(b);
+
+    database.empty();
+    reconnect(holderFirst ? holder : peerOf(holder));
+    reconnect(holderFirst ? peerOf(holder) : holder);
+
+    awaitOneHolder(sent);
+    int before = consumer.deliveries().size();
+    consumer.respondWith("ordered", 204);
+    awaitCount(0, "hw_delivery WHERE state = 0");
+    assertThat(
+            consumer.deliveries().stream()
+                .skip(before)
+                .map(TestConsumer.Received::hookId)
+                .distinct())
+        .isEqualTo(sent);
+  }
+
   @Test
   void theBacklogPrecedesHooksThatAPeerHasAcceptedSince() {
     List<String> sent = sendBacklog("older and newer", 10);

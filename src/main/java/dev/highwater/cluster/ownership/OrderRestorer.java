@@ -29,12 +29,14 @@ import java.util.TreeMap;
  * ahead of hooks accepted since.
  *
  * <p>Hooks that the database has kept are never renumbered, which would put them behind newer ones.
- * Their seqs may differ from the local order, but only for hooks that arrived at the same time.
+ * Their seqs may differ from the local order, but only for hooks that arrived at the same time. Nor
+ * are redeliveries, whose order is not that of arrival; they keep it by staying with the holder.
  *
  * <p>Serves one reconciliation. Owned by the ownership thread.
  */
 final class OrderRestorer {
-  private record Pending(HookId id, long seq, boolean wasMissing, boolean wasKept) {}
+  private record Pending(
+      HookId id, long seq, boolean wasMissing, boolean wasKept, boolean isRedelivery) {}
 
   private final Store store;
   private final InstalledSinks sinks;
@@ -103,7 +105,8 @@ final class OrderRestorer {
         member.number(),
         pending.stream().map(Pending::id).toArray(HookId[]::new));
     long last = lastSeq(transaction, sink);
-    List<Pending> lost = pending.stream().filter(one -> !one.wasKept()).toList();
+    List<Pending> lost =
+        pending.stream().filter(one -> !one.wasKept() && !one.isRedelivery()).toList();
     int inOrder = 0;
     while (inOrder < lost.size() && lost.get(inOrder).seq() > last) {
       last = lost.get(inOrder++).seq();
@@ -144,7 +147,7 @@ final class OrderRestorer {
     try (StoreHandle handle = store.acquire()) {
       for (Hook hook : hooks) {
         for (Delivery delivery : LocalHookReader.deliveries(handle, hook.seq())) {
-          if (delivery.state() != Delivery.State.PENDING || delivery.redeliveredAt() != 0) {
+          if (delivery.state() != Delivery.State.PENDING) {
             continue;
           }
           String sink = names.pathOf(handle, delivery.sinkId());
@@ -159,20 +162,22 @@ final class OrderRestorer {
     return queues;
   }
 
-  /** Those that the database too knows as pending and never redelivered, in the given order. */
+  /** Those that the database too knows as pending, in the given order. */
   private List<Pending> readPending(
       Transaction transaction, String sink, List<HookId> ids, long position) throws SQLException {
     return transaction.query(
         """
-        SELECT hook_id, seq, owner = ? AND position = ?, seq <= (SELECT kept_seq FROM hw_cluster)
+        SELECT hook_id, seq, owner = ? AND position = ?, seq <= (SELECT kept_seq FROM hw_cluster),
+          redelivered_at <> 0
         FROM unnest(?::uuid[]) WITH ORDINALITY u (hook_id, ordinal) JOIN hw_delivery USING (hook_id)
-        WHERE sink = ? AND state = {PENDING} AND redelivered_at = 0 ORDER BY ordinal""",
+        WHERE sink = ? AND state = {PENDING} ORDER BY ordinal""",
         row ->
             new Pending(
                 Transaction.hookId(row, "hook_id"),
                 row.getLong(2),
                 row.getBoolean(3),
-                row.getBoolean(4)),
+                row.getBoolean(4),
+                row.getBoolean(5)),
         member.number(),
         position,
         ids.toArray(HookId[]::new),
