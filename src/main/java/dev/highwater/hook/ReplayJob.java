@@ -44,6 +44,8 @@ public record ReplayJob(
   /** Begins the note of a job that waits for a sink. */
   public static final String WAITING_FOR = "waiting for the sink ";
 
+  public static final String WAITING_FOR_ARCHIVE = "waiting for the archive: ";
+
   /** The cause that the note gives for one of the {@link #refusingSinks}. */
   public static final String REFUSES =
       "its deliveries become dead letters again (resume the replay to try it again)";
@@ -265,7 +267,7 @@ public record ReplayJob(
 
   /** Whether the note is about a wait, which means nothing once the job has stopped running. */
   public boolean hasWaitingNote() {
-    return note.startsWith(WAITING_FOR);
+    return note.startsWith(WAITING_FOR) || note.startsWith(WAITING_FOR_ARCHIVE);
   }
 
   /** Returns a copy for some of its sinks at their own position, to scan with but not to store. */

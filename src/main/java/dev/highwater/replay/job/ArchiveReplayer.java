@@ -73,7 +73,7 @@ public final class ArchiveReplayer {
   /** Says why the job cannot read the archive at present. Empty if it can. */
   String note(HookId job) {
     Retry retry = retries.get(job);
-    return retry == null ? "" : "waiting for the archive: " + retry.cause();
+    return retry == null ? "" : ReplayJob.WAITING_FOR_ARCHIVE + retry.cause();
   }
 
   /**

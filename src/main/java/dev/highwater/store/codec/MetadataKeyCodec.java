@@ -47,6 +47,11 @@ public final class MetadataKeyCodec {
     return marker("next_revision");
   }
 
+  /** The seq of the first hook that was archived; 8 bytes. */
+  public static byte[] archiveStart() {
+    return marker("archive_start");
+  }
+
   /** The secret key for claim checks. */
   public static byte[] claimKey() {
     return marker("claims");
