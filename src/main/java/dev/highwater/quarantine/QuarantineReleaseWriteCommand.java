@@ -5,6 +5,7 @@ import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.rows.DedupeLookup;
 import dev.highwater.queue.rows.QuarantineRows;
+import dev.highwater.store.ReadBudget;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
@@ -40,6 +41,12 @@ public record QuarantineReleaseWriteCommand(QuarantineRow row, IncomingHooks inc
             ? new QuarantineReleaseOutcome.Released(fresh.getFirst().content().id())
             : new QuarantineReleaseOutcome.Duplicate(original.id());
     return Decision.write(QuarantineRows.removal(row), outcome).withHooks(incoming);
+  }
+
+  /** What writing it takes of the {@link ReadBudget}. */
+  public long memoryToWrite() {
+    long objects = incoming.heapBytes() - incoming.bytes();
+    return ReadBudget.bytesToWrite(Math.max(row.bytes(), incoming.bytes())) + objects;
   }
 
   /** The deliveries that a release adds, unless some of its hooks are duplicates. */

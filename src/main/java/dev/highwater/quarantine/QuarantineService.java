@@ -286,15 +286,16 @@ public final class QuarantineService implements QuarantineOperations {
         && new RequestSplitter(source, content, sinkIds, replay).split(verified.request())
             instanceof RequestSplitter.Parts parts) {
       hooks = parts.hooks();
-      ReadBudget.requireToWrite(hooks.bytes());
+
     } else {
       hooks =
           IncomingHooks.of(
               new WriteCommand.IncomingHook(
                   content, sinksOf(source, content, verified.request()), replay));
     }
-    return new ReleaseEligibility.Eligible(
-        new QuarantineReleaseWriteCommand(QuarantineRow.of(entry), hooks));
+    var release = new QuarantineReleaseWriteCommand(QuarantineRow.of(entry), hooks);
+    ReadBudget.require(release.memoryToWrite());
+    return new ReleaseEligibility.Eligible(release);
   }
 
   private static ReleaseEligibility stillFails(VerificationFailure reason) {

@@ -6,11 +6,15 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.source.config.SourceFixture;
 import dev.highwater.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +69,26 @@ class QuarantineReplaysTest {
     assertThat(rig.path.hooks())
         .extracting(hook -> hook.content().verification())
         .containsExactly(VerificationStatus.NOT_CHECKED, VerificationStatus.FAILED);
+  }
+
+  @Test
+  void requestsThatSplitIntoManyHooksAreReleasedInSeparateSteps() throws StoreException {
+    rig.changedSource =
+        SourceFixture.parse(ReplayRig.SOURCE, Map.of("split", "$", "sinks[0].name", "main"));
+    String batch = "[" + "{},".repeat(599) + "{}]";
+    rig.quarantine(batch, batch, batch);
+    created(ReplayJob.Kind.PEN);
+
+    Set<Integer> left = new LinkedHashSet<>();
+    for (int turn = 0; turn < 20 && waiting() > 0; turn++) {
+      left.add(waiting());
+      rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+      rig.runner.advance();
+      rig.settle();
+    }
+
+    assertThat(left).containsExactly(3, 2, 1);
+    assertThat(rig.attempts).hasSize(1_800);
   }
 
   @Test

@@ -109,6 +109,9 @@ final class ReplayRig implements AutoCloseable {
 
   volatile Runnable duringAttempt = () -> {};
 
+  /** What replays find in place of the usual source. Dispatch keeps its sinks. */
+  volatile @Nullable Source changedSource;
+
   /** All attempts, across simulated restarts. */
   final List<RecordedAttempt> attempts;
 
@@ -366,7 +369,9 @@ final class ReplayRig implements AutoCloseable {
 
     @Override
     public @Nullable Source find(String tenant, String name) {
-      return new SourceRef(tenant, name).equals(SOURCE) ? source : null;
+      return new SourceRef(tenant, name).equals(SOURCE)
+          ? Objects.requireNonNullElse(changedSource, source)
+          : null;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.quarantine.QuarantineService.Requirement;
 import dev.highwater.quarantine.ReleaseEligibility;
 import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.StaleReadDetector;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
@@ -84,8 +85,12 @@ public final class QuarantineReplayScanner {
     List<Item> items = new ArrayList<>();
     int releases = 0;
     long bytes = 0;
+    int rowsToWrite = 0;
     for (QuarantineRow row : quarantine.rows(job, MAX_ENTRIES + 1)) {
-      if (releases == limit || items.size() == MAX_ENTRIES || bytes > MAX_BYTES) {
+      if (releases == limit
+          || items.size() == MAX_ENTRIES
+          || bytes > MAX_BYTES
+          || rowsToWrite >= IncomingHooks.MAX_QUICK_ROWS) {
         return new Result(detector, items, row.seq(), false, null);
       }
       bytes += row.bytes();
@@ -93,6 +98,9 @@ public final class QuarantineReplayScanner {
         case ReleaseEligibility.Eligible(var release) -> {
           items.add(new Item(row.seq(), release));
           releases++;
+          // A small request, compressed or not, can split into thousands of hooks.
+          bytes += Math.max(0, release.incoming().bytes() - row.bytes());
+          rowsToWrite += release.incoming().rows();
         }
         case ReleaseEligibility.Ineligible(QuarantineReleaseOutcome.Refused(var refusal))
             when refusal.code() != IngestErrorCode.PROVIDER_UNAVAILABLE

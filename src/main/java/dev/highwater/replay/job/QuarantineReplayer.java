@@ -2,6 +2,7 @@ package dev.highwater.replay.job;
 
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
@@ -62,8 +63,10 @@ final class QuarantineReplayer {
     // If the job changed meanwhile, the result is discarded.
     return ReadBudget.PROCESS.inBackground(
         () -> {
-          ReadBudget.requireToWrite(
-              found.releases().stream().mapToLong(release -> release.row().bytes()).sum());
+          ReadBudget.require(
+              found.releases().stream()
+                  .mapToLong(QuarantineReleaseWriteCommand::memoryToWrite)
+                  .sum());
           return storage.releaseQuarantined(scan.job(), found);
         });
   }
