@@ -42,6 +42,9 @@ public interface IngestObserver {
   /** Follows {@link #verificationFailed} if the source accepts the hook all the same. */
   default void flagged(SourceRef source, VerificationFailure reason) {}
 
+  /** Follows {@link #verificationFailed} if the request goes to the quarantine. */
+  default void quarantining(SourceRef source, VerificationFailure reason, @Nullable String hint) {}
+
   /** A hook was stored in which at least one body path of that rule found nothing. */
   default void pathMissed(SourceRef source, BodyPathMissCounters.Rule rule) {}
 

@@ -401,6 +401,8 @@ final class IngestPipeline {
       }
       case RequestVerifier.Quarantined(var held, var reason) -> {
         observer.verificationFailed(source.ref(), reason);
+        observer.quarantining(
+            source.ref(), reason, RejectionRecorder.hintOf(source, received, reason));
         // No dedupe key: unverified traffic must not suppress a real hook.
         Hook.Content content = contentOf(incoming, held, VerificationStatus.FAILED, null);
         if (!incoming.sourceIsCurrent().getAsBoolean()) {

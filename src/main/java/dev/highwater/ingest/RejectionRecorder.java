@@ -44,8 +44,16 @@ final class RejectionRecorder {
       Source source,
       UnverifiedRequest received,
       VerificationFailure reason) {
-    request.setAttribute(
-        DIAGNOSIS, new Diagnosis(reason.code(), VerificationHints.of(source, received, reason)));
+    request.setAttribute(DIAGNOSIS, new Diagnosis(reason.code(), hintOf(source, received, reason)));
+  }
+
+  static @Nullable String hintOf(
+      Source source, UnverifiedRequest received, VerificationFailure reason) {
+    return shortened(VerificationHints.of(source, received, reason));
+  }
+
+  private static @Nullable String shortened(@Nullable String hint) {
+    return hint == null ? null : hint.substring(0, Math.min(hint.length(), MAX_HINT_LENGTH));
   }
 
   /** Notes that the source exists, although the response says otherwise. */
@@ -88,7 +96,7 @@ final class RejectionRecorder {
             : problem.isTooLargeForQuarantine()
                 ? new Diagnosis(Rejection.TOO_LARGE_FOR_QUARANTINE, problem.detail())
                 : new Diagnosis(code.code(), hintFor(request, source, problem));
-    String hint = diagnosis.hint();
+
     log.record(
         new Rejection.Details(
             source,
@@ -97,7 +105,7 @@ final class RejectionRecorder {
             code.status(),
             code.code(),
             diagnosis.reason(),
-            hint == null ? null : hint.substring(0, Math.min(hint.length(), MAX_HINT_LENGTH))));
+            shortened(diagnosis.hint())));
   }
 
   private String clientOf(HttpServletRequest request) {

@@ -4,6 +4,7 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.Rejection;
+import dev.highwater.notification.RejectionRunDetector.UsualFailure;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class RejectionAdvice {
   private static final String CHECK_SECRET =
       "Copy the current secret from the provider into the source.";
+
+  private static final String CHECK_URL =
+      "Set the source's external-url to exactly the URL that is entered at the provider. If it is that already, copy the current secret from there.";
 
   private static final String LOW_DISK =
       " Disk space is low, so a sink may hold no more than is still free, whatever the limit. Freeing or adding space helps too.";
@@ -60,31 +64,33 @@ final class RejectionAdvice {
             .map(Rejection::details)
             .orElse(null);
     String reason = commonest == null ? outcome : commonest.reason();
+    String hint = commonest == null ? null : commonest.hint();
     boolean isSinkLimit =
         code == IngestErrorCode.BACKLOG_FULL || code == IngestErrorCode.DEAD_LETTERS_FULL;
     return Diagnosis.of(
             "Source " + source + " is rejecting requests",
-            causeOf(code, reason, commonest == null ? null : commonest.hint())
-                + (isSinkLimit && fullSink != null ? " " + fullSink : ""),
+            causeOf(code, reason, hint) + (isSinkLimit && fullSink != null ? " " + fullSink : ""),
             (code == IngestErrorCode.BACKLOG_FULL
                     ? actionForBacklog(sinks)
-                    : actionFor(code, reason))
+                    : actionFor(code, reason, hint))
                 + (isSinkLimit && isDiskLow ? LOW_DISK : "")
                 + NOT_KEPT)
         .withStatus(code.status());
   }
 
-  /** The rejection log has no hints for them, so this goes by the usual reason, if it is known. */
-  static Diagnosis ofQuarantined(SourceRef source, @Nullable String reason) {
-    String usual = Objects.requireNonNullElse(reason, "no_match");
+  /** The rejection log does not have these, so it goes by their usual failure, if that is known. */
+  static Diagnosis ofQuarantined(SourceRef source, @Nullable UsualFailure usual) {
+    String reason = usual == null ? "no_match" : usual.reason();
+    String hint = usual == null ? null : usual.hint();
     return Diagnosis.of(
             "Source " + source + " is quarantining requests",
-            usual.equals("no_match")
+            hint == null && reason.equals("no_match")
                 ? "They fail verification. If the provider sent them, the secret is probably wrong."
-                : "They fail verification, mostly with the reason " + usual + ".",
-            actionFor(IngestErrorCode.VERIFICATION_FAILED, usual)
+                : "They fail verification. "
+                    + Objects.requireNonNullElse(hint, "Reason: " + reason + "."),
+            actionFor(IngestErrorCode.VERIFICATION_FAILED, reason, hint)
                 + " Then release the quarantined requests."
-                + (usual.equals("timestamp_out_of_tolerance")
+                + (reason.equals("timestamp_out_of_tolerance")
                     ? " Those that came late or from a wrong clock need the higher tolerance."
                     : ""))
         .withLink("#/quarantine");
@@ -94,7 +100,7 @@ final class RejectionAdvice {
     return Diagnosis.of(
         "Source " + source + " is accepting hooks that fail verification",
         causeOf(IngestErrorCode.VERIFICATION_FAILED, reason, null),
-        actionFor(IngestErrorCode.VERIFICATION_FAILED, reason));
+        actionFor(IngestErrorCode.VERIFICATION_FAILED, reason, null));
   }
 
   private static String causeOf(IngestErrorCode code, String reason, @Nullable String hint) {
@@ -122,7 +128,7 @@ final class RejectionAdvice {
             .formatted(String.join(", ", delaying), sinks.getFirst().source());
   }
 
-  private static String actionFor(IngestErrorCode code, String reason) {
+  private static String actionFor(IngestErrorCode code, String reason, @Nullable String hint) {
     return switch (code) {
       case VERIFICATION_FAILED ->
           switch (reason) {
@@ -132,7 +138,7 @@ final class RejectionAdvice {
             case "missing_signature", "malformed_signature" ->
                 "Check that the provider has a secret to sign with, that the source's type matches"
                     + " the provider, and that no proxy removes headers.";
-            default -> CHECK_SECRET;
+            default -> hint != null && hint.contains("external-url") ? CHECK_URL : CHECK_SECRET;
           };
       case HANDSHAKE_REFUSED, INVALID_HANDSHAKE ->
           "Check the source's type and verify-token against the provider's settings.";

@@ -75,11 +75,14 @@ public final class RejectionRunDetector implements TroubleDetector {
      */
     long failuresBeforeSuccess(SourceRef source);
 
-    /** The reason for which most recent requests failed verification; null if none has. */
-    default @Nullable String usualFailure(SourceRef source) {
+    /** Why most of the requests that were quarantined last failed; null if none was. */
+    default @Nullable UsualFailure usualFailure(SourceRef source) {
       return null;
     }
   }
+
+  /** A reason for failed verification, with the latest hint for it. */
+  public record UsualFailure(String reason, @Nullable String hint) {}
 
   /** The node's state, as far as it refuses all hooks of a source. */
   @FunctionalInterface

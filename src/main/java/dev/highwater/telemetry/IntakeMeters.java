@@ -4,6 +4,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.notification.RejectionRunDetector;
+import dev.highwater.notification.RejectionRunDetector.UsualFailure;
 import dev.highwater.source.BodyPathMissCounters;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceChangeListener;
@@ -44,15 +45,15 @@ final class IntakeMeters
   private record Streak(long verifiedBefore, long failures) {}
 
   /** The Boyer-Moore vote, by which stray requests do not hide the provider's own failure. */
-  private record Majority(VerificationFailure reason, int lead) {
+  private record Majority(UsualFailure failure, int lead) {
     /** Bounds how many failures it takes to show a new cause. */
     private static final int MAX_LEAD = 8;
 
     Majority with(Majority vote) {
-      if (vote.reason == reason) {
-        return new Majority(reason, Math.min(MAX_LEAD, lead + 1));
+      if (vote.failure.reason().equals(failure.reason())) {
+        return new Majority(vote.failure, Math.min(MAX_LEAD, lead + 1));
       }
-      return lead == 0 ? vote : new Majority(reason, lead - 1);
+      return lead == 0 ? vote : new Majority(failure, lead - 1);
     }
   }
 
@@ -211,16 +212,22 @@ final class IntakeMeters
         return; // the source was deleted
       }
       known = failures.computeIfAbsent(failure, this::counter);
+      removeIfDeleted(source);
     }
     known.increment();
-    usualFailures.merge(source, new Majority(reason, 1), Majority::with);
+  }
+
+  @Override
+  public void quarantining(SourceRef source, VerificationFailure reason, @Nullable String hint) {
+    usualFailures.merge(
+        source, new Majority(new UsualFailure(reason.code(), hint), 1), Majority::with);
     removeIfDeleted(source);
   }
 
   @Override
-  public @Nullable String usualFailure(SourceRef source) {
+  public @Nullable UsualFailure usualFailure(SourceRef source) {
     Majority usual = usualFailures.get(source);
-    return usual == null ? null : usual.reason().code();
+    return usual == null ? null : usual.failure();
   }
 
   @Override

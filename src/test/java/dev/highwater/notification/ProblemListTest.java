@@ -12,6 +12,7 @@ import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.Rejection;
 import dev.highwater.ingest.rejection.RejectionLog;
+import dev.highwater.notification.RejectionRunDetector.UsualFailure;
 import dev.highwater.queue.QueueProperties;
 import dev.highwater.queue.admission.QuarantineProperties;
 import dev.highwater.queue.admission.QuarantineQuota;
@@ -105,13 +106,18 @@ class ProblemListTest {
   void quarantinedRequestsAreExplainedByTheirUsualFailure() {
     ProblemMonitor node = rejecting();
     requests.counts.put("quarantined", 3L);
-    requests.usualFailure = "timestamp_out_of_tolerance";
+    requests.usualFailure = new UsualFailure("timestamp_out_of_tolerance", null);
     assertThat(after(SECOND, node).getFirst().action())
         .contains("tolerance")
         .doesNotContain("secret");
 
-    requests.usualFailure = "no_match";
+    requests.usualFailure = new UsualFailure("no_match", null);
     assertThat(after(SECOND, node).getFirst().cause()).contains("secret is probably wrong");
+
+    requests.usualFailure = new UsualFailure("no_match", "Set external-url to that URL.");
+    Problem problem = after(SECOND, node).getFirst();
+    assertThat(problem.cause()).endsWith("Set external-url to that URL.");
+    assertThat(problem.action()).startsWith("Set the source's external-url");
   }
 
   @Test
@@ -586,10 +592,10 @@ class ProblemListTest {
   private static final class Requests implements RejectionRunDetector.RequestCounts {
     final Map<String, Long> counts = new HashMap<>();
     long failuresBeforeSuccess;
-    @Nullable String usualFailure;
+    @Nullable UsualFailure usualFailure;
 
     @Override
-    public @Nullable String usualFailure(SourceRef source) {
+    public @Nullable UsualFailure usualFailure(SourceRef source) {
       return usualFailure;
     }
 

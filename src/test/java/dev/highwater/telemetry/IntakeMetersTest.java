@@ -3,6 +3,7 @@ package dev.highwater.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.notification.RejectionRunDetector.UsualFailure;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.config.SourceFixture;
@@ -61,16 +62,17 @@ class IntakeMetersTest {
         };
     var meters = new IntakeMeters(registry, sources, List.of());
     for (int i = 0; i < 30; i++) {
-      meters.verificationFailed(shop, VerificationFailure.NO_MATCH);
-      meters.verificationFailed(shop, VerificationFailure.NO_MATCH);
-      meters.verificationFailed(shop, VerificationFailure.MISSING_SIGNATURE);
-      assertThat(meters.usualFailure(shop)).isEqualTo("no_match");
+      meters.quarantining(shop, VerificationFailure.NO_MATCH, "A hint.");
+      meters.quarantining(shop, VerificationFailure.NO_MATCH, "A hint.");
+      meters.quarantining(shop, VerificationFailure.MISSING_SIGNATURE, "A hint.");
+      assertThat(meters.usualFailure(shop)).isEqualTo(new UsualFailure("no_match", "A hint."));
     }
 
     for (int i = 0; i < 9; i++) {
-      meters.verificationFailed(shop, VerificationFailure.TIMESTAMP_OUT_OF_TOLERANCE);
+      meters.quarantining(shop, VerificationFailure.TIMESTAMP_OUT_OF_TOLERANCE, "A hint.");
     }
-    assertThat(meters.usualFailure(shop)).isEqualTo("timestamp_out_of_tolerance");
+    assertThat(meters.usualFailure(shop))
+        .isEqualTo(new UsualFailure("timestamp_out_of_tolerance", "A hint."));
   }
 
   @Test
