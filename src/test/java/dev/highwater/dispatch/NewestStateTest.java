@@ -141,6 +141,16 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
+  void aHookWithAnEmptyKeyIsNeverSkipped() throws StoreException {
+    FakeSink sink = start(VERSION);
+
+    rig.acceptBodies("default", "shop", "{\"k\":\"\",\"v\":2}", "{\"k\":\"\",\"v\":1}");
+
+    awaitPending(0);
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
+  }
+
+  @Test
   void aPathForOneEventReadsAnArrayOfThem() throws StoreException {
     FakeSink sink = start(VERSION);
 

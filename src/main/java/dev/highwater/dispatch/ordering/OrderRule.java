@@ -44,7 +44,8 @@ public sealed interface OrderRule {
 
     /** Whether the hook may have events of other keys than its own or of none, as a batch can. */
     default boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
-      return false;
+      // Senders use an empty value for none, so such hooks need not concern the same thing.
+      return "".equals(valueIn(hook));
     }
 
     /** Identifies this rule in stored rows, to detect rule changes. */
@@ -103,8 +104,10 @@ public sealed interface OrderRule {
       var body = new LazyDecodedBody(hook.headers(), hook.body());
       BodyPath key = path.in(body);
       // Keys that differ only in malformed bytes read alike. A scan rules that out without a parse.
-      String doubtful = key.read(body) == null ? key.select(body).text() : null;
-      return (doubtful != null && doubtful.indexOf('\uFFFD') >= 0)
+      String scanned = key.read(body);
+      String value = scanned == null ? key.select(body).text() : scanned;
+      return (value != null
+              && (value.isEmpty() || (scanned == null && value.indexOf('\uFFFD') >= 0)))
           || key.differsWithin(body, eventLists);
     }
   }
