@@ -26,7 +26,13 @@ public final class HttpUrlParser {
     } catch (URISyntaxException e) {
       require(url.contains("://"), key + " must begin with http:// or https://");
       // The cause is omitted because it quotes the URL.
-      throw new IllegalArgumentException(key + " is not a URL");
+      boolean hasBadCharacter = e.getReason().startsWith("Illegal character") && e.getIndex() >= 0;
+      throw new IllegalArgumentException(
+          key
+              + " is not a URL"
+              + (hasBadCharacter
+                  ? "; character " + (e.getIndex() + 1) + " must be percent-encoded"
+                  : ""));
     }
     String scheme = parsed.getScheme();
     require(

@@ -54,7 +54,7 @@ class HttpSinkSettingsTest {
     "file:///etc/passwd, url must begin with",
     "http:///path, url has no valid host name",
     "http://[canary, url is not a URL",
-    "http://a/canary b, url is not a URL",
+    "http://a/canary b, url is not a URL; character 16 must be percent-encoded",
     "http:canary, url has no valid host name",
     "http://can_ary!/, url has no valid host name",
     "http://127.1/, url has no valid host name",

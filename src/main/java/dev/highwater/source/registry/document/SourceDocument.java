@@ -6,6 +6,7 @@ import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.source.registry.SourceChangeOutcome.Invalid;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -115,6 +116,11 @@ public record SourceDocument(Map<String, Object> tree) {
       }
       return new SourceDocument(tree);
     } catch (JacksonException e) {
+      // Spring encodes a form's body again, and curl -d declares one.
+      if (new String(json, 0, Math.min(json.length, 3), StandardCharsets.US_ASCII).equals("%7B")) {
+        throw new InvalidDocumentException(
+            "", "was sent as a form; set Content-Type: application/json");
+      }
       // The parser's message may quote a secret.
       var at = e.getLocation();
       throw new InvalidDocumentException(
