@@ -21,6 +21,9 @@ public final class CarrierWatchdog {
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final int MAX_ADDED = 256;
 
+  /** More than a queue of the scheduler holds before it first grows. */
+  private static final int MIN_FULL_QUEUE = 1024;
+
   private final VirtualThreadSchedulerMXBean scheduler;
   private final int normal;
 
@@ -33,7 +36,7 @@ public final class CarrierWatchdog {
   private volatile boolean added;
   private final AtomicBoolean reported = new AtomicBoolean();
 
-  CarrierWatchdog() {
+  private CarrierWatchdog() {
     scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
     normal = scheduler.getParallelism();
   }
@@ -47,7 +50,7 @@ public final class CarrierWatchdog {
     }
   }
 
-  void poll() {
+  private void poll() {
     int mounted = scheduler.getMountedVirtualThreadCount();
     if (probe == null || !probe.isAlive()) {
       if (scheduler.getParallelism() != normal) {
@@ -58,9 +61,21 @@ public final class CarrierWatchdog {
     } else if (mounted < normal + MAX_ADDED) {
       scheduler.setParallelism(Math.clamp(2L * mounted, normal, normal + MAX_ADDED));
       added = true;
-      // The scheduler starts a carrier only when it is given work.
-      probe = Thread.startVirtualThread(probeTask);
+      probe = startCarrier(mounted);
     }
+  }
+
+  /**
+   * The scheduler starts a carrier only when work enters a queue that was almost empty or has just
+   * become full. This thread's queue may be neither, so probes fill it. Returns the last of them.
+   */
+  private Thread startCarrier(int mounted) {
+    long left = 2 * scheduler.getQueuedVirtualThreadCount() + MIN_FULL_QUEUE;
+    Thread last;
+    do {
+      last = Thread.startVirtualThread(probeTask);
+    } while (--left > 0 && scheduler.getMountedVirtualThreadCount() <= mounted && last.isAlive());
+    return last;
   }
 
   private void runProbe() {

@@ -21,7 +21,7 @@ class CarrierWatchdogTest {
 
   /** In a process of its own, because the deadlock stops every virtual thread. */
   @ParameterizedTest
-  @ValueSource(ints = {2, 40})
+  @ValueSource(ints = {2, 10, 40})
   void threadsThatPinAllCarriersWhileTheyLoadClassesFinish(int loaders) throws Exception {
     Path output = directory.resolve("output");
     Process process =
@@ -67,15 +67,11 @@ class CarrierWatchdogTest {
       assertThat(scheduler.getMountedVirtualThreadCount()).isEqualTo(2);
       assertThat(scheduler.getQueuedVirtualThreadCount()).isPositive();
 
-      var watchdog = new CarrierWatchdog();
+      CarrierWatchdog.start();
       await()
           .atMost(PATIENCE)
           .until(
-              () -> {
-                watchdog.poll();
-                return threads.stream().noneMatch(Thread::isAlive)
-                    && scheduler.getParallelism() == 2;
-              });
+              () -> threads.stream().noneMatch(Thread::isAlive) && scheduler.getParallelism() == 2);
     }
 
     private static void holdUntil(CountDownLatch loading) {
