@@ -3,6 +3,7 @@ package dev.highwater.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.ClusterClock;
@@ -66,9 +67,7 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
       a.api().post("/api/v1/hooks/" + id + "/redeliver", null).is(202);
     }
     awaitOneHolder(sent);
-    awaitCount(
-        sent.size(),
-        "hw_delivery d JOIN hw_member m ON number = owner WHERE state = 0 AND durable_position >= d.position");
+    awaitHeldDurably(sent.size());
     TestNode holder = leaseHolder();
     disconnect(a);
     disconnect(b);
@@ -87,6 +86,42 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
                 .map(TestConsumer.Received::hookId)
                 .distinct())
         .isEqualTo(sent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void aLostBacklogBehindARedeliveryPrecedesNewerHooks(boolean redeliveryLost) {
+    String body = "mixed " + redeliveryLost;
+    List<String> all = sendBacklog("before " + body, 1);
+    assertDeliveredInOrder("before " + body, all);
+    awaitCount(0, "hw_delivery WHERE state = 0");
+    consumer.respondWith("ordered", 500);
+    a.api().post("/api/v1/hooks/" + all.getFirst() + "/redeliver", null).is(202);
+    awaitOneHolder(all);
+    List<String> sent = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      sent.add((i % 2 == 0 ? a : b).send("ordered", body));
+    }
+    awaitHeldDurably(7);
+    TestNode holder = leaseHolder();
+    disconnect(a);
+    disconnect(b);
+    lose(sent);
+    if (redeliveryLost) {
+      database.execute(
+          "UPDATE hw_delivery SET state = %d, redelivered_at = 0, detail = NULL WHERE hook_id = '%s'"
+              .formatted(SqlConstants.DELIVERED, all.getFirst()));
+    }
+    reconnect(peerOf(holder));
+    sent.add(peerOf(holder).send("ordered", body));
+    revoke(holder.equals(a) ? "a" : "b");
+    awaitOwner(sent.getLast(), holder.equals(a) ? "b" : "a");
+
+    reconnect(holder);
+
+    all.addAll(sent);
+    awaitOneHolder(all);
+    assertDeliveredInOrder(body, sent);
   }
 
   @Test
@@ -253,10 +288,14 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     for (int i = 0; i < hooks; i++) {
       sent.add((i % 2 == 0 ? a : b).send("ordered", body));
     }
-    awaitCount(
-        hooks,
-        "hw_delivery d JOIN hw_member m ON number = owner WHERE state = 0 AND durable_position >= d.position");
+    awaitHeldDurably(hooks);
     return sent;
+  }
+
+  private void awaitHeldDurably(int deliveries) {
+    awaitCount(
+        deliveries,
+        "hw_delivery d JOIN hw_member m ON number = owner WHERE state = 0 AND durable_position >= d.position");
   }
 
   /** A node that has lost the lease goes on delivering until it has noticed. */

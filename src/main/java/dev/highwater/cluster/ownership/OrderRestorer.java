@@ -16,8 +16,11 @@ import dev.highwater.store.codec.ClusterKeyCodec;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -36,7 +39,12 @@ import java.util.TreeMap;
  */
 final class OrderRestorer {
   private record Pending(
-      HookId id, long seq, boolean wasMissing, boolean wasKept, boolean isRedelivery) {}
+      HookId id, long seq, boolean wasMissing, boolean wasKept, boolean isRedelivery) {
+    /** A peer may have uploaded it already, from its standby copy. */
+    boolean wasLost() {
+      return wasMissing || !wasKept;
+    }
+  }
 
   private final Store store;
   private final InstalledSinks sinks;
@@ -46,6 +54,9 @@ final class OrderRestorer {
 
   /** The seq of the latest delivery put in order, for each sink. */
   private final Map<String, Long> lastSeqs = new HashMap<>();
+
+  /** The sinks of which a delivery has been seen that is no redelivery. */
+  private final Set<String> pastRedeliveries = new HashSet<>();
 
   /**
    * Creates a restorer.
@@ -86,9 +97,15 @@ final class OrderRestorer {
   /** Returns the seq that the last of them now has. */
   private long restore(Transaction transaction, long position, String sink, List<Pending> pending)
       throws SQLException {
-    // A peer may have uploaded the first one already, from its standby copy.
-    boolean firstWasLost = pending.getFirst().wasMissing() || !pending.getFirst().wasKept();
-    if (!isResumed && !lastSeqs.containsKey(sink) && firstWasLost) {
+    // A redelivery of a hook that the database kept says nothing about the backlog behind it.
+    Optional<Pending> firstNew = pending.stream().filter(one -> !one.isRedelivery()).findFirst();
+    boolean firstWasLost =
+        (!lastSeqs.containsKey(sink) && pending.getFirst().wasLost())
+            || (!pastRedeliveries.contains(sink) && firstNew.filter(Pending::wasLost).isPresent());
+    if (firstNew.isPresent()) {
+      transaction.afterCommit(() -> pastRedeliveries.add(sink));
+    }
+    if (!isResumed && firstWasLost) {
       transaction.defer(
           "INSERT INTO hw_lease VALUES (?, ?) ON CONFLICT (sink) DO UPDATE SET member = excluded.member",
           sink,
