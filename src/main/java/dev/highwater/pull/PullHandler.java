@@ -52,6 +52,9 @@ record PullHandler(
   /** The growing buffer, its copy, the JSON tree, and the leases as text, ids and parameters. */
   private static final long HEAP_PER_BODY_BYTE = 12;
 
+  /** Each look is a call of the board, and passes at least one large hook. */
+  private static final int MAX_LOOKS_BEHIND = 8;
+
   private interface LeaseChange {
     Set<LeaseId> apply(List<LeaseId> leases) throws StoreException;
   }
@@ -217,22 +220,68 @@ record PullHandler(
         PullResponses.writeItems(response, List.of(), duration, () -> {});
         return Result.EMPTY;
       }
-      if (send(leases, address, duration, request, response)) {
+      try {
+        if (send(leases, address, duration, ReadBudget.CALLER_WAIT, request, response)) {
+          return Result.LEASED;
+        }
+      } catch (ReadBudgetExceededException shortage) {
+        if (!sendThoseBehind(leases, caller, address, duration, request, response)) {
+          throw shortage;
+        }
         return Result.LEASED;
       }
     }
   }
 
-  /** Returns false, having sent nothing, if none of the leases yields an item. */
-  private boolean send(
-      List<Lease> leases,
+  /**
+   * Keeps the leases that lack memory for a moment, so that the board hands out later hooks.
+   *
+   * @return false if none of those could be sent either
+   */
+  private boolean sendThoseBehind(
+      List<Lease> large,
+      LeaseWaiter.Caller caller,
       PullAddress address,
       Duration duration,
       HttpServletRequest request,
       HttpServletResponse response)
       throws IOException, PullRefusal, StoreException {
+    List<Lease> kept = new ArrayList<>(large);
+    try {
+      for (int i = 0; i < MAX_LOOKS_BEHIND; i++) {
+        List<Lease> next = caller.tryLease();
+        if (next.isEmpty()) {
+          return false;
+        }
+        try {
+          if (send(next, address, duration, Duration.ZERO, request, response)) {
+            return true;
+          }
+        } catch (ReadBudgetExceededException e) {
+          kept.addAll(next);
+        }
+      }
+      return false;
+    } finally {
+      release(address, kept);
+    }
+  }
+
+  /**
+   * Returns false, having sent nothing, if none of the leases yields an item.
+   *
+   * @throws ReadBudgetExceededException if none fits the memory; the caller must release them
+   */
+  private boolean send(
+      List<Lease> leases,
+      PullAddress address,
+      Duration duration,
+      Duration memoryWait,
+      HttpServletRequest request,
+      HttpServletResponse response)
+      throws IOException, PullRefusal, StoreException {
     var timer = new LeaseTimer(board, address, leases, duration);
-    try (var _ = ReadBudget.PROCESS.open(ReadBudget.CALLER_WAIT)) {
+    try (var _ = ReadBudget.PROCESS.open(memoryWait)) {
       // The sink may have been changed during the wait.
       List<PullItem> items = loader.load(authorize(request, address), leases, timer);
       if (!items.isEmpty()) {
@@ -242,6 +291,8 @@ record PullHandler(
     } catch (PullResponses.SlowClientException | PullResponses.AbortedResponseException e) {
       // These leases expire and count, or the same hooks would block the same consumer for ever.
       timer.restartIfPaused();
+      throw e;
+    } catch (ReadBudgetExceededException e) {
       throw e;
     } catch (IOException | PullRefusal | StoreException | RuntimeException e) {
       release(address, leases);

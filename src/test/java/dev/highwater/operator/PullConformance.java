@@ -33,6 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The pull protocol, in either WAL mode. Calls go to the two nodes in turn. */
@@ -75,10 +77,11 @@ public abstract class PullConformance extends OperatorConformance {
     assertThat(awaitState(a, id, "delivered").at("/deliveries/0/attempts").asInt()).isOne();
   }
 
-  @Test
-  protected void whileMemoryIsShortSmallHooksAreLeasedWithoutALargeOne() {
+  @ParameterizedTest
+  @ValueSource(ints = {600_000, 4_300_000})
+  protected void whileMemoryIsShortSmallHooksAreLeasedWithoutALargeOne(int largeBytes) {
     definePull("");
-    String large = send(0, "x".repeat(600_000));
+    String large = send(0, "x".repeat(largeBytes));
     String small = send(0, "small");
     awaitOffers(2);
 
