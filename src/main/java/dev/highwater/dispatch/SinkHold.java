@@ -8,6 +8,9 @@ public sealed interface SinkHold {
   /** An operator paused the sink. */
   record Paused(Instant since) implements SinkHold {}
 
+  /** A pull sink has that many deliveries behind others of their keys that have not failed. */
+  record Queued(long waiting) implements SinkHold {}
+
   /**
    * An ordered sink has failing deliveries, which block their keys.
    *

@@ -173,14 +173,17 @@ public final class SinkHoldScanner {
       Map<Long, Long> known = failureStamps.getOrDefault(sink, Map.of());
       Map<Long, Long> kept = new HashMap<>();
       boolean hasFailingHead = false;
+      long queued = 0;
       var heads = sink.isSerial() ? serialHead(handle, sink, id) : keyHeads(handle, id);
       for (Map.Entry<Long, Long> head : longestQueues(heads)) {
         byte[] row = handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(head.getKey(), id));
         Delivery delivery = row == null ? null : DeliveryCodec.decode(head.getKey(), id, row);
-        if (delivery != null
-            && delivery.state() == Delivery.State.PENDING
-            && !delivery.lastError().isEmpty()
-            && DeliveryNote.waitOf(delivery) == null) {
+        if (delivery == null || delivery.state() != Delivery.State.PENDING) {
+          continue;
+        }
+        if (delivery.lastError().isEmpty()) {
+          queued += head.getValue();
+        } else if (DeliveryNote.waitOf(delivery) == null) {
           hasFailingHead = true;
           Instant since =
               sink.isSerial() || head.getValue() > 0 ? blocksSince(delivery, known, kept) : null;
@@ -206,7 +209,8 @@ public final class SinkHoldScanner {
           return new Reading(blocked, false, failed, true, seq, round);
         }
       }
-      return new Reading(null, false, failed, hasFailingHead, 0, round);
+      SinkHold hold = sink.pull().isPull() && queued > 0 ? new SinkHold.Queued(queued) : null;
+      return new Reading(hold, false, failed, hasFailingHead, 0, round);
     } catch (UnreadableValueException _) {
       // Dispatch meets the same row, and reports it.
       return new Reading(null, paused, failed, false, 0, round);

@@ -84,8 +84,8 @@ public final class HeldSinkDetector implements TroubleDetector {
         if (blocked.waiting() > 0) {
           found.add(blocked(sink, blocked));
         }
-      } else if (waitsForOneLease(sink)) {
-        found.add(behindOneLease(sink, timeOfStamp.apply(sink.pull().leasedAt())));
+      } else if (waitsForOldLeases(sink, hold)) {
+        found.add(behindOldLeases(sink, timeOfStamp.apply(sink.pull().leasedAt())));
       } else if (oldest.isPresent() && sink.breaker().state() == BreakerStatus.State.CLOSED) {
         long due = oldest.getAsLong();
         if (sink.pending() > 0
@@ -105,20 +105,21 @@ public final class HeldSinkDetector implements TroubleDetector {
         || sink.pull().lacksConsumerSince(stamp.getAsLong() - LATE.toMillis() / 2);
   }
 
-  /** Such a lease holds up the whole sink as an absent consumer does, so it gets the same time. */
-  private boolean waitsForOneLease(SinkStats sink) {
-    return sink.isSerial()
+  /** Such leases hold up the whole sink as an absent consumer does, so they get the same time. */
+  private boolean waitsForOldLeases(SinkStats sink, @Nullable SinkHold hold) {
+    return (sink.isSerial() || hold instanceof SinkHold.Queued)
+        && sink.pull().offered() == 0
         && sink.pull().leased() > 0
         && sink.pending() > sink.pull().leased()
         && sink.pull().leasedAt() < stamp.getAsLong() - UNPULLED.toMillis();
   }
 
-  private static Trouble behindOneLease(SinkStats sink, Instant since) {
+  private static Trouble behindOldLeases(SinkStats sink, Instant since) {
     return stalled(
         sink,
         Diagnosis.of(
                 "Sink " + nameOf(sink) + " is stalled behind a lease",
-                "The sink delivers in order, and its oldest hook has been leased for over five minutes.",
+                "The sink delivers in order, and hooks wait behind one that has been leased for over five minutes.",
                 AWAIT_LEASES)
             .withSince(since)
             .withCount(sink.pending() - sink.pull().leased())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.dispatch.BreakerStatus;
+import dev.highwater.dispatch.SinkHold;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.dispatch.SinkStatsFixture;
 import dev.highwater.hook.IngestErrorCode;
@@ -393,6 +394,27 @@ class ProblemListTest {
 
     sink.pull().leasedAt(now.toEpochMilli());
     assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("behind");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void oldLeasesStallASinkWithKeysOnlyIfHooksWaitBehindThem(boolean queued) {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.pull().pull(true);
+    sink.pull().update(0, 1, 0);
+    sink.pull().leasedAt(0);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink),
+                _ -> queued ? new SinkHold.Queued(6) : null,
+                () -> now.toEpochMilli(),
+                Instant::ofEpochMilli));
+
+    assertThat(after(Duration.ofMinutes(6), node))
+        .extracting(Problem::kind)
+        .isEqualTo(queued ? List.of("stalled") : List.of());
   }
 
   @Test

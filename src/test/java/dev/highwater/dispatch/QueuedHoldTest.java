@@ -1,0 +1,40 @@
+package dev.highwater.dispatch;
+
+import static dev.highwater.dispatch.DispatchRig.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.queue.ClockHistory;
+import dev.highwater.store.StoreException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("fast")
+class QueuedHoldTest extends KeyedOrderFixture {
+  @Test
+  void aPullSinkCountsTheDeliveriesBehindHeadsThatHaveNotEnded() throws StoreException {
+    FakeSink consumer = ordered();
+    consumer.hang();
+    rig.start();
+    accept("a", "b", "a", "a");
+    eventually().untilAsserted(() -> assertThat(rig.rows.parked()).hasSize(2));
+    var sink = new SinkStats(SHOP, stats().sink());
+    sink.keyed(true);
+    sink.addPending(4, 0);
+    sink.pull().pull(true);
+    var scanner =
+        new SinkHoldScanner(
+            rig.store,
+            rig.configured,
+            () -> List.of(sink),
+            rig::marks,
+            () -> DispatchRig.WALL,
+            () -> ClockHistory.NONE,
+            () -> 0);
+
+    scanner.scan();
+    consumer.release();
+
+    assertThat(scanner.holdOf(sink)).isEqualTo(new SinkHold.Queued(2));
+  }
+}
