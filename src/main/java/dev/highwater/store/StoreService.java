@@ -253,6 +253,11 @@ public final class StoreService implements Store, AutoCloseable {
     return space.headroomBytes();
   }
 
+  /** Like {@link #headroomBytes}, but also while space is not low. */
+  public long bytesAboveMinFree() {
+    return space.bytesAboveMinFree();
+  }
+
   @Override
   public boolean isDeleted() {
     return space.isDeleted();

@@ -385,6 +385,24 @@ class ArchiveReplaysTest {
   }
 
   @Test
+  void aJobWaitsForAVolumeThatLeftAnEmptyMountPoint() throws Exception {
+    archiveSeparately("a", "b");
+    HookId job = created(List.of("main"), Map.of());
+    Path archive = directory.resolve("archive");
+    Files.move(archive, directory.resolve("away"));
+    Files.createDirectory(archive);
+
+    turns(2);
+    assertThat(view(job).job().state()).isEqualTo(State.RUNNING);
+    assertThat(view(job).job().note()).contains("volume is mounted");
+
+    Files.delete(archive);
+    Files.move(directory.resolve("away"), archive);
+    rig.runToTheEnd();
+    assertThat(view(job).job().cursor().moved()).isEqualTo(2);
+  }
+
+  @Test
   void otherSourcesDoNotCountAsRemaining() throws Exception {
     acceptForAnotherSource();
     rig.accept("a", "b", "c");

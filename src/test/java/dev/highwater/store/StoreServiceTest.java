@@ -494,6 +494,7 @@ class StoreServiceTest {
     await().untilAsserted(() -> assertThat(store.headroomBytes()).isZero());
     freeBytes.set(200 * MIB);
     await().untilAsserted(() -> assertThat(store.headroomBytes()).isEqualTo(Long.MAX_VALUE));
+    assertThat(store.bytesAboveMinFree()).isEqualTo(100 * MIB);
   }
 
   @Test

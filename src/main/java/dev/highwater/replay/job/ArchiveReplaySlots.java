@@ -53,6 +53,11 @@ final class ArchiveReplaySlots {
     return true;
   }
 
+  /** Starts a holder's turn anew. */
+  void extend(HookId job, long now) {
+    slots.replace(job, now);
+  }
+
   /** A job whose sinks are behind gets no turns, so it never collects its finished fetch. */
   private boolean mustYield(HookId holder, long now) {
     return isOver(slots, holder, now)

@@ -113,7 +113,7 @@ public final class ArchiveReplayer {
       return 0;
     }
     try {
-      return ReadBudget.PROCESS.inBackground(() -> step(scanner, job, source, targets, limit));
+      return ReadBudget.PROCESS.inBackground(() -> step(scanner, job, source, targets, limit, now));
     } catch (UncheckedIOException e) {
       failed(job, Objects.requireNonNull(e.getCause()), now);
       return 0;
@@ -126,7 +126,8 @@ public final class ArchiveReplayer {
       ReplayJob job,
       Source source,
       List<StoredHookReplayScanner.Target> targets,
-      int limit)
+      int limit,
+      long now)
       throws StoreException {
     ArchiveReplayScanner.Result found;
     try {
@@ -135,6 +136,8 @@ public final class ArchiveReplayer {
       throw new UncheckedIOException(e);
     }
     if (!found.last() && found.reached().position().equals(ArchiveReplayScanner.positionOf(job))) {
+      // It needs an envelope first. If its turn ended now, the next would get no further.
+      slots.extend(job.id(), now);
       return 0;
     }
     retries.remove(job.id());

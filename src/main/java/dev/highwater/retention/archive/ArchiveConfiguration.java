@@ -12,6 +12,7 @@ import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
+import dev.highwater.store.StoreService;
 import dev.highwater.store.StoreSettings;
 import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.MetadataKeyCodec;
@@ -87,8 +88,8 @@ class ArchiveConfiguration {
       Keyring keyring,
       ArchiveLocations locations,
       StoreSettings storeSettings,
-      Store store) {
-    var space = new SegmentFile.Space(storeSettings.directory(), store::headroomBytes);
+      StoreService store) {
+    var space = new SegmentFile.Space(storeSettings.directory(), store::bytesAboveMinFree);
     return new ArchiveReader(settings.location(), settings.s3(), proxy, keyring, locations, space);
   }
 

@@ -2,6 +2,7 @@ package dev.highwater.retention.archive;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.retention.objectstore.LocationOwnership;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
@@ -92,9 +93,13 @@ public final class ArchiveReader implements AutoCloseable {
     List<LocatedSegment> segments = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     SegmentName oldest = null;
+
     for (var numbered : locations.entrySet()) {
       ObjectStore objects = open(numbered.getValue());
       List<SegmentName> names = SegmentName.list(objects);
+      if (names.isEmpty() && !LocationOwnership.isClaimed(objects)) {
+        throw new IOException(objects + " is empty; check that its volume is mounted");
+      }
       for (SegmentName name : names) {
         if (name.overlaps(from, to)) {
           segments.add(new LocatedSegment(numbered.getKey(), objects, name));

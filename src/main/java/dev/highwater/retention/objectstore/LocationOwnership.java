@@ -109,6 +109,13 @@ public final class LocationOwnership {
     return latestGeneration(names) == 0 ? reclaim(mine, names) : mine.isSameAs(latest());
   }
 
+  /**
+   * Whether any node has claimed the location. The mount point of an absent volume has no claim.
+   */
+  public static boolean isClaimed(ObjectStore location) throws IOException {
+    return !location.list(FOLDER).isEmpty();
+  }
+
   /** An empty listing means an unmounted volume; a takeover would leave objects. */
   private List<String> listOwnerObjects() throws IOException {
     if (purgedUpTo != null) {

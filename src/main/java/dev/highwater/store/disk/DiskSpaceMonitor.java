@@ -87,6 +87,12 @@ public final class DiskSpaceMonitor {
     return isLowOnSpace(now) ? Math.max(0, now - settings.minFreeBytes()) : Long.MAX_VALUE;
   }
 
+  /** The bytes above min-free at the last check; unlimited if that could not measure them. */
+  public long bytesAboveMinFree() {
+    long now = free;
+    return now < 0 ? Long.MAX_VALUE : Math.max(0, now - settings.minFreeBytes());
+  }
+
   public long shortageBytes() {
     return aboveMinFree ? 0 : Math.max(0, resumeBytes() - free);
   }

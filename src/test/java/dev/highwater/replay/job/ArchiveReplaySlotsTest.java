@@ -35,6 +35,15 @@ class ArchiveReplaySlotsTest {
   }
 
   @Test
+  void anExtendedTurnLastsAnotherSlice() {
+    slots.acquire(A, 0);
+    slots.extend(A, SLICE);
+
+    assertThat(slots.acquire(B, 2 * SLICE - 1)).isFalse();
+    assertThat(slots.acquire(B, 2 * SLICE)).isTrue();
+  }
+
+  @Test
   void aFinishedScanKeepsItsSlotOnlyWhileItsJobGetsTurns() {
     slots.acquire(A, 0);
     scans.begin(
