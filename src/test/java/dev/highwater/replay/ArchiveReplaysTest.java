@@ -4,70 +4,38 @@ import static dev.highwater.replay.ReplayRig.MAIN;
 import static dev.highwater.replay.ReplayRig.OTHER;
 import static dev.highwater.replay.ReplayRig.SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import com.sun.management.ThreadMXBean;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.ReplayJob;
-import dev.highwater.hook.ReplayJob.HookSelection;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.WritePathRig;
 import dev.highwater.replay.job.ArchiveReplayer;
-import dev.highwater.retention.HookEraser;
 import dev.highwater.retention.archive.ArchiveRig;
 import dev.highwater.store.ColumnFamily;
-import dev.highwater.store.ReadAccount;
-import dev.highwater.store.ReadBudget;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.HookKeyCodec;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Random;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays from the archive. */
-class ArchiveReplaysTest {
-  @TempDir Path directory;
-
-  private ReplayRig rig;
-
-  @BeforeEach
-  void open() throws StoreException {
-    rig = ReplayRig.fresh(directory);
-  }
-
-  @AfterEach
-  void close() {
-    rig.close();
-  }
-
+class ArchiveReplaysTest extends ArchiveReplayFixture {
   @Test
   void restoresDeletedHooksWithTheirIdsToAnotherSink() throws StoreException {
     rig.accept("a", "b");
@@ -436,142 +404,6 @@ class ArchiveReplaysTest {
   }
 
   @Test
-  void aFetchLeavesNeitherTheSegmentNorABodyOnTheHeap() throws Exception {
-    String body = noise(8 << 20);
-    archiveSeparately(body);
-    removeAll();
-    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    var allocated = new AtomicLong();
-    rig.scanThread =
-        fetch -> {
-          long before = threads.getCurrentThreadAllocatedBytes();
-          fetch.run();
-          allocated.addAndGet(threads.getCurrentThreadAllocatedBytes() - before);
-        };
-
-    replayedSince(0);
-
-    assertThat(allocated.get()).isLessThan(body.length() / 2);
-    assertThat(rig.path.bodies().equals(List.of(body))).isTrue();
-  }
-
-  @Test
-  void aLargeSegmentOfSmallHooksNeedsNoneOfTheReadBudget() throws Exception {
-    rig.accept(IntStream.range(0, 120).mapToObj(i -> noise(16_000 + i)).toArray(String[]::new));
-    rig.settle();
-    ArchiveRig.archive(rig.path);
-    HookId job = created(List.of("main"), Map.of());
-
-    var replay = new FutureTask<>(rig::runToTheEnd, null);
-    try (var _ = new WholeBudget()) {
-      Thread.startVirtualThread(replay);
-      await().until(() -> replay.isDone() || ReadBudget.PROCESS.waiting() > 0);
-      assertThat(replay).isDone();
-    } finally {
-      replay.get();
-    }
-
-    assertThat(view(job).job().cursor().moved()).isEqualTo(120);
-  }
-
-  @Test
-  void aScanThatWaitsForMemoryGoesOnWithoutAnotherDownload() throws Exception {
-    List<String> bodies = List.of("a", "b", noise(300_000), "c");
-    rig.accept(bodies.toArray(String[]::new));
-    rig.settle();
-    ArchiveRig.archive(rig.path);
-    removeAll();
-    HookId job = created(List.of("main"), Map.of());
-
-    var replay = new FutureTask<>(rig::runToTheEnd, null);
-    try (var _ = new WholeBudget()) {
-      Thread.startVirtualThread(replay);
-      await().until(() -> ReadBudget.PROCESS.waiting() > 0);
-      Files.move(directory.resolve("archive"), directory.resolve("away"));
-    } finally {
-      replay.get();
-    }
-
-    assertThat(rig.path.bodies().equals(bodies)).isTrue();
-    assertThat(view(job).job().cursor().passed()).isEqualTo(4);
-  }
-
-  /** Holds both pools of the read budget. */
-  private static final class WholeBudget implements AutoCloseable {
-    private final List<ReadAccount> accounts = new ArrayList<>();
-
-    WholeBudget() {
-      long all = Runtime.getRuntime().maxMemory() / 4;
-      for (long bytes : new long[] {all, all - ReadBudget.PROCESS.capacity()}) {
-        accounts.add(ReadBudget.PROCESS.open(Duration.ZERO));
-        ReadBudget.require(bytes);
-      }
-    }
-
-    @Override
-    public void close() {
-      accounts.reversed().forEach(ReadAccount::close);
-    }
-  }
-
-  /** Hardly compressible text. */
-  private static String noise(int length) {
-    byte[] bytes = new byte[length / 4 * 3];
-    new Random(length).nextBytes(bytes);
-    return Base64.getEncoder().encodeToString(bytes);
-  }
-
-  @Test
-  void aSegmentIsNotDownloadedIntoSpaceThatNewHooksNeed() throws Exception {
-    archiveSeparately("a");
-    rig.headroom.set(10);
-
-    ReplayJob job = replayedSince(0);
-
-    assertThat(job.state()).isEqualTo(State.PAUSED);
-    assertThat(job.note()).contains("has no room for a segment");
-  }
-
-  @Test
-  @EnabledOnOs(OS.LINUX)
-  void aDownloadedSegmentHasNoNameAndIsFreedOnAFullDiskAndAfterTheJob() throws Exception {
-    rig.accept(IntStream.range(0, 30).mapToObj(i -> "n" + i).toArray(String[]::new));
-    rig.settle();
-    ArchiveRig.archive(rig.path);
-    HookId job = created(List.of("main"), Map.of(), 1);
-
-    turns(1);
-    assertThat(openSegments()).singleElement().asString().endsWith("(deleted)");
-
-    rig.headroom.set(0);
-    turns(1);
-    assertThat(openSegments()).isEmpty();
-
-    rig.headroom.set(Long.MAX_VALUE);
-    turns(6);
-    assertThat(openSegments()).hasSize(1);
-
-    rig.replays.cancel(job);
-    turns(1);
-    assertThat(openSegments()).isEmpty();
-  }
-
-  private List<String> openSegments() throws IOException {
-    String prefix = directory.toRealPath().resolve("segment-").toString();
-    List<String> open = new ArrayList<>();
-    try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
-      for (Path descriptor : descriptors) {
-        try {
-          open.add(Files.readSymbolicLink(descriptor).toString());
-        } catch (NoSuchFileException _) {
-          // Another thread has closed it.
-        }
-      }
-    }
-    return open.stream().filter(file -> file.startsWith(prefix)).toList();
-  }
-
-  @Test
   void aDeletedEnvelopeIsFoundInAnEarlierSegmentThanItsParts() throws Exception {
     String envelope = "{\"text\":\"long\"}";
     Hook.Content first = rig.path.content(SOURCE, "{}", null, "POST");
@@ -595,41 +427,6 @@ class ArchiveReplaysTest {
     assertThat(rig.path.bodies()).startsWith(envelope).containsOnlyOnce(envelope);
     assertThat(view(job).job().cursor().moved()).isEqualTo(30);
     assertThat(view(job).job().cursor().passed()).isEqualTo(31);
-  }
-
-  private void turns(int count) {
-    for (int turn = 0; turn < count; turn++) {
-      rig.runner.advance();
-      rig.settle();
-      rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-    }
-  }
-
-  private List<Path> archiveSeparately(String... bodies) throws Exception {
-    for (String body : bodies) {
-      rig.accept(body);
-      rig.settle();
-      ArchiveRig.archive(rig.path);
-    }
-    try (var files = Files.walk(directory.resolve("archive/segments"))) {
-      return files.filter(Files::isRegularFile).sorted().toList();
-    }
-  }
-
-  private ReplayJob replayedSince(long from) throws StoreException {
-    var request =
-        new ReplayRequest(
-            "",
-            ReplayJob.Kind.ARCHIVED,
-            SOURCE,
-            List.of(),
-            HookSelection.DEFAULT,
-            from,
-            Long.MAX_VALUE,
-            10);
-    HookId job = ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
-    rig.runToTheEnd();
-    return view(job).job();
   }
 
   /** Otherwise a full disk would cause ten segment fetches a second. */
@@ -682,47 +479,5 @@ class ArchiveReplaysTest {
         .isInstanceOfSatisfying(
             ReplayOperationResult.NoArchive.class,
             declined -> assertThat(declined.message()).contains("archive does not exist"));
-  }
-
-  /** Deletes all hooks, as retention eventually would. */
-  private void removeAll() throws StoreException {
-    var erasure =
-        new HookEraser(
-            rig.path.store,
-            rig.path.inspector,
-            rig.path.writer,
-            rig.erasures,
-            rig.dispatcher::erased);
-    for (Hook hook : rig.path.hooks()) {
-      erasure.eraseById(hook.content().id());
-    }
-    assertThat(rig.path.bodies()).isEmpty();
-  }
-
-  private ReplayStatus view(HookId job) {
-    return Objects.requireNonNull(rig.replays.find(job));
-  }
-
-  private HookId created(List<String> sinks, Map<String, String> filter) throws StoreException {
-    return created(sinks, filter, 10);
-  }
-
-  private HookId created(List<String> sinks, Map<String, String> filter, int perSecond)
-      throws StoreException {
-    ReplayOperationResult outcome = rig.replays.create(request(sinks, filter, perSecond));
-    return ((ReplayOperationResult.Done) outcome).replay().job().id();
-  }
-
-  private static ReplayRequest request(
-      List<String> sinks, Map<String, String> filter, int perSecond) {
-    return new ReplayRequest(
-        "",
-        ReplayJob.Kind.ARCHIVED,
-        SOURCE,
-        sinks,
-        new HookSelection(HookSelection.DEFAULT.was(), filter),
-        0,
-        Long.MAX_VALUE,
-        perSecond);
   }
 }

@@ -1,0 +1,114 @@
+package dev.highwater.replay;
+
+import static dev.highwater.replay.ReplayRig.SOURCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayJob.HookSelection;
+import dev.highwater.retention.HookEraser;
+import dev.highwater.retention.archive.ArchiveRig;
+import dev.highwater.store.StoreException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node with an archive, and the steps that tests of its replays share. */
+abstract class ArchiveReplayFixture {
+  @TempDir Path directory;
+
+  ReplayRig rig;
+
+  @BeforeEach
+  void open() throws StoreException {
+    rig = ReplayRig.fresh(directory);
+  }
+
+  @AfterEach
+  void close() {
+    rig.close();
+  }
+
+  void turns(int count) {
+    for (int turn = 0; turn < count; turn++) {
+      rig.runner.advance();
+      rig.settle();
+      rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    }
+  }
+
+  List<Path> archiveSeparately(String... bodies) throws Exception {
+    for (String body : bodies) {
+      rig.accept(body);
+      rig.settle();
+      ArchiveRig.archive(rig.path);
+    }
+    try (var files = Files.walk(directory.resolve("archive/segments"))) {
+      return files.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  ReplayJob replayedSince(long from) throws StoreException {
+    var request =
+        new ReplayRequest(
+            "",
+            ReplayJob.Kind.ARCHIVED,
+            SOURCE,
+            List.of(),
+            HookSelection.DEFAULT,
+            from,
+            Long.MAX_VALUE,
+            10);
+    HookId job = ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
+    rig.runToTheEnd();
+    return view(job).job();
+  }
+
+  /** Deletes all hooks, as retention eventually would. */
+  void removeAll() throws StoreException {
+    var erasure =
+        new HookEraser(
+            rig.path.store,
+            rig.path.inspector,
+            rig.path.writer,
+            rig.erasures,
+            rig.dispatcher::erased);
+    for (Hook hook : rig.path.hooks()) {
+      erasure.eraseById(hook.content().id());
+    }
+    assertThat(rig.path.bodies()).isEmpty();
+  }
+
+  ReplayStatus view(HookId job) {
+    return Objects.requireNonNull(rig.replays.find(job));
+  }
+
+  HookId created(List<String> sinks, Map<String, String> filter) throws StoreException {
+    return created(sinks, filter, 10);
+  }
+
+  HookId created(List<String> sinks, Map<String, String> filter, int perSecond)
+      throws StoreException {
+    ReplayOperationResult outcome = rig.replays.create(request(sinks, filter, perSecond));
+    return ((ReplayOperationResult.Done) outcome).replay().job().id();
+  }
+
+  static ReplayRequest request(List<String> sinks, Map<String, String> filter, int perSecond) {
+    return new ReplayRequest(
+        "",
+        ReplayJob.Kind.ARCHIVED,
+        SOURCE,
+        sinks,
+        new HookSelection(HookSelection.DEFAULT.was(), filter),
+        0,
+        Long.MAX_VALUE,
+        perSecond);
+  }
+}
