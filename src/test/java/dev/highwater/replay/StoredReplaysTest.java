@@ -13,6 +13,7 @@ import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
 import dev.highwater.replay.job.ReplayThrottle;
+import dev.highwater.retention.archive.ArchiveRig;
 import dev.highwater.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -301,6 +302,7 @@ class StoredReplaysTest {
   void rangeFromASlightlyFastClockFinishesEmpty() throws StoreException {
     rig.accept("a");
     rig.settle();
+    ArchiveRig.archive(rig.path);
     rig.attempts.clear();
     for (ReplayJob.Kind kind : ReplayJob.Kind.values()) {
       var request =
