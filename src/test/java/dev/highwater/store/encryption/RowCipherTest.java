@@ -120,7 +120,11 @@ class RowCipherTest {
       stored.putInto(row.asByteBuffer());
       byte[] plain = RowCipher.decrypt(KEYS, CONTEXT, row.toArray(ValueLayout.JAVA_BYTE));
 
-      assertThat(UndoCodec.decode("undo", plain)).usingRecursiveComparison().isEqualTo(rows);
+      // The default comparison would make several objects for each byte.
+      assertThat(UndoCodec.decode("undo", plain))
+          .usingRecursiveComparison()
+          .withEqualsForType(Arrays::equals, byte[].class)
+          .isEqualTo(rows);
     }
   }
 
