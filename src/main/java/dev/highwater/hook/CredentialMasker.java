@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,10 +35,9 @@ public final class CredentialMasker {
   private static final Pattern ESCAPE =
       Pattern.compile(
           "\\\\u(\\p{XDigit}{4})|(?:%|\\\\x)(\\p{XDigit}{2})|&#[xX](\\p{XDigit}{1,4});"
-              + "|&#(\\d{1,5});|&(amp|lt|gt|quot|apos);|\\\\(\\p{Punct})|\\x00");
-
-  private static final Map<String, String> ENTITIES =
-      Map.of("amp", "&", "lt", "<", "gt", ">", "quot", "\"", "apos", "'");
+              + "|&#(\\d{1,5});|&("
+              + HtmlEntities.NAME
+              + ");|\\\\(\\p{Punct})|\\x00");
 
   /** Both alphabets, with line breaks that may be escaped. Six digits hold four bytes. */
   private static final Pattern BASE64 = Pattern.compile("[\\w+/\\r\\n\\\\-]{6,}");
@@ -203,7 +201,8 @@ public final class CredentialMasker {
         return switch (group) {
           case 1, 2, 3 -> String.valueOf((char) Integer.parseInt(value, 16));
           case 4 -> String.valueOf((char) Integer.parseInt(value));
-          default -> ENTITIES.getOrDefault(value, value);
+          case 5 -> String.valueOf(HtmlEntities.meaningOf(value));
+          default -> value;
         };
       }
     }

@@ -29,7 +29,7 @@ final class SecretSpans {
   /** Shorter values occur in ordinary text. */
   private static final int MIN_COPY_LENGTH = 8;
 
-  private static final Pattern NEVER_ESCAPED = Pattern.compile("[\\w.-]*");
+  private static final Pattern RARELY_ESCAPED = Pattern.compile("[\\w.-]*");
   private static final Pattern NUMBER = Pattern.compile("[-+.\\deE]+");
   private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
@@ -120,9 +120,12 @@ final class SecretSpans {
   void addCopiesInAnySpelling(Collection<String> values) {
     addCopies(values, false);
     if (text.indexOf('%') >= 0 || text.indexOf('&') >= 0 || text.indexOf('\\') >= 0) {
+      boolean escapesAll = text.contains("&lowbar;") || text.contains("&period;");
       values.stream()
           .filter(
-              value -> !NEVER_ESCAPED.matcher(value).matches() && !NUMBER.matcher(value).matches())
+              value ->
+                  (escapesAll || !RARELY_ESCAPED.matcher(value).matches())
+                      && !NUMBER.matcher(value).matches())
           .distinct()
           .forEach(this::addEscapedCopies);
     }

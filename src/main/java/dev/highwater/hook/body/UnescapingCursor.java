@@ -1,5 +1,6 @@
 package dev.highwater.hook.body;
 
+import dev.highwater.hook.HtmlEntities;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 final class UnescapingCursor {
   /** What follows the ampersand. */
   private static final Pattern ENTITY =
-      Pattern.compile("(?:#[xX](\\p{XDigit}{1,4})|#(\\d{1,4})|amp|lt|gt|quot|apos);");
+      Pattern.compile("(?:#[xX](\\p{XDigit}{1,4})|#(\\d{1,4})|(" + HtmlEntities.NAME + "));");
 
   private final String text;
   private final Matcher entity;
@@ -59,18 +60,13 @@ final class UnescapingCursor {
   }
 
   private char meaningOfEntity() {
-    return switch (entity.group()) {
-      case "amp;" -> '&';
-      case "lt;" -> '<';
-      case "gt;" -> '>';
-      case "quot;" -> '"';
-      case "apos;" -> '\'';
-      default ->
-          (char)
-              (entity.group(1) != null
-                  ? Integer.parseInt(entity.group(1), 16)
-                  : Integer.parseInt(entity.group(2)));
-    };
+    if (entity.group(3) != null) {
+      return HtmlEntities.meaningOf(entity.group(3));
+    }
+    return (char)
+        (entity.group(1) != null
+            ? Integer.parseInt(entity.group(1), 16)
+            : Integer.parseInt(entity.group(2)));
   }
 
   private char nextPercentDecoded() {

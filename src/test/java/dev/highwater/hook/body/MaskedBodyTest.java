@@ -5,6 +5,7 @@ import static dev.highwater.hook.VerificationStatus.VERIFIED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -17,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
@@ -167,6 +169,7 @@ class MaskedBodyTest {
         "%2Fn4Bq%2b7xKp/L2m%3D",
         "%252Fn4Bq%252B7xKp%252FL2m%253D",
         "&#x2F;n4Bq&#43;7xKp&#x2f;L2m&#x3D;",
+        "&sol;n4Bq&plus;7xKp&sol;L2m&equals;",
         "\\u0026#47;n4Bq&amp;#43;7xKp\\/L2m=",
         "%5C%2Fn4Bq%2B7xKp%5C%2FL2m%5Cu003D",
         "\\\\\\/n4Bq+7xKp\\\\\\/L2m="
@@ -180,6 +183,18 @@ class MaskedBodyTest {
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
     assertThat(MaskedBody.maskValue("u?t=" + copy, RequestSecrets.tokensOf(hook)))
         .isEqualTo("u?t=(hidden)");
+  }
+
+  @Test
+  void masksATokenWhoseUnderscoresAndDotsHaveNamedEscapes() {
+    String copy = "tok&lowbar;n4Bq&period;7xKpL2m";
+    var hook = hook(VERIFIED, copy.getBytes(UTF_8), "authorization", "Bearer tok_n4Bq.7xKpL2m");
+
+    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+        .asString(UTF_8)
+        .isEqualTo("(hidden)");
+    assertThat(new CredentialMasker(List.of("tok_n4Bq.7xKpL2m")).mask(copy, false))
+        .isEqualTo("(hidden)");
   }
 
   @Test
