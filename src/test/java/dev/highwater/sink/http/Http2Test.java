@@ -72,6 +72,8 @@ class Http2Test {
     for (AutoCloseable each : open.reversed()) {
       each.close();
     }
+    // A closed sink's thread ends in the background, and has the same name in every test.
+    await().until(() -> threads().isEmpty());
   }
 
   @Test
