@@ -20,6 +20,9 @@ public interface OfferBoard {
         public void withdraw(Offer offer) {}
 
         @Override
+        public void revoke(Offer offer) {}
+
+        @Override
         public void abandon(Offer offer) {}
 
         @Override
@@ -39,6 +42,9 @@ public interface OfferBoard {
 
   /** Takes the offer back unless it is leased. An event reports either case. */
   void withdraw(Offer offer);
+
+  /** Like {@link #withdraw}, but also takes it from a consumer, whose lease becomes stale. */
+  void revoke(Offer offer);
 
   /** Forgets an offer, leased or not, whose delivery was erased or belongs to another node now. */
   void abandon(Offer offer);

@@ -15,7 +15,7 @@ public sealed interface OfferEvent {
   /** Its lease never reached the consumer, so it waits again and has used no attempt. */
   record Returned(Offer offer) implements OfferEvent {}
 
-  /** It was taken off the board before anybody leased it. */
+  /** It was taken off the board before anybody leased it, or its lease was revoked. */
   record Withdrawn(Offer offer) implements OfferEvent {}
 
   /**

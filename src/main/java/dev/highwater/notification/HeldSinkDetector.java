@@ -33,7 +33,8 @@ public final class HeldSinkDetector implements TroubleDetector {
 
   private static final String AWAIT_LEASES =
       "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
-          + " their leases expire, at the latest after the sink's max-lease.";
+          + " their leases expire, at the latest after the sink's max-lease. If it has died, give"
+          + " those hooks up, which ends their leases, and redeliver them.";
 
   private final Supplier<List<SinkStats>> sinks;
   private final Function<SinkStats, @Nullable SinkHold> holds;

@@ -104,17 +104,34 @@ public final class MemoryOfferBoard implements OfferBoard {
   @Override
   public synchronized void withdraw(Offer offer) {
     if (removeWaiting(offer)) {
-      events.add(new OfferEvent.Withdrawn(offer));
-      wake.run();
+      reportWithdrawn(offer);
+    }
+  }
+
+  @Override
+  public synchronized void revoke(Offer offer) {
+    if (removeWaitingOrLeased(offer)) {
+      reportWithdrawn(offer);
     }
   }
 
   @Override
   public synchronized void abandon(Offer offer) {
+    removeWaitingOrLeased(offer);
+  }
+
+  private void reportWithdrawn(Offer offer) {
+    events.add(new OfferEvent.Withdrawn(offer));
+    wake.run();
+  }
+
+  private boolean removeWaitingOrLeased(Offer offer) {
     Held held = byOffer.get(offer.number());
-    if (!removeWaiting(offer) && held != null) {
-      remove(held);
+    if (held == null) {
+      return removeWaiting(offer);
     }
+    remove(held);
+    return true;
   }
 
   private boolean removeWaiting(Offer offer) {

@@ -332,6 +332,25 @@ public abstract class PullConformance extends OperatorConformance {
   }
 
   @Test
+  protected void givingUpALeasedHookEndsItsLeaseAndFreesItsKey() {
+    definePull(",'order-by':'header:key'");
+    String held = send(0, "1", "key", "k");
+    String behind = send(1, "2", "key", "k");
+    List<JsonNode> leased = lease(1, ",'lease':'1h'");
+
+    b.post("/api/v1/hooks/" + held + "/give-up", null).is(202);
+
+    awaitState(a, held, "dead");
+    assertThat(applied("/extend", leased, "")).isZero();
+    assertThat(applied("/ack", leased, "")).isZero();
+    List<JsonNode> next = lease(1, "");
+    assertThat(ids(next)).containsExactly(behind);
+    applied("/ack", next, "");
+    a.post("/api/v1/hooks/" + held + "/redeliver", null).is(202);
+    assertThat(ids(lease(1, ""))).containsExactly(held);
+  }
+
+  @Test
   protected void aPausedSinkLeasesNothingButTakesAcknowledgements() {
     definePull("");
     String first = send(0, "1");

@@ -15,6 +15,7 @@ final class ClusterOfferBoard implements OfferBoard {
   enum Action {
     OFFER,
     WITHDRAW,
+    REVOKE,
     ABANDON
   }
 
@@ -42,6 +43,11 @@ final class ClusterOfferBoard implements OfferBoard {
   @Override
   public void withdraw(Offer offer) {
     post(Action.WITHDRAW, offer);
+  }
+
+  @Override
+  public void revoke(Offer offer) {
+    post(Action.REVOKE, offer);
   }
 
   @Override

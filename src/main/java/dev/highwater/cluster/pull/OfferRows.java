@@ -1,5 +1,6 @@
 package dev.highwater.cluster.pull;
 
+import java.util.function.Predicate;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.dispatch.Offer;
 import dev.highwater.dispatch.OfferEvent;
@@ -101,17 +102,18 @@ final class OfferRows {
     return replay == null ? "" : new UUID(replay.high(), replay.low()).toString();
   }
 
-  /** Deletes those that nobody has leased, and returns them. */
-  static List<OfferKey> withdraw(Transaction transaction, Collection<OfferKey> keys, UUID collector)
+  /** Deletes those that nobody has leased or whose lease is revoked, and returns them. */
+  static List<OfferKey> withdraw(Transaction transaction, Collection<OfferKey> keys, Predicate<OfferKey> isRevoked, UUID collector)
       throws SQLException {
     return transaction.query(
         """
-        DELETE FROM hw_pull_offer o USING unnest(?::text[], ?::uuid[]) AS n (sink, hook_id)
-        WHERE o.sink = n.sink AND o.hook_id = n.hook_id AND o.collector = ? AND o.state = 'offered'
+        DELETE FROM hw_pull_offer o USING unnest(?::text[], ?::uuid[], ?::text[]) AS n (sink, hook_id, state)
+        WHERE o.sink = n.sink AND o.hook_id = n.hook_id AND o.collector = ? AND o.state IN ('offered', n.state)
         RETURNING o.sink, o.hook_id""",
         OfferKey::read,
         sinksOf(keys),
         idsOf(keys),
+        keys.stream().map(key -> isRevoked.test(key) ? "leased" : "offered").toArray(String[]::new),
         collector);
   }
 

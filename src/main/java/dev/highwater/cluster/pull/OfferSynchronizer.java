@@ -1,5 +1,6 @@
 package dev.highwater.cluster.pull;
 
+import dev.highwater.cluster.pull.ClusterOfferBoard.Action;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
@@ -59,7 +60,9 @@ final class OfferSynchronizer {
   /** Those of {@link #stored} that may have no row, or one whose change was missed. */
   private final Set<OfferKey> doubted = new HashSet<>();
 
-  private final Set<OfferKey> toWithdraw = new HashSet<>();
+  /** Each with whether to revoke its lease, too. */
+  private final Map<OfferKey, Boolean> toWithdraw = new HashMap<>();
+
   private final Set<OfferKey> toAbandon = new HashSet<>();
   private long activeAt = System.nanoTime();
   private long checkedAt = System.nanoTime();
@@ -130,11 +133,11 @@ final class OfferSynchronizer {
           unsent.remove(offer.number()) != null || refused.remove(offer.number()) != null;
       switch (command.action()) {
         case OFFER -> unsent.put(offer.number(), offer);
-        case WITHDRAW -> {
+        case WITHDRAW, REVOKE -> {
           if (wasUnsent) {
             board.report(new OfferEvent.Withdrawn(offer));
           } else if (isStored) {
-            toWithdraw.add(key);
+            toWithdraw.merge(key, command.action() == Action.REVOKE, Boolean::logicalOr);
           }
         }
         case ABANDON -> {
@@ -171,7 +174,7 @@ final class OfferSynchronizer {
     }
     boolean isCheck = now - checkedAt > CHECK_NANOS && doubted.isEmpty();
     List<OfferKey> withdraw =
-        doubted.isEmpty() ? toWithdraw.stream().limit(BATCH).toList() : List.of();
+        doubted.isEmpty() ? toWithdraw.keySet().stream().limit(BATCH).toList() : List.of();
     return new Plan(abandon, put, withdraw, isCheck);
   }
 
@@ -184,7 +187,7 @@ final class OfferSynchronizer {
             ? List.of()
             : OfferRows.put(tx, plan.put(), member.number(), collector);
     List<OfferKey> withdrawn =
-        plan.withdraw().isEmpty() ? List.of() : OfferRows.withdraw(tx, plan.withdraw(), collector);
+        plan.withdraw().isEmpty() ? List.of() : OfferRows.withdraw(tx, plan.withdraw(), key -> toWithdraw.getOrDefault(key, false), collector);
     List<Change> changes = OfferRows.collect(tx, collector, BATCH);
     int open = plan.isCheck() ? OfferRows.countOpen(tx, storedSinks(), collector) : 0;
     return new Result(put, withdrawn, changes, open);
@@ -205,7 +208,7 @@ final class OfferSynchronizer {
       }
       if (accepted.contains(key)) {
         signals.offered(offer.address());
-      } else if (toWithdraw.contains(key)) {
+      } else if (toWithdraw.containsKey(key)) {
         forget(key);
         board.report(new OfferEvent.Withdrawn(offer));
       } else {

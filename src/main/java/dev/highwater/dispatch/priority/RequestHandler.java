@@ -125,17 +125,19 @@ final class RequestHandler {
     boolean isRetry = request.action() == DeliveryRequest.Action.RETRY;
     SinkInstance sink = lane.sinkInstance();
     DueDelivery held = lane.held(request.seq());
+    if (held != null && offers.isOnBoard(held)) {
+      if (isRetry) {
+        return new Step.Answer(held.isRunning() ? Result.RUNNING : Result.QUEUED);
+      }
+      // The lease of a consumer that has died would hold the key for up to max-lease.
+      offers.revoke(held);
+      return new Step.Defer();
+    }
     if (held != null && held.isRunning()) {
       if (!isRetry) {
         held.giveUpAfterAttempt();
       }
       return new Step.Answer(isRetry ? Result.RUNNING : Result.AFTER_ATTEMPT);
-    }
-    if (held != null && offers.isWaiting(held)) {
-      if (isRetry) {
-        return new Step.Answer(Result.QUEUED);
-      }
-      offers.withdraw(held);
     }
     if (held != null && !held.isReady()) {
       return new Step.Defer();

@@ -17,6 +17,7 @@ final class LaneOffers {
     final SinkInstance sink;
     private boolean isLeased;
     boolean isWithdrawn;
+    boolean isRevoked;
 
     Entry(Offer offer, DueDelivery row, SinkInstance sink) {
       this.offer = offer;

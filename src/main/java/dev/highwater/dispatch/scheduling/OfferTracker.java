@@ -116,17 +116,18 @@ public final class OfferTracker {
     return bytes;
   }
 
-  /** Whether the row is on the board and, as far as is known, not leased. */
-  public boolean isWaiting(DueDelivery row) {
+  /** Whether the row is on the board, leased or not. */
+  public boolean isOnBoard(DueDelivery row) {
     LaneOffers offers = row.lane().offers();
-    return offers != null && offers.get(row.seq()) != null && !row.isRunning();
+    return offers != null && offers.get(row.seq()) != null;
   }
 
-  /** Takes a {@linkplain #isWaiting waiting} row back soon, unless a consumer is faster. */
-  public void withdraw(DueDelivery row) {
+  /** Takes a row {@linkplain #isOnBoard on the board} back soon, unless its lease ends first. */
+  public void revoke(DueDelivery row) {
     LaneOffers.Entry entry = offersOf(row).get(row.seq());
-    if (entry != null) {
-      withdraw(entry);
+    if (entry != null && !entry.isRevoked) {
+      entry.isRevoked = true;
+      board.revoke(entry.offer);
     }
   }
 
@@ -178,7 +179,6 @@ public final class OfferTracker {
       case OfferEvent.Returned _ -> {
         offersOf(entry.row).setLeased(entry, false, stamp.getAsLong());
         entry.row.notRunning();
-        // A row that an operator gave up during the lease still gets the attempt that ends it.
         if (entry.isWithdrawn) {
           board.withdraw(entry.offer);
         }
