@@ -1,6 +1,5 @@
 package dev.highwater.cluster.pull;
 
-import java.util.function.Predicate;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.dispatch.Offer;
 import dev.highwater.dispatch.OfferEvent;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The statements on {@code hw_pull_offer} of a delivery's owner. */
@@ -103,7 +103,11 @@ final class OfferRows {
   }
 
   /** Deletes those that nobody has leased or whose lease is revoked, and returns them. */
-  static List<OfferKey> withdraw(Transaction transaction, Collection<OfferKey> keys, Predicate<OfferKey> isRevoked, UUID collector)
+  static List<OfferKey> withdraw(
+      Transaction transaction,
+      Collection<OfferKey> keys,
+      Predicate<OfferKey> isRevoked,
+      UUID collector)
       throws SQLException {
     return transaction.query(
         """

@@ -1,10 +1,10 @@
 package dev.highwater.cluster.pull;
 
-import dev.highwater.cluster.pull.ClusterOfferBoard.Action;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
+import dev.highwater.cluster.pull.ClusterOfferBoard.Action;
 import dev.highwater.cluster.pull.OfferRows.Change;
 import dev.highwater.cluster.pull.OfferRows.OfferKey;
 import dev.highwater.dispatch.Offer;
@@ -187,7 +187,10 @@ final class OfferSynchronizer {
             ? List.of()
             : OfferRows.put(tx, plan.put(), member.number(), collector);
     List<OfferKey> withdrawn =
-        plan.withdraw().isEmpty() ? List.of() : OfferRows.withdraw(tx, plan.withdraw(), key -> toWithdraw.getOrDefault(key, false), collector);
+        plan.withdraw().isEmpty()
+            ? List.of()
+            : OfferRows.withdraw(
+                tx, plan.withdraw(), key -> toWithdraw.getOrDefault(key, false), collector);
     List<Change> changes = OfferRows.collect(tx, collector, BATCH);
     int open = plan.isCheck() ? OfferRows.countOpen(tx, storedSinks(), collector) : 0;
     return new Result(put, withdrawn, changes, open);
