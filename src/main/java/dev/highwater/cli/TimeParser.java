@@ -10,6 +10,9 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
@@ -18,12 +21,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a time option: an age, a date, or a date and time, by default in the clock's zone. */
+/**
+ * Reads a time option: an age, a Unix time, a date, or a date and time, by default in the clock's
+ * zone.
+ */
 record TimeParser(Clock clock) implements ITypeConverter<Instant> {
   static final String EXAMPLES = "an age such as 10m, 2h or 3d, a date, or 2026-01-31T12:00:00Z";
 
   static final String END = "End of the time range; a date includes that day.";
   private static final Map<String, Integer> NAMED_DAYS = Map.of("today", 0, "yesterday", 1);
+
+  /** In seconds or finer, up to 2033. A number that starts with 2 may be a date in digits. */
+  private static final Pattern UNIX_TIME =
+      Pattern.compile("@?(1\\d{9})(?:\\.?(\\d{3})(?:\\d{3}){0,2})?");
 
   /** Reads the end of a range. Ends are inclusive, so a date stands for its last millisecond. */
   Instant end(String typed) {
@@ -73,6 +83,11 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
       PastedTime pasted = pasted(text);
       if (pasted != null) {
         return pasted.first(clock.getZone());
+      }
+      Matcher unix = UNIX_TIME.matcher(text);
+      if (unix.matches()) {
+        long millis = Long.parseLong(Objects.requireNonNullElse(unix.group(2), "0"));
+        return Instant.ofEpochSecond(Long.parseLong(unix.group(1))).plusMillis(millis);
       }
       // Unlike a setting, an age may be centuries.
       if (text.matches("\\d+d(\\d+[hms])*")) {
