@@ -351,6 +351,19 @@ public abstract class PullConformance extends OperatorConformance {
   }
 
   @Test
+  protected void tryingTheSinkSaysThatItsConsumerPulls() {
+    definePull("");
+    send(0, "waiting");
+    awaitOffers(1);
+
+    for (ConformanceNode node : nodes) {
+      assertThat(
+              node.api().post("/api/v1/sinks/" + address + "/try", null).problem(409, "conflict"))
+          .contains("consumer pulls");
+    }
+  }
+
+  @Test
   protected void aPausedSinkLeasesNothingButTakesAcknowledgements() {
     definePull("");
     String first = send(0, "1");

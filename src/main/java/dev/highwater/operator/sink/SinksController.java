@@ -237,6 +237,12 @@ final class SinksController {
     if (view.paused()) {
       throw ApiException.conflict("The sink is paused; resume it first.");
     }
+    if (dispatcher.stats().sinksOf(ref).stream()
+        .anyMatch(stats -> stats.sink().equals(sink) && stats.pull().isPull())) {
+      throw ApiException.conflict(
+          "The sink's consumer pulls its hooks, so there is nothing to try. Start the consumer, or"
+              + " redeliver hooks that wait for a retry.");
+    }
     dispatcher.probeNow(ref, sink);
     try {
       probes.broadcast(ref, sink);
