@@ -2,6 +2,7 @@ package dev.highwater.cli;
 
 import dev.highwater.sink.http.ForwardedPart;
 import dev.highwater.sink.http.ForwardedTarget;
+import dev.highwater.sink.http.RetryAfterParser;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -71,13 +73,14 @@ final class HookForwarder implements AutoCloseable {
 
   private final URI url;
   private final List<Header> ownHeaders;
+  private final InstantSource clock;
   private final CloseableHttpClient client;
 
   /** What became of one request. */
   sealed interface Outcome {}
 
-  /** The application's status, the start of its body unless that is 2xx, and Retry-After or 0. */
-  record Responded(int status, String body, int retryAfterSeconds) implements Outcome {}
+  /** The application's status, the start of its body unless that is 2xx, and its Retry-After. */
+  record Responded(int status, String body, @Nullable Duration retryAfter) implements Outcome {}
 
   /** Nothing was sent. */
   record Unreachable() implements Outcome {}
@@ -85,7 +88,8 @@ final class HookForwarder implements AutoCloseable {
   /** The request may have been processed. */
   record Failed(String error) implements Outcome {}
 
-  HookForwarder(URI url, List<Header> ownHeaders) {
+  HookForwarder(URI url, List<Header> ownHeaders, InstantSource clock) {
+    this.clock = clock;
     this.url = url;
     this.ownHeaders = ownHeaders;
     var bytePerChar = CharCodingConfig.custom().setCharset(StandardCharsets.ISO_8859_1).build();
@@ -244,12 +248,10 @@ final class HookForwarder implements AutoCloseable {
     try {
       var response = client.executeOpen(null, request, null);
       String start = startOf(response.getEntity());
-      Header retryAfter = response.getFirstHeader("Retry-After");
-      String seconds = retryAfter == null ? "" : retryAfter.getValue().strip();
       return new Responded(
           response.getCode(),
           response.getCode() < 300 ? "" : start,
-          seconds.matches("\\d{1,5}") ? Integer.parseInt(seconds) : 0);
+          RetryAfterParser.parse(response, clock.instant()));
     } catch (ConnectException | ConnectTimeoutException | UnknownHostException e) {
       return new Unreachable();
     } catch (IOException e) {

@@ -109,7 +109,7 @@ final class ListenCommand implements Callable<Integer> {
             + " to "
             + HookForwarder.shown(application)
             + ". Stop with Ctrl-C.");
-    try (var forwarder = new HookForwarder(application, headers)) {
+    try (var forwarder = new HookForwarder(application, headers, clock)) {
       while (!out.hasFailed()) {
         for (JsonNode hook : page.path("items")) {
           if (isNew(hook.path("id").asString()) && isWanted(hook)) {

@@ -169,7 +169,7 @@ final class PullCommand implements Callable<Integer> {
           spec.commandLine(), "Provide the sink's token with --token-file or " + TOKEN_VARIABLE);
     }
     try (var sink = new PullClient(sinkUrl, token, proxy(), concurrency + 1);
-        var application = new HookForwarder(applicationUrl, headers)) {
+        var application = new HookForwarder(applicationUrl, headers, clock)) {
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> finishRunningHooks(sink), "highwater-stop"));
       var free = new Semaphore(concurrency);

@@ -49,13 +49,13 @@ record PulledHookForwarder(
     Map<String, Object> result = new TreeMap<>();
     String text =
         switch (outcome) {
-          case HookForwarder.Responded(int status, String body, int retryAfterSeconds) -> {
+          case HookForwarder.Responded(int status, String body, var retryAfter) -> {
             // The response may quote the hook or a secret, so only its status goes to the node.
             if (status < 200 || status >= 300) {
               call.put("reason", "the application answered " + status);
             }
-            if (call.containsKey("reason") && retryAfterSeconds > 0) {
-              call.put("delay", retryAfterSeconds + "s");
+            if (call.containsKey("reason") && retryAfter != null && retryAfter.isPositive()) {
+              call.put("delay", Math.ceilDiv(retryAfter.toMillis(), 1000) + "s");
             }
             result.putAll(Map.of("status", status, "durationMillis", millis, "response", body));
             yield status + " in " + millis + " ms  " + body.replaceAll("\\s+", " ");

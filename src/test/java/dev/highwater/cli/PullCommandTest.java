@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code pull} between a real cluster and an application that misbehaves on request. */
 class PullCommandTest {
@@ -98,6 +100,10 @@ class PullCommandTest {
             }
             case "crash" -> {}
             case "fail" -> exchange.sendResponseHeaders(500, -1);
+            case "busy" -> {
+              exchange.getResponseHeaders().set("Retry-After", "600.5");
+              exchange.sendResponseHeaders(429, -1);
+            }
             case "redirect" -> exchange.sendResponseHeaders(302, -1);
             default -> exchange.sendResponseHeaders(200, -1);
           }
@@ -210,6 +216,23 @@ class PullCommandTest {
     assertThat(out.toString()).contains("500 in", "302 in", "failed: timed out");
     assertThat(a.api().get("/api/v1/hooks/" + hooks.getFirst() + "/attempts").body())
         .contains("the application answered 500");
+  }
+
+  @Test
+  void readsRetryAfterAsAnHttpSinkDoes() throws IOException {
+    createSource();
+    String hook = "/api/v1/hooks/" + a.send(source, "busy");
+
+    startPulling("--forward-to 127.0.0.1:" + startApplication(0));
+
+    JsonNode delivery =
+        await()
+            .until(
+                () -> a.api().get(hook).json().at("/deliveries/0"),
+                found -> found.path("attempts").asInt() > 0);
+    a.api().post(hook + "/give-up", null).is(202);
+    assertThat(Instant.parse(delivery.path("due").asString()))
+        .isAfter(Instant.now().plusSeconds(300));
   }
 
   @Test
