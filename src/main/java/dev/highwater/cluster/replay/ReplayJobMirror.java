@@ -54,6 +54,10 @@ final class ReplayJobMirror implements ReplicatedState {
       "it was moved between a node and the cluster's database; "
           + "resume it once all nodes have synchronized";
 
+  private static final String MISSING =
+      "the cluster's database did not have it, because its node has just joined or the database "
+          + "was restored or replaced; resume it once all nodes have synchronized";
+
   private static final String LOST =
       "the cluster's database has lost commits; resume it once all nodes have synchronized";
 
@@ -191,10 +195,10 @@ final class ReplayJobMirror implements ReplicatedState {
     if (ReplayJobTable.isDeleted(tx, id)) {
       return Optional.empty();
     }
-    var upload = new ReplayStatus(copy.rewound(MOVED), localCounts(id));
+    var upload = new ReplayStatus(copy.rewound(MISSING), localCounts(id));
     ReplayJobTable.insert(tx, upload);
     if (!copy.state().isFinished()) {
-      log.warn("Replay {} of {} is paused: {}", id, copy.source(), MOVED);
+      log.warn("Replay {} of {} is paused: {}", id, copy.source(), MISSING);
     }
     return Optional.of(upload);
   }
