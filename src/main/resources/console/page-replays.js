@@ -134,14 +134,16 @@ function part(replay, list) {
   );
 }
 
-function progress({ state: now, due, delivered, dead, skipped, left, rate }, isOver) {
+function progress({ kind, state: now, due, delivered, dead, skipped, left, rate }, isOver) {
   const waiting = Math.max(0, due - delivered - dead);
+  // These count the hooks to look at, of which some may be of other sources or times.
+  const bound = ['stored', 'archived'].includes(kind) ? 'at most ' : '';
   return [
     isOver ? `${number(delivered)} of ${number(due)} delivered` : `${number(delivered)} delivered`,
     dead && `${number(dead)} dead-lettered`,
     waiting && `${number(waiting)} pending`,
     skipped && `${number(skipped)} skipped because their state changed`,
-    !isOver && left && `${number(left)} remaining`,
+    !isOver && left && `${bound}${number(left)} remaining`,
     now === 'running' && left && `about ${span(Math.max(1000, (left / rate) * 1000))} at ${rate}/s`,
   ]
     .filter(Boolean)
