@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -184,11 +185,14 @@ public final class DedupeKeyExtractor implements DedupeRule {
     if (id == null) {
       return null;
     }
-    id = withLaterEvents(id, key, request);
-    return key instanceof DedupeKeySpec.WithBody
-        ? new DedupeKey(
-            DedupeKey.hashIfTooLong(withBody(id, request)), window, DedupeKey.hashIfTooLong(id))
-        : new DedupeKey(DedupeKey.hashIfTooLong(id), window);
+    byte[] whole =
+        key instanceof DedupeKeySpec.WithBody
+            ? withBody(id, request)
+            : withLaterEvents(id, key, request);
+    // Release 1.0.0 stored the id alone.
+    return Arrays.equals(whole, id)
+        ? new DedupeKey(DedupeKey.hashIfTooLong(id), window)
+        : new DedupeKey(DedupeKey.hashIfTooLong(whole), window, DedupeKey.hashIfTooLong(id));
   }
 
   /**
@@ -205,8 +209,9 @@ public final class DedupeKeyExtractor implements DedupeRule {
     }
     // No provider that signs sends NDJSON, so their keys are spared a pass over the body.
     if ((takesAnyBody || key.equals(configured))
-        && paths(key).findAny().isPresent()
-        && request.view().hasLines()) {
+        && paths(key)
+            .flatMap(path -> path.scanOrder().stream())
+            .anyMatch(request.view().orQuery()::hasLinesAt)) {
       return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
     }
     List<BodyPath> paths = paths(key).filter(path -> Batch.isListPath(path.steps())).toList();

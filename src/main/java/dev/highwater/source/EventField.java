@@ -73,27 +73,19 @@ public final class EventField {
   }
 
   /**
-   * The same as {@link #of} for a key that the user configured. No built-in provider sends NDJSON,
-   * but any other sender may, so each of its body paths may lead into a {@link Batch}.
+   * The same as {@link #of} for a key that the user configured. No built-in provider sends NDJSON
+   * or mixes single events with arrays, but any other sender may. So each of its body paths may
+   * lead into a {@link Batch}.
    */
   public static EventField ofConfigured(DedupeKeySpec key) {
-    EventField field = of(key);
-    if (DedupeKeyExtractor.paths(key).findAny().isEmpty()) {
-      return field;
-    }
-    return new EventField(
-        field.description,
-        field.headerNames,
-        true,
-        field.readsList ? field.reader : field::readOrInItem);
-  }
-
-  /** A sender may mix single events with arrays of them. */
-  private @Nullable String readOrInItem(Headers headers, BodyValues body) {
-    String value = read(headers, body);
-    return value != null || !body.isArray()
-        ? value
-        : read(headers, new ElementValues(body, List.of(List.of())));
+    return of(
+        key,
+        path ->
+            new EventField(
+                body(path.text()).description,
+                List.of(),
+                true,
+                (_, body) -> path.in(body.orQuery()).readWithClaims(body.orQuery())));
   }
 
   /** This configured field for a source that splits. It also reads a request that stayed whole. */
@@ -199,18 +191,22 @@ public final class EventField {
 
   /** A dedupe key as text: its parts joined by colons, without a hash that only narrows an id. */
   public static EventField of(DedupeKeySpec key) {
+    return of(key, path -> body(path.text()));
+  }
+
+  private static EventField of(DedupeKeySpec key, Function<BodyPath, EventField> inBody) {
     return switch (key) {
       case DedupeKeySpec.None _, DedupeKeySpec.EachItem _ -> NONE;
       case DedupeKeySpec.Header(var name) -> header(name);
-      case DedupeKeySpec.Field(var path) -> body(path.text());
+      case DedupeKeySpec.Field(var path) -> inBody.apply(path);
       case DedupeKeySpec.BodyHash() -> BODY_HASH;
-      case DedupeKeySpec.WithBody(var id) -> of(id);
+      case DedupeKeySpec.WithBody(var id) -> of(id, inBody);
       case DedupeKeySpec.FirstOf(var keys) ->
-          keys.stream().distinct().map(EventField::of).reduce(NONE, EventField::or);
+          keys.stream().distinct().map(each -> of(each, inBody)).reduce(NONE, EventField::or);
       case DedupeKeySpec.Join(var keys) ->
           keys.stream()
               .filter(part -> !(part instanceof DedupeKeySpec.BodyHash))
-              .map(EventField::of)
+              .map(part -> of(part, inBody))
               .reduce(NONE, (first, second) -> first.then(":", second));
     };
   }

@@ -2,8 +2,13 @@ package dev.highwater.hook.body;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -14,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The events of a body that may hold several. A path such as {@code events.0.id} that reads an
  * event's id or type declares {@code events} to be a list of events. Each is then read by the same
  * paths, as if it were the first. Lists may be nested. The lines of NDJSON are a list that needs no
- * such path, and nor do the lists that a provider declares.
+ * such path, and nor do the lists that a provider declares. Lines in a form field count if any path
+ * leads into them.
  *
  * <p>Holds a copy of one event at a time, of up to 1 MiB. Confined to the thread of its body.
  */
@@ -46,10 +52,18 @@ public final class Batch {
 
   private final List<List<String>> declared;
 
+  /** The lists that {@link #enter} has found. */
+  private final Set<List<String>> entered = new HashSet<>();
+
+  /** The form fields with lines that a path leads into. Only the first is visited. */
+  private final SequencedSet<FormField> fieldsWithLines = new LinkedHashSet<>();
+
   private List<List<String>> contextLists = List.of();
 
   /** A path is compared with the lists for every event. */
   private final Map<List<String>, List<String>> canonical = new HashMap<>();
+
+  private final Map<List<String>, Optional<FormField>> linesByPath = new HashMap<>();
 
   /** Takes the lists from the paths that {@code reader} follows in this body. */
   public Batch(LazyDecodedBody body, Consumer<BodyValues> reader) {
@@ -101,7 +115,30 @@ public final class Batch {
     return canonical.computeIfAbsent(path, body::canonical);
   }
 
+  private Optional<FormField> linesAt(List<String> path) {
+    return linesByPath.computeIfAbsent(path, _ -> Optional.ofNullable(body.fieldWithLinesAt(path)));
+  }
+
+  /**
+   * Adds the lists that a filter's path enters without an index, and returns where it continues.
+   * They are visited even beside another list.
+   */
+  public List<ItemPath> enter(List<String> path) {
+    linesAt(path).ifPresent(fieldsWithLines::add);
+    List<ItemPath> inItems = body.itemPaths(path);
+    // Once the body is known to be the list, it may also be an object with numbered members.
+    if (inItems.isEmpty() && lists.contains(List.of(FIRST)) && body.hasItems(List.of())) {
+      inItems = ItemPath.of(List.of(), path);
+    }
+    for (ItemPath inItem : inItems) {
+      addLists(inItem.first());
+      entered.add(canonical(inItem.first()));
+    }
+    return inItems;
+  }
+
   private void addLists(List<String> written) {
+    linesAt(written).ifPresent(fieldsWithLines::add);
     List<String> path = isListPath(written) ? canonical(written) : written;
     for (int end = 1; end <= path.size(); end++) {
       if (path.get(end - 1).equals(FIRST) && !lists.contains(path.subList(0, end))) {
@@ -120,19 +157,48 @@ public final class Batch {
 
   /** If false, the body is one event. */
   public boolean hasLists() {
-    return !lists.isEmpty() || body.hasLines();
+    return !lists.isEmpty() || hasLines();
+  }
+
+  private boolean hasLines() {
+    return body.hasLines() || !fieldsWithLines.isEmpty();
+  }
+
+  private boolean findLine(Predicate<BatchItem> wanted) {
+    if (fieldsWithLines.isEmpty()) {
+      return body.findLine(wanted::test);
+    }
+    FormField field = fieldsWithLines.getFirst();
+    return field
+        .document()
+        .findLine(line -> wanted.test(new FormItem(List.of(field.withValue(line)), List.of())));
+  }
+
+  /** Whether the path is read in the line that is being visited. */
+  private boolean isInLine(List<String> path) {
+    return fieldsWithLines.isEmpty()
+        || linesAt(path).equals(Optional.of(fieldsWithLines.getFirst()));
+  }
+
+  /** A visit of one field's lines reaches no events in the form's other fields. */
+  private boolean hasEventsBesideLines() {
+    return fieldsWithLines.size() > 1
+        || outerLists().stream()
+            .anyMatch(list -> !isInLine(ElementValues.firstOf(list)) && body.hasItems(list));
   }
 
   /** Whether each event has its own value at the path. */
   public boolean varies(List<String> path) {
-    return body.hasLines() || lists.stream().anyMatch(list -> startsWith(canonical(path), list));
+    return body.hasLines()
+        || linesAt(path).filter(fieldsWithLines::contains).isPresent()
+        || lists.stream().anyMatch(list -> startsWith(canonical(path), list));
   }
 
   /** Visits the events in order until one is wanted. A body without a list is one event. */
   public End find(Predicate<BodyValues> wanted) {
     var visit = new Visit(wanted);
     var whole = new Shared(_ -> {});
-    return body.hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
+    return hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
   }
 
   /**
@@ -169,12 +235,12 @@ public final class Batch {
 
     End runLines(BodyValues whole) {
       boolean isReadable =
-          body.findLine(
+          findLine(
               line ->
                   run(new Item(whole, List.of(), line), List.of(), line::findItem)
                       != End.ALL_VISITED);
       if (isReadable) {
-        return end;
+        return end == End.ALL_VISITED && hasEventsBesideLines() ? End.UNREADABLE : end;
       }
       // A first line that is too large to copy can still be scanned.
       return events == 0 && wanted.test(whole) ? End.FOUND : End.UNREADABLE;
@@ -184,7 +250,8 @@ public final class Batch {
       int atStart = events;
       BodyValues rest = outer;
       for (List<String> list : lists) {
-        if (isDirectlyIn(at, list) && (events == atStart || isDeclared(list))) {
+        if (isDirectlyIn(at, list)
+            && (events == atStart || isDeclared(list) || entered.contains(list))) {
           int before = events;
           BodyPathResult result = runList(rest, at, items, list);
           if (events > before) {
@@ -300,6 +367,7 @@ public final class Batch {
   /** The body, with each value read once. */
   private final class Shared implements BodyValues {
     private final Map<List<String>, BodyPathResult> scanned = new HashMap<>();
+    private final Map<List<String>, List<ItemPath>> itemPaths = new HashMap<>();
     private final Consumer<List<String>> onScan;
 
     Shared(Consumer<List<String>> onScan) {
@@ -323,8 +391,8 @@ public final class Batch {
     }
 
     @Override
-    public boolean isArray() {
-      return body.isArray();
+    public List<ItemPath> itemPaths(List<String> path) {
+      return itemPaths.computeIfAbsent(path, body::itemPaths);
     }
 
     @Override
@@ -347,7 +415,7 @@ public final class Batch {
     return BodyPathResult.of(text.substring(0, MAX_SHARED_LENGTH - (splitsPair ? 1 : 0)));
   }
 
-  /** The body, with another item in the place of a list's first. */
+  /** The body, with another item in the place of a list's first. A line has an empty path. */
   private final class Item implements BodyValues {
     private final BodyValues outer;
     private final List<String> first;
@@ -370,7 +438,7 @@ public final class Batch {
     }
 
     private boolean leadsIn(List<String> path) {
-      return startsWith(canonical(path), first);
+      return first.isEmpty() ? isInLine(path) : startsWith(canonical(path), first);
     }
 
     private List<String> within(List<String> written) {
@@ -384,8 +452,8 @@ public final class Batch {
     }
 
     @Override
-    public boolean isArray() {
-      return outer.isArray();
+    public List<ItemPath> itemPaths(List<String> path) {
+      return outer.itemPaths(path);
     }
 
     @Override

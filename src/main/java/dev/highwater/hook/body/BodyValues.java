@@ -28,8 +28,8 @@ public interface BodyValues {
     return this;
   }
 
-  /** Whether the body starts like a JSON array. Reads no further. */
-  default boolean isArray() {
-    return false;
+  /** See {@link LazyDecodedBody#itemPaths}. */
+  default List<ItemPath> itemPaths(List<String> path) {
+    return List.of();
   }
 }

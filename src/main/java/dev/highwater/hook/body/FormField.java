@@ -102,7 +102,12 @@ public final class FormField {
     if (path.isEmpty() && valueBytes > MAX_SELECTED_BYTES) {
       return BodyPathResult.UNREADABLE;
     }
-    return path.isEmpty() ? BodyPathResult.of(value()) : document().select(path);
+    return path.isEmpty() ? BodyPathResult.of(value()) : document().selectInFirstLine(path);
+  }
+
+  /** This field as if one of its lines were its whole value. */
+  FormField withValue(JsonDocument line) {
+    return new FormField(name.length(), () -> name, valueStart, line.text().length(), line::text);
   }
 
   /** The index that follows the path in the name, as in {@code a[1][b]}; null if none does. */

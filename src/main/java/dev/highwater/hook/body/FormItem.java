@@ -9,9 +9,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item of a list that a form spells in its names, as in {@code events[1][id]}.
+ * An item of a list that a form spells in its names, as in {@code events[1][id]}, or one line of a
+ * field.
  *
- * @param start the path to the item, with its index
+ * @param start the path to the item, with its index; empty for a line
  */
 record FormItem(List<FormField> fields, List<String> start) implements BatchItem {
 

@@ -1,7 +1,9 @@
 package dev.highwater.hook.body;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Follows body paths through the fields of a form. */
 final class FormPaths {
@@ -40,6 +42,45 @@ final class FormPaths {
     return value.isAbsent() && fields.size() > LazyDecodedBody.MAX_FIELDS
         ? BodyPathResult.UNREADABLE
         : value;
+  }
+
+  /** See {@link LazyDecodedBody#itemPaths}. The items of {@code payload} need no field name. */
+  static List<ItemPath> itemPaths(List<FormField> fields, List<String> path) {
+    List<ItemPath> found = new ArrayList<>();
+    var _ =
+        find(
+            fields,
+            path,
+            (field, rest) -> {
+              if (rest.isEmpty()) {
+                return BodyPathResult.OTHER;
+              }
+              if (field.document().text().looksLikeJsonArray()) {
+                int steps = field.isNamed(PAYLOAD) ? 0 : path.size() - rest.size();
+                found.addAll(ItemPath.of(path.subList(0, steps), rest));
+              }
+              return BodyPathResult.ABSENT;
+            });
+    return found;
+  }
+
+  /** The field into whose JSON the path leads; null if it ends at a field or finds none. */
+  static @Nullable FormField enteredBy(List<FormField> fields, List<String> path) {
+    List<FormField> found = new ArrayList<>();
+    var _ =
+        find(
+            fields,
+            path,
+            (field, rest) -> {
+              if (field.stepsMatched(path) == path.size()) {
+                return BodyPathResult.OTHER;
+              }
+              if (field.document().text().looksLikeJson()) {
+                found.add(field);
+              }
+              return BodyPathResult.ABSENT;
+            });
+    return found.isEmpty() ? null : found.getFirst();
   }
 
   /** Drops the step {@code payload} where {@link #find} gives the same value without it. */

@@ -53,6 +53,8 @@ final class JsonDocument implements BatchItem {
 
   private boolean parsed;
   private @Nullable Object tree;
+  private @Nullable Boolean hasLines;
+  private @Nullable JsonDocument firstLine;
 
   JsonDocument(BytesWithCharset text) {
     this.text = text;
@@ -147,6 +149,30 @@ final class JsonDocument implements BatchItem {
     } catch (JacksonException notJsonOrOverBound) {
       return false;
     }
+  }
+
+  /** Whether the text is NDJSON. The line breaks may be missing. */
+  boolean hasLines() {
+    if (hasLines == null) {
+      hasLines = text.looksLikeJson() && text.hasSeveralJsonValues();
+      if (hasLines) {
+        var _ =
+            findLine(
+                line -> {
+                  firstLine = line;
+                  return true;
+                });
+      }
+    }
+    return hasLines;
+  }
+
+  /** Like {@link #select}, but of NDJSON this reads the first line. */
+  BodyPathResult selectInFirstLine(List<String> path) {
+    if (!hasLines()) {
+      return select(path);
+    }
+    return firstLine == null ? BodyPathResult.UNREADABLE : firstLine.select(path);
   }
 
   /** PHP writes a list as an object with numbered members once an item has been removed. */

@@ -53,8 +53,6 @@ public final class LazyDecodedBody implements BodyValues {
   private @Nullable Decoded lenient;
   private @Nullable BodyToken token;
   private boolean tokenSought;
-  private @Nullable Boolean hasLines;
-  private @Nullable JsonDocument firstLine;
   private int inflatedBytes;
   private boolean isPrefix;
   private boolean neededMore;
@@ -216,10 +214,8 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   private BodyPathResult selectField(List<String> path) {
-    if (hasLines()) {
-      return firstLine == null ? BodyPathResult.UNREADABLE : firstLine.select(path);
-    }
     return switch (lenient()) {
+      case Json(var document) when document.hasLines() -> document.selectInFirstLine(path);
       // Under a coding that we do not know, bytes that are not JSON may still hold some.
       case Json(var document) ->
           document.tree() == null && ContentEncoding.isDeclared(headers) && inflatedBytes == 0
@@ -353,8 +349,6 @@ public final class LazyDecodedBody implements BodyValues {
     lenient = null;
     token = null;
     tokenSought = false;
-    hasLines = null;
-    firstLine = null;
     inflatedBytes = 0;
   }
 
@@ -365,18 +359,18 @@ public final class LazyDecodedBody implements BodyValues {
 
   /** Whether the body is a {@link Batch} of NDJSON lines. The line breaks may be missing. */
   public boolean hasLines() {
-    if (hasLines == null) {
-      hasLines = decoded() instanceof Json(var document) && document.text().hasSeveralJsonValues();
-      if (hasLines) {
-        var _ =
-            findLine(
-                line -> {
-                  firstLine = line;
-                  return true;
-                });
-      }
-    }
-    return hasLines;
+    return decoded() instanceof Json(var document) && document.hasLines();
+  }
+
+  /** Whether the path leads into lines of NDJSON, which are the body or a field of its form. */
+  public boolean hasLinesAt(List<String> path) {
+    return hasLines() || fieldWithLinesAt(path) != null;
+  }
+
+  @Nullable FormField fieldWithLinesAt(List<String> path) {
+    FormField field =
+        lenient() instanceof Form(var fields, _) ? FormPaths.enteredBy(fields, path) : null;
+    return field != null && field.document().hasLines() ? field : null;
   }
 
   /** See {@link JsonDocument#findLine}. */
@@ -396,16 +390,20 @@ public final class LazyDecodedBody implements BodyValues {
     return seen[0];
   }
 
-  /** Whether the body itself is one JSON array, and not an empty one. */
-  public boolean isArrayWithItems() {
-    return isArray() && !hasLines() && hasItems(List.of());
-  }
-
+  /**
+   * Where a path continues that has a name for a JSON array, which is the body or a field of its
+   * form. Senders such as CloudEvents mix single events with arrays of them.
+   */
   @Override
-  public boolean isArray() {
-    return isPrefix
-        ? BytesWithCharset.of(raw, UTF_8).looksLikeJsonArray()
-        : decoded() instanceof Json(var document) && document.text().looksLikeJsonArray();
+  public List<ItemPath> itemPaths(List<String> path) {
+    Decoded body =
+        isPrefix ? new Json(new JsonDocument(BytesWithCharset.of(raw, UTF_8))) : lenient();
+    return switch (body) {
+      case Json(var document) when document.text().looksLikeJsonArray() ->
+          ItemPath.of(List.of(), path);
+      case Form(var fields, _) -> FormPaths.itemPaths(fields, path);
+      default -> List.of();
+    };
   }
 
   /** See {@link JsonDocument#findItem}. */
@@ -421,10 +419,9 @@ public final class LazyDecodedBody implements BodyValues {
     if (found != null) {
       return found.findItem(path, wanted);
     }
-    return switch (decoded()) {
+    return switch (lenient()) {
       case Json(var document) -> document.findItem(path, wanted);
-      case Form(var fields, _) ->
-          FormItem.findIn(Objects.requireNonNullElse(lenientFormFields(), fields), path, wanted);
+      case Form(var fields, _) -> FormItem.findIn(fields, path, wanted);
       case Opaque() -> BodyPathResult.UNREADABLE;
     };
   }
@@ -434,7 +431,7 @@ public final class LazyDecodedBody implements BodyValues {
     if (part != null) {
       return part.fromRequest(path, this::scanOwn);
     }
-    return FormPaths.leadsIntoPayload(path) && decoded() instanceof Form(var fields, _)
+    return FormPaths.leadsIntoPayload(path) && lenient() instanceof Form(var fields, _)
         ? FormPaths.withoutPayloadStep(fields, path)
         : path;
   }

@@ -3,7 +3,6 @@ package dev.highwater.hook.filter;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
-import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
@@ -41,9 +40,6 @@ final class BatchFilter {
 
   private ExpressionInput current;
 
-  /** Whether the body itself may be the list of events, as a batch of CloudEvents is. */
-  private boolean isListAtRoot;
-
   private @Nullable ExpressionException lastFailure;
 
   /** Of an event on which no rule was false. */
@@ -78,7 +74,7 @@ final class BatchFilter {
   static HookFilter.Share shareOf(
       List<Rule> rules, ExpressionInput hook, @Nullable BodyPath orderBy) {
     var filter = new BatchFilter(hook);
-    Batch batch = batchOf(rules, hook);
+    Batch batch = hook.batch();
     var _ = filter.sort(rules, batch);
     if (filter.varying.isEmpty()) {
       return HookFilter.Share.ALL;
@@ -96,34 +92,29 @@ final class BatchFilter {
         : HookFilter.Share.NONE;
   }
 
-  /** A name finds nothing in an array, so a rule with one says that the array holds events. */
-  private static Batch batchOf(List<Rule> rules, ExpressionInput hook) {
-    Batch batch = hook.batch();
-    for (Rule rule : rules) {
-      if (rule instanceof BodyRule(var path, _) && hook.body().isArray() && path.startsWithName()) {
-        return batch.outerLists().contains(List.<String>of()) || !hook.body().isArrayWithItems()
-            ? batch
-            : new Batch(hook.body(), _ -> {}, List.of(List.of("0")));
-      }
-    }
-    return batch;
-  }
-
   /** Collects the rules whose result depends on the event, and returns the others. */
   private List<Rule> sort(List<Rule> rules, Batch batch) {
+    // One rule's list also makes those vary that come before it.
+    List<Rule> entered = rules.stream().map(rule -> enter(rule, batch)).toList();
     if (!batch.hasLists()) {
       return rules;
     }
-    isListAtRoot =
-        batch.outerLists().contains(List.<String>of()) && hook.body().hasItems(List.of());
     List<Rule> common = new ArrayList<>();
-    rules.forEach(rule -> (varies(rule, batch) ? varying : common).add(rule));
+    entered.forEach(rule -> (varies(rule, batch) ? varying : common).add(rule));
     return common;
+  }
+
+  /** The batch of a GET is in its query, where a filter's path must not open further values. */
+  private Rule enter(Rule rule, Batch batch) {
+    return rule instanceof BodyRule(var path, var condition)
+            && hook.body().orQuery().equals(hook.body())
+        ? new BodyRule(path.enter(batch), condition)
+        : rule;
   }
 
   private @Nullable ExpressionInput find(List<Rule> rules, FirstEventCheck check)
       throws ExpressionException {
-    Batch batch = batchOf(rules, hook);
+    Batch batch = hook.batch();
     List<Rule> common = sort(rules, batch);
     if (varying.isEmpty()) {
       return null;
@@ -154,7 +145,7 @@ final class BatchFilter {
   private boolean varies(Rule rule, Batch batch) {
     return switch (rule) {
       case HeaderRule _ -> false;
-      case BodyRule body -> isListAtRoot || batch.varies(body.path().steps());
+      case BodyRule body -> body.path().variesIn(batch);
       case WhenRule when -> when.expression().readsEvent();
     };
   }
@@ -168,10 +159,6 @@ final class BatchFilter {
     for (Rule rule : varying) {
       if (rule instanceof BodyRule(var path, var condition)) {
         BodyPathResult value = path.select(event);
-        if (isListAtRoot && value.isAbsent() && path.startsWithName()) {
-          // The path was written for a request with one event, and finds nothing in a list.
-          value = path.select(new ElementValues(event, List.of(List.of())));
-        }
         if (!value.isUnreadable() && !condition.holds(value)) {
           return false;
         }

@@ -8,12 +8,13 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
+import dev.highwater.hook.body.ItemPath;
 import dev.highwater.hook.body.LazyDecodedBody;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyPath {
   private static final int MAX_LENGTH = 512;
-  private static final Pattern INDEX = Pattern.compile("-?\\d+");
   private static final Pattern PLAIN = Pattern.compile("[\\w.-]+");
 
   /** Names that JSONPath refuses, such as {@code @type}, {@code first name} or {@code data[id]}. */
@@ -39,11 +39,18 @@ public final class BodyPath {
   private final String text;
   private final String normalised;
   private final List<List<String>> readings;
+  private final List<List<String>> scanOrder;
 
   private BodyPath(String text, String normalised, List<List<String>> readings) {
+    this(text, normalised, readings, readings.reversed());
+  }
+
+  private BodyPath(
+      String text, String normalised, List<List<String>> readings, List<List<String>> scanOrder) {
     this.text = text;
     this.normalised = normalised;
     this.readings = readings;
+    this.scanOrder = scanOrder;
   }
 
   /**
@@ -125,28 +132,34 @@ public final class BodyPath {
 
   /** The steps of each reading. The literal one is first, since stored dedupe keys depend on it. */
   public List<List<String>> scanOrder() {
-    return readings.reversed();
-  }
-
-  /** Whether it can find nothing in an array. */
-  boolean startsWithName() {
-    return !steps().isEmpty() && !INDEX.matcher(steps().getFirst()).matches();
+    return scanOrder;
   }
 
   /**
-   * This path as it applies to a body. One that was written for a single event leads into the first
-   * item if the body is an array, since senders such as CloudEvents mix both forms.
+   * This path as it applies to a body. One that was written for a single event also leads into the
+   * first item of an array; see {@link LazyDecodedBody#itemPaths}.
    */
-  public BodyPath in(LazyDecodedBody body) {
-    if (!body.isArrayWithItems() || !startsWithName() || select(body).isPresent()) {
-      return this;
-    }
-    return new BodyPath(
-        text,
-        normalised,
-        readings.stream()
-            .map(steps -> Stream.concat(Stream.of("0"), steps.stream()).toList())
-            .toList());
+  public BodyPath in(BodyValues body) {
+    return orInItems(body::itemPaths);
+  }
+
+  /** The same for the events of a batch, which then include those items. */
+  BodyPath enter(Batch batch) {
+    return orInItems(batch::enter);
+  }
+
+  private BodyPath orInItems(Function<List<String>, List<ItemPath>> itemPaths) {
+    List<List<String>> inItems = followedByItems(readings, itemPaths);
+    return inItems.size() == readings.size()
+        ? this
+        : new BodyPath(text, normalised, inItems, followedByItems(scanOrder, itemPaths));
+  }
+
+  private static List<List<String>> followedByItems(
+      List<List<String>> readings, Function<List<String>, List<ItemPath>> itemPaths) {
+    List<List<String>> all = new ArrayList<>(readings);
+    readings.forEach(steps -> itemPaths.apply(steps).forEach(inItem -> all.add(inItem.steps())));
+    return all;
   }
 
   /** The value for a filter or for ordering; see {@link LazyDecodedBody#select}. */
@@ -162,7 +175,7 @@ public final class BodyPath {
   /** Like {@link #select} of {@link #in}, with a single lookup if that finds the value. */
   BodyPathResult selectOfFirstEvent(LazyDecodedBody body) {
     BodyPathResult value = select(body);
-    return value.isPresent() || !body.isArrayWithItems() ? value : in(body).select(body);
+    return value.isPresent() ? value : in(body).select(body);
   }
 
   /** If false, all events share the value, so none needs to be read. */
@@ -203,12 +216,15 @@ public final class BodyPath {
 
   private static BodyPathResult firstFound(
       List<List<String>> readings, Function<List<String>, BodyPathResult> lookup) {
-    BodyPathResult first = lookup.apply(readings.getFirst());
-    if (first.isPresent() || readings.size() == 1) {
-      return first;
+    BodyPathResult missing = BodyPathResult.ABSENT;
+    for (List<String> steps : readings) {
+      BodyPathResult value = lookup.apply(steps);
+      if (value.isPresent()) {
+        return value;
+      }
+      missing = value.isAbsent() ? missing : value;
     }
-    BodyPathResult second = lookup.apply(readings.getLast());
-    return second.isAbsent() ? first : second;
+    return missing;
   }
 
   /** Malformed bytes and lone surrogates would make two different ids equal. */

@@ -1,0 +1,177 @@
+package dev.highwater.source;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.DedupeKey;
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.expression.ExpressionInput;
+import dev.highwater.hook.filter.BodyPath;
+import dev.highwater.hook.filter.FilterSettings;
+import dev.highwater.source.config.YamlSource;
+import dev.highwater.source.signature.UnverifiedRequest;
+import dev.highwater.source.signature.VerifiedRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every event in the fields of a form counts. In a body, {@code ~} stands for a line break. */
+@Tag("fast")
+class FormBatchTest {
+  private static final Headers FORM =
+      Headers.of("Content-Type", "application/x-www-form-urlencoded", "X-Shop", "s");
+  private static final String A = "{\"id\":\"a\",\"t\":\"open\"}";
+  private static final String B = "{\"id\":\"b\",\"t\":\"bounce\"}";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''       | [A,B]
+          ''       | [A]~[B]
+          ''       | payload=[A,B]
+          payload. | payload=[A,B]
+          payload. | payload_signature=x&payload=[A,B]
+          data.    | data=[A,B]&other=[B,B,B]
+          ''       | payload=A~B~&token=x
+          payload. | payload=AB&payload_signature=x
+          data.    | other=B~B~B&data=A~B
+          data.    | data=[A]~[B]
+          data.0.  | data=[A]~[B]
+          """)
+  void anArrayOrLinesInAFieldAreABatch(String start, String form) {
+    Source source = sourceWith("event-id: {body: %sid}".formatted(start));
+    LazyDecodedBody body = view(form);
+    BodyPath key = BodyPath.parse(start + "id");
+
+    assertThat(source.events().eventsOf(FORM, body))
+        .isEqualTo(
+            new EventRule.Events(
+                List.of(new EventRule.Event("a", null), new EventRule.Event("b", null)), true));
+    assertThat(key.select(FORM, bytes(form))).isEqualTo("a");
+    assertThat(key.in(body).differsWithin(body, List.of())).isTrue();
+    assertThat(passes(source, form, start + "t", "bounce", start + "id", "b")).isTrue();
+    assertThat(passes(source, form, start + "t", "bounce", start + "id", "a")).isFalse();
+    assertThat(passes(source, form, start + "t", "click")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"payload=[A,B]&token=x", "payload=A~B&token=x"})
+  void aFilterNeedsNoEventIdAndSeesTheOtherFields(String form) {
+    Source source = YamlSource.of("type: none");
+
+    assertThat(passes(source, form, "t", "bounce", "token", "x")).isTrue();
+    assertThat(passes(source, form, "t", "bounce", "token", "y")).isFalse();
+    assertThat(passes(source, form, "t", "click", "token", "x")).isFalse();
+  }
+
+  @Test
+  void aFilterReadsItsOwnArrayBesideThatOfTheEventId() {
+    Source source = sourceWith("event-id: {body: e.0.id}");
+
+    assertThat(passes(source, "e=[A,A]&data=[A,B]", "data.t", "bounce")).isTrue();
+    assertThat(passes(source, "e=[A,A]&data=[A,B]", "data.t", "click")).isFalse();
+  }
+
+  @Test
+  void eventsBesideTheLinesOfAFieldAreUnknown() {
+    Source source = sourceWith("event-id: {body: e.id}");
+
+    assertThat(passes(source, "e=A~A&data=A~B", "data.t", "bounce")).isTrue();
+    assertThat(passes(source, "e=[A,B]&data=A~A", "e.t", "bounce", "data.t", "open")).isTrue();
+  }
+
+  @Test
+  void aFilterByNameReadsTheNumberedMembersThatTheEventIdDeclares() {
+    Source source = sourceWith("event-id: {body: 0.id}");
+
+    assertThat(passes(source, "{\"0\":A,\"2\":B}", "t", "bounce")).isTrue();
+    assertThat(passes(source, "{\"0\":A,\"2\":B}", "t", "click")).isFalse();
+  }
+
+  @Test
+  void aJoinWithAHeaderReadsItsPathInEachItem() {
+    assertThat(idsIn("[A,B]", "event-id: {join: [{header: X-Shop}, {body: id}]}"))
+        .containsExactly("s:a", "s:b");
+  }
+
+  @Test
+  void linesThatNoPathLeadsIntoAreNoEvents() {
+    assertThat(idsIn("id=7&log=A~B&payload=A~B", "event-id: {body: id}")).containsExactly("7");
+    assertThat(keyOf("id", "id=7&log=A~B").bytes()).asString(UTF_8).isEqualTo("7");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"id, payload", "data.id, data", "0.id, payload"})
+  void aNewLineInAFieldMakesARequestNew(String path, String field) {
+    String line = path.startsWith("0") ? "[A]" : "A";
+    String one = field + "=" + line;
+    String two = one + "~" + line.replace('A', 'B');
+
+    assertThat(keyOf(path, two)).isEqualTo(keyOf(path, two)).isNotEqualTo(keyOf(path, one));
+    assertThat(keyOf(path, two).legacy()).as("the key of 1.0.0").isEqualTo(bytes("a"));
+  }
+
+  private static Source sourceWith(String settings) {
+    return YamlSource.of("type: none, " + settings);
+  }
+
+  private static List<String> idsIn(String form, String settings) {
+    return sourceWith(settings).events().eventsOf(FORM, view(form)).all().stream()
+        .map(event -> String.valueOf(event.id()))
+        .toList();
+  }
+
+  private static DedupeKey keyOf(String path, String form) {
+    return requireNonNull(keyOrNull("{body: " + path + "}", form));
+  }
+
+  private static @Nullable DedupeKey keyOrNull(String key, String form) {
+    var request = new UnverifiedRequest("POST", "/", FORM, bytes(form), 1);
+    return sourceWith("dedupe: " + key)
+        .dedupe()
+        .keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED));
+  }
+
+  private static boolean passes(Source source, String form, String... pathsAndValues) {
+    Map<String, String> settings = new HashMap<>();
+    for (int i = 0; i < pathsAndValues.length; i += 2) {
+      settings.put("filter[" + i / 2 + "].body", pathsAndValues[i]);
+      settings.put("filter[" + i / 2 + "].in", pathsAndValues[i + 1]);
+    }
+    var hook =
+        new Hook.Content(
+            HookId.of(1, 0, 1),
+            source.ref(),
+            "POST",
+            "/",
+            FORM,
+            bytes(form),
+            1,
+            VerificationStatus.VERIFIED,
+            "",
+            null);
+    return FilterSettings.extractFrom(settings).filter().matches(new ExpressionInput(source, hook));
+  }
+
+  private static LazyDecodedBody view(String form) {
+    return new LazyDecodedBody(FORM, bytes(form));
+  }
+
+  private static byte[] bytes(String form) {
+    return form.replace("A", A).replace("B", B).replace('~', '\n').getBytes(UTF_8);
+  }
+}
