@@ -218,18 +218,19 @@ public final class DedupeKeyExtractor implements DedupeRule {
     if (paths.isEmpty()) {
       return id;
     }
-    if (hasSeveralEventsInASecondList(paths, request.view())) {
+    LazyDecodedBody body = request.view().exact();
+    if (hasSeveralEventsInASecondList(paths, body)) {
       return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
     }
     var hashes = new ByteArrayOutputStream();
     Consumer<BodyValues> reader = first -> paths.forEach(path -> path.read(first));
     Batch.End end =
-        new Batch(request.view(), reader)
+        new Batch(body, reader)
             .find(event -> !paths.stream().allMatch(path -> addHash(hashes, path.read(event))));
     if (end == Batch.End.ALL_VISITED && !eventLists.isEmpty()) {
       // A pass of its own, so that the provider's inner lists do not change stored keys.
       end =
-          new Batch(request.view(), reader, eventLists)
+          new Batch(body, reader, eventLists)
               .find(event -> paths.stream().anyMatch(path -> path.read(event) == null));
     }
     if (end == Batch.End.ALL_VISITED && hashes.size() == paths.size() * HASH_BYTES) {
@@ -283,7 +284,8 @@ public final class DedupeKeyExtractor implements DedupeRule {
         String value = request.headers().first(name);
         yield value == null || value.isEmpty() ? null : HeaderCharsetConverter.bytes(value);
       }
-      case DedupeKeySpec.Field(var field) -> utf8(field.readWithClaims(request.view().orQuery()));
+      case DedupeKeySpec.Field(var field) ->
+          utf8(field.readWithClaims(request.view().orQuery().exact()));
 
       case DedupeKeySpec.BodyHash() ->
           request.view().orQuery().heldBytes() == 0 ? null : hashOf(request.view());

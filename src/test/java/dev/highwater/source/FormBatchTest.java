@@ -125,6 +125,25 @@ class FormBatchTest {
     assertThat(keyOf(path, two).legacy()).as("the key of 1.0.0").isEqualTo(bytes("a"));
   }
 
+  @Test
+  void idsAndTypesAreInTheCharsetThatAFormNames() {
+    EventRule rule = sourceWith("event-id: {body: e.0.id}, event-type: {body: t}").events();
+    LazyDecodedBody body = view("e[0][id]=%fc&e[1][id]=%80&t=pay%e9&charset=windows-1252");
+
+    assertThat(rule.eventsOf(FORM, body).all())
+        .containsExactly(new EventRule.Event("ü", "payé"), new EventRule.Event("€", "payé"));
+  }
+
+  @Test
+  void aDedupeKeyIgnoresTheCharsetThatAFormNames() {
+    String form = "charset=windows-1252&e[0]=";
+
+    assertThat(keyOf("e.0", form + "%c3%bc").bytes()).asString(UTF_8).isEqualTo("ü");
+    assertThat(keyOrNull("{body: e.0}", form + "%fc")).isNull();
+    assertThat(keyOf("e.0", form + "a&e[1]=%fc"))
+        .isNotEqualTo(keyOf("e.0", form + "a&e[1]=%c3%bc"));
+  }
+
   private static Source sourceWith(String settings) {
     return YamlSource.of("type: none, " + settings);
   }

@@ -98,7 +98,7 @@ final class FormParser {
   }
 
   /** A percent sign without two hex digits stands for itself. */
-  private static byte[] unescape(byte[] body, int from, int to) {
+  static byte[] unescape(byte[] body, int from, int to) {
     // Counting first saves a second copy of a large value.
     int escapes = 0;
     for (int i = from; i < to; i++) {

@@ -193,11 +193,31 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   /**
-   * The same for ids, which may be claims of a {@linkplain #token token}. Signed fields may not.
+   * The same for ids, which may be claims of a {@linkplain #token token}, and are in the charset
+   * that a form names in a field. Neither holds for signed fields.
    */
   @Override
   public BodyPathResult scanWithClaims(List<String> path) {
-    return orClaim(scan(path), path, JsonDocument::scan);
+    BodyPathResult value =
+        !isPrefix && decoded() instanceof Form && lenient() instanceof Form(var fields, _)
+            ? FormPaths.find(fields, path, FormField::scan)
+            : scan(path);
+    return orClaim(value, path, JsonDocument::scan);
+  }
+
+  /**
+   * This body for dedupe keys, which ignore a form's charset field. Valid UTF-8 is read as such in
+   * any charset, so in windows-1252 both {@code %FC} and {@code %C3%BC} would give one key.
+   */
+  public LazyDecodedBody exact() {
+    if (!(decoded() instanceof Form)) {
+      return this;
+    }
+    var exact = new LazyDecodedBody(headers, raw, part);
+    exact.decoded = decoded;
+    exact.lenient = decoded;
+    exact.query = query;
+    return exact;
   }
 
   /**
@@ -307,6 +327,21 @@ public final class LazyDecodedBody implements BodyValues {
     return BytesWithCharset.of(
             plain == null ? raw : plain, MimeParameters.charset(contentType(), UTF_8))
         .decode();
+  }
+
+  /** A URL-encoded form without its escapes, if it names a charset other than UTF-8; else null. */
+  public @Nullable String formTextInNamedCharset() {
+    if (!isForm() || !(decoded() instanceof Form(var fields, var text))) {
+      return null;
+    }
+    Charset named = charsetOf(fields);
+    return named.equals(UTF_8)
+        ? null
+        : new String(FormParser.unescape(text.bytes(), text.start(), text.bytes().length), named);
+  }
+
+  private Charset charsetOf(List<FormField> fields) {
+    return MimeParameters.charset(contentType(), FormParser.charsetNamedIn(fields));
   }
 
   /** The fields of a form as filters read it; null for any other body. */
@@ -447,7 +482,9 @@ public final class LazyDecodedBody implements BodyValues {
     return decoded;
   }
 
-  /** For filters and ordering only; signatures and dedupe keys depend on the exact reading. */
+  /**
+   * For filters, ordering and event ids; signatures and dedupe keys depend on the exact reading.
+   */
   private Decoded lenient() {
     if (lenient == null) {
       lenient =
@@ -462,7 +499,7 @@ public final class LazyDecodedBody implements BodyValues {
 
   private Decoded inNamedCharset(Decoded body) {
     if (body instanceof Form(var fields, var text) && FormParser.isUrlEncoded(contentType())) {
-      Charset named = MimeParameters.charset(contentType(), FormParser.charsetNamedIn(fields));
+      Charset named = charsetOf(fields);
       if (!named.equals(MimeParameters.charset(contentType(), UTF_8))) {
         return new Form(
             FormParser.urlEncoded(text.bytes(), text.start(), text.trimmedEnd(), named), text);

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds text in bodies as a person reads them: in any case, compression, charset or escaping. */
 final class BodyText {
@@ -27,10 +28,18 @@ final class BodyText {
   }
 
   boolean isIn(Headers headers, byte[] body) {
-    String text =
+    var decoded =
         new LazyDecodedBody(
-                headers, body.length > MAX_BYTES ? Arrays.copyOf(body, MAX_BYTES) : body)
-            .text();
+            headers, body.length > MAX_BYTES ? Arrays.copyOf(body, MAX_BYTES) : body);
+    // A label can be wrong, so the form is also searched as UTF-8.
+    return isInForm(decoded.formTextInNamedCharset()) || isInText(headers, decoded.text());
+  }
+
+  private boolean isInForm(@Nullable String form) {
+    return form != null && (isIn(form) || isInJsonEscapes(form));
+  }
+
+  private boolean isInText(Headers headers, String text) {
     if (isIn(text)) {
       return true;
     }
@@ -41,6 +50,10 @@ final class BodyText {
         return true;
       }
     }
+    return isInJsonEscapes(text);
+  }
+
+  private boolean isInJsonEscapes(String text) {
     return text.indexOf('\\') >= 0
         && isIn(JSON_ESCAPE.matcher(text).replaceAll(BodyText::unescape));
   }

@@ -34,6 +34,24 @@ class BodyTextTest {
         .isEqualTo(found);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''               | name=J%FCrg+M%FCller&charset=windows-1252 | JÜRG müller
+          ''               | _charset_=Shift_JIS&name=%83e%83X%83g     | テスト
+          ''               | charset=latin1&j={"a":"%FC\\/"}           | ü/
+          ''               | charset=windows-1252&name=M%C3%BCller     | müller
+          ;charset=latin1  | name=M%FCller                             | müller
+          """)
+  void findsTextInTheCharsetThatAFormNames(String parameter, String form, String text) {
+    var headers = Headers.of("Content-Type", "application/x-www-form-urlencoded" + parameter);
+
+    assertThat(new BodyText(text).isIn(headers, form.getBytes(UTF_8))).isTrue();
+    assertThat(new BodyText(text + "x").isIn(headers, form.getBytes(UTF_8))).isFalse();
+  }
+
   @Test
   void findsTextInACompressedBodyOfAnotherCharset() throws IOException {
     var body = new ByteArrayOutputStream();
