@@ -8,6 +8,7 @@ import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.ProviderSignatureSchemes;
@@ -233,6 +234,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
           new Batch(body, reader, eventLists)
               .find(event -> paths.stream().anyMatch(path -> path.read(event) == null));
     }
+    hashes.writeBytes(SiblingLists.hashesIn(body, paths.stream().map(BodyPath::steps).toList()));
     if (end == Batch.End.ALL_VISITED && hashes.size() == paths.size() * HASH_BYTES) {
       return id;
     }

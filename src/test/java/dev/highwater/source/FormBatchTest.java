@@ -125,6 +125,39 @@ class FormBatchTest {
     assertThat(keyOf(path, two).legacy()).as("the key of 1.0.0").isEqualTo(bytes("a"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          opens.0.id | opens=[A]        | clicks=[A]&              | clicks=[A,B]&
+          opens.0.id | opens=[A]        | opens=[A]&               | opens=[B]&
+          opens.0.id | opens[0][id]=a   | clicks[0][id]=a&         | clicks[0][id]=b&
+          opens.0.id | opens.0.id=a     | clicks.0=A&              | clicks.0=A&clicks.1=B&
+          0.id       | payload=[A]      | clicks=[A]&              | views=[A]&
+          """)
+  void aNewEventInAnotherListOfAFormMakesARequestNew(
+      String path, String own, String seen, String fresh) {
+    DedupeKey key = keyOf(path, seen + own + "&attempt=1");
+
+    assertThat(key)
+        .isEqualTo(keyOf(path, seen + own + "&attempt=2"))
+        .isNotEqualTo(keyOf(path, fresh + own + "&attempt=1"))
+        .isNotEqualTo(keyOf(path, own));
+    assertThat(key.legacy()).as("the key of 1.0.0").isEqualTo(bytes("a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "opens=[A]&clicks=[]&tags=[1,2]&tries=[{\"at\":1}]&subject=[x] y",
+        "opens[0][id]=a&opens[0][links][0][id]=l&tries[0][at]=1&user[id]=u"
+      })
+  void listsWithoutSuchEventsLeaveTheKeyAlone(String form) {
+    assertThat(keyOf("opens.0.id", form).bytes()).asString(UTF_8).isEqualTo("a");
+  }
+
   @Test
   void idsAndTypesAreInTheCharsetThatAFormNames() {
     EventRule rule = sourceWith("event-id: {body: e.0.id}, event-type: {body: t}").events();
