@@ -149,7 +149,10 @@ async function release(id, found) {
       });
     },
   });
-  if (sure) {
+  if (sure && released.status === 'handshake') {
+    say('The request was a handshake, so it was dropped. Have the provider check the URL again.');
+    location.hash = '#/quarantine';
+  } else if (sure) {
     say(
       released.status === 'duplicate'
         ? 'The request was a duplicate of an existing hook.'

@@ -224,8 +224,8 @@ public record ReplayJob(
    * @param seq the next seq
    * @param passed items scanned, out of {@link ReplayJob#total}
    * @param moved deliveries requeued
-   * @param skipped deliveries that changed after the scan, or quarantine entries that are missing
-   *     or still fail verification
+   * @param skipped deliveries that changed after the scan, or quarantine entries that are missing,
+   *     still fail verification or are handshakes
    */
   public record Cursor(int sink, long at, long seq, long passed, long moved, long skipped) {
     /** Where a job begins. */

@@ -14,6 +14,9 @@ public sealed interface QuarantineReleaseOutcome {
   /** The entry duplicated the hook {@code original} and was durably removed. */
   record Duplicate(HookId original) implements QuarantineReleaseOutcome {}
 
+  /** The entry was a provider's handshake, which is no event, and was durably removed. */
+  record Handshake() implements QuarantineReleaseOutcome {}
+
   /** Nothing changed. */
   sealed interface Declined extends QuarantineReleaseOutcome {
     /** An explanation for the operator. */

@@ -206,7 +206,7 @@ public final class QuarantineService implements QuarantineOperations {
 
   /**
    * Releases an entry if it passes verification with the current secrets and its arrival time. It
-   * becomes an ordinary hook with the same id, subject to deduplication.
+   * becomes an ordinary hook with the same id, subject to deduplication. A handshake is dropped.
    *
    * @return completes when durable, or immediately if nothing changes; never exceptionally
    * @throws UnreadableValueException if the entry is corrupt and can only be purged
@@ -275,7 +275,11 @@ public final class QuarantineService implements QuarantineOperations {
 
   private ReleaseEligibility checkEligibility(
       QuarantineEntry entry, Source source, VerifiedRequest verified, @Nullable HookId replay) {
-
+    // Intake never stores a verified handshake, and it is too late to respond to this one.
+    if (source.handshake().looksLikeChallenge(verified.request())) {
+      return new ReleaseEligibility.Eligible(
+          new QuarantineReleaseWriteCommand(QuarantineRow.of(entry), null));
+    }
     IngestErrorCode full = backlog.refusal(source.ref());
     if (full != null) {
       return refused(new IntakeResult.Refused(full));
@@ -311,8 +315,7 @@ public final class QuarantineService implements QuarantineOperations {
       QuarantineReleaseWriteCommand release, WriteCommandResult<QuarantineReleaseOutcome> result) {
     QuarantineReleaseOutcome outcome =
         result.map(done -> done, QuarantineReleaseOutcome.Refused::new);
-    if (outcome instanceof QuarantineReleaseOutcome.Released
-        || outcome instanceof QuarantineReleaseOutcome.Duplicate) {
+    if (!(outcome instanceof QuarantineReleaseOutcome.Declined)) {
       released(release);
     }
     return outcome;

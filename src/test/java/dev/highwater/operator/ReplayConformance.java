@@ -266,6 +266,35 @@ public abstract class ReplayConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aReleaseDropsAQuarantinedHandshake() {
+    String settings =
+        "'type':'bearer','on-failure':'quarantine','secrets':['%s'],"
+            + "'challenge':{'when':{'body':'challenge'}}";
+    String challenge = "{\"challenge\":\"c\"}";
+    String[] genuine = {"Authorization", "Bearer the-new-secret"};
+    define(settings.formatted("the-old-secret"), "one");
+    String single = send(0, challenge, genuine);
+    send(1, challenge, genuine);
+    String event = send(0, "{}", genuine);
+    String forged = send(1, challenge, "Authorization", "Bearer another-secret");
+    define(settings.formatted("the-new-secret"), "one");
+
+    JsonNode released = a.post("/api/v1/quarantine/" + single + "/release", null).is(200).json();
+    JsonNode verified = awaitReplay(b, replay("'kind':'quarantine'"), "done");
+
+    assertThat(released.path("status").asString()).isEqualTo("handshake");
+    assertThat(verified.path("skipped").asInt()).as("one dropped, one still failing").isEqualTo(2);
+    assertThat(verified.path("due").asInt()).isOne();
+    assertThat(ids(a, quarantined)).containsExactly(forged);
+
+    JsonNode rest = awaitReplay(b, replay("'kind':'quarantine-unverified'"), "done");
+
+    assertThat(rest.path("skipped").asInt()).isOne();
+    assertThat(ids(a, quarantined)).isEmpty();
+    assertThat(ids(a, "hooks?source=" + source)).containsExactly(event);
+  }
+
+  @Test
   protected void aReplayThatCannotRunIsNotCreated() {
     String request = "{\"source\":\"" + source + "\"%s}";
     a.post("/api/v1/replays", request.formatted("")).problem(404, "not_found");

@@ -215,7 +215,12 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
     if (QuarantineTable.rows(transaction, BY_ID, id).isEmpty()) {
       return new QuarantineReleaseOutcome.NotFound();
     }
-    IntakeResult.Accepted hook = hooks.insert(transaction, release.incoming());
+    IncomingHooks incoming = release.incoming();
+    if (incoming == null) {
+      QuarantineTable.remove(transaction, List.of(release.row()));
+      return new QuarantineReleaseOutcome.Handshake();
+    }
+    IntakeResult.Accepted hook = hooks.insert(transaction, incoming);
     transaction.update("UPDATE hw_quarantine SET released_as = ? WHERE id = ?", hook.id(), id);
     return hook instanceof IntakeResult.Duplicate
         ? new QuarantineReleaseOutcome.Duplicate(hook.id())

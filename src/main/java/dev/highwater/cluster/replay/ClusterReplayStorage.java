@@ -176,7 +176,8 @@ final class ClusterReplayStorage implements ReplayStorage {
             switch (quarantine.release(tx, release)) {
               case QuarantineReleaseOutcome.Released released -> moved += release.deliveries();
               case QuarantineReleaseOutcome.Duplicate duplicate -> {}
-              case QuarantineReleaseOutcome.Declined declined -> skipped++;
+              case QuarantineReleaseOutcome.Handshake _, QuarantineReleaseOutcome.Declined _ ->
+                  skipped++;
             }
           }
           return new ReplayJob.Cursor(0, 0, found.next(), found.items().size(), moved, skipped);

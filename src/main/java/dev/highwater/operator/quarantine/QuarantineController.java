@@ -165,8 +165,9 @@ final class QuarantineController {
   /**
    * The result of a release.
    *
-   * @param id the id of the new hook, or of the original for a duplicate
-   * @param status released or duplicate
+   * @param id the id of the new hook, of the original for a duplicate, or of the request for a
+   *     handshake
+   * @param status released, duplicate, or handshake for a request that was dropped as one
    */
   @OpenApiName("Quarantine.Released")
   record ReleaseView(String id, String status) {}
@@ -201,6 +202,7 @@ final class QuarantineController {
           new ReleaseView(hook.toString(), "released");
       case QuarantineReleaseOutcome.Duplicate(var original) ->
           new ReleaseView(original.toString(), "duplicate");
+      case QuarantineReleaseOutcome.Handshake _ -> new ReleaseView(id.toString(), "handshake");
       case QuarantineReleaseOutcome.NotFound declined ->
           throw ApiException.notFound(declined.message());
       case QuarantineReleaseOutcome.StillFails declined ->

@@ -58,7 +58,8 @@ final class ReplayViews {
    * @param share the fraction processed, from 0 to 1
    * @param left items remaining; an upper bound for stored hooks
    * @param due deliveries queued by this replay
-   * @param skipped items skipped because their state had changed
+   * @param skipped items skipped because their state had changed, and quarantined requests that
+   *     still fail verification or were dropped as handshakes
    * @param delivered queued deliveries that succeeded
    * @param dead queued deliveries that were dead-lettered
    */

@@ -99,8 +99,11 @@ public final class QuarantineReplayScanner {
           items.add(new Item(row.seq(), release));
           releases++;
           // A small request, compressed or not, can split into thousands of hooks.
-          bytes += Math.max(0, release.incoming().bytes() - row.bytes());
-          rowsToWrite += release.incoming().rows();
+          IncomingHooks hooks = release.incoming();
+          if (hooks != null) {
+            bytes += Math.max(0, hooks.bytes() - row.bytes());
+            rowsToWrite += hooks.rows();
+          }
         }
         case ReleaseEligibility.Ineligible(QuarantineReleaseOutcome.Refused(var refusal))
             when refusal.code() != IngestErrorCode.PROVIDER_UNAVAILABLE

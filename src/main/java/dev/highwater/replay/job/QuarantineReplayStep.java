@@ -57,6 +57,7 @@ final class QuarantineReplayStep extends ChainedReplayStep {
     }
     List<Change> changes = new ArrayList<>();
     long moved = 0;
+    long dropped = 0;
     if (release != null) {
       Decision<QuarantineReleaseOutcome> released = release.decide(view, at);
       if (released.rejected()) {
@@ -66,10 +67,13 @@ final class QuarantineReplayStep extends ChainedReplayStep {
       // A duplicate leaves quarantine without being delivered.
       if (released.result() instanceof QuarantineReleaseOutcome.Released) {
         moved = release.deliveries();
+      } else if (released.result() instanceof QuarantineReleaseOutcome.Handshake) {
+        dropped = 1;
       }
     }
     long passed = skipped + (release == null ? 0 : 1);
-    ReplayJob advanced = advance(previous, new ReplayJob.Cursor(0, 0, seq, passed, moved, skipped));
+    ReplayJob advanced =
+        advance(previous, new ReplayJob.Cursor(0, 0, seq, passed, moved, skipped + dropped));
     changes.add(ReplayStep.storing(advanced));
     return Decision.write(changes, Optional.of(new Progress(advanced, List.of())))
         .withHooks(release == null ? null : release.incoming());

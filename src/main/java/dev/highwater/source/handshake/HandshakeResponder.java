@@ -168,11 +168,11 @@ public final class HandshakeResponder {
   }
 
   /**
-   * Whether a POST body claims to be a challenge. A cheap filter for when intake is closed; the
-   * request must still be {@linkplain #respondToSigned verified}.
+   * Whether a POST body claims to be a challenge. Cheap, and without effects; to get a {@linkplain
+   * #respondToSigned response}, the request must still be verified.
    */
   public boolean looksLikeChallenge(UnverifiedRequest request) {
-    return signed != null && isChallenge(signed, request);
+    return signed != null && isPost(request) && isChallenge(signed, request);
   }
 
   /** Handles a challenge in a body that its sender does not sign. Call before verifying. */
