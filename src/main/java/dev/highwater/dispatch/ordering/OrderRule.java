@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +90,8 @@ public sealed interface OrderRule {
 
   /** Orders by the string, number or boolean at a body path. */
   record ByBody(BodyPath path) implements Keyed {
+    private static final Pattern DECIMAL = Pattern.compile("-?\\d++[.eE][\\d.eE+-]++");
+
     @Override
     public String text() {
       return "body:" + path;
@@ -108,7 +111,13 @@ public sealed interface OrderRule {
       String value = scanned == null ? key.select(body).text() : scanned;
       return (value != null
               && (value.isEmpty() || (scanned == null && value.indexOf('\uFFFD') >= 0)))
+          || (scanned != null && isRounded(scanned, key, body))
           || key.differsWithin(body, eventLists);
+    }
+
+    /** A decimal number becomes a key as a double, so different ones can share that. */
+    private static boolean isRounded(String sent, BodyPath key, LazyDecodedBody body) {
+      return DECIMAL.matcher(sent).matches() && !sent.equals(key.select(body).text());
     }
   }
 
