@@ -141,7 +141,9 @@ final class ReplayCommand implements Callable<Integer> {
       explainEmptyRange(replay);
     }
     if (skipped > 0) {
-      out.println(skipped + " skipped: still failing verification, or not in a state to replay.");
+      out.println(
+          skipped
+              + " skipped: still failing verification, a handshake, or not in a state to replay.");
     }
     String note = replay.path("note").asString("");
     if (!note.isEmpty()) {
