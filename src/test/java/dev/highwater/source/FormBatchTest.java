@@ -1,38 +1,29 @@
 package dev.highwater.source;
 
+import static dev.highwater.source.FormRequests.FORM;
+import static dev.highwater.source.FormRequests.bytes;
+import static dev.highwater.source.FormRequests.idsIn;
+import static dev.highwater.source.FormRequests.keyOf;
+import static dev.highwater.source.FormRequests.keyOrNull;
+import static dev.highwater.source.FormRequests.passes;
+import static dev.highwater.source.FormRequests.sourceWith;
+import static dev.highwater.source.FormRequests.view;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.DedupeKey;
-import dev.highwater.hook.Headers;
-import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookId;
-import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.BodyPath;
-import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.source.config.YamlSource;
-import dev.highwater.source.signature.UnverifiedRequest;
-import dev.highwater.source.signature.VerifiedRequest;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every event in the fields of a form counts. In a body, {@code ~} stands for a line break. */
+/** Every event in the fields of a form counts. */
 @Tag("fast")
 class FormBatchTest {
-  private static final Headers FORM =
-      Headers.of("Content-Type", "application/x-www-form-urlencoded", "X-Shop", "s");
-  private static final String A = "{\"id\":\"a\",\"t\":\"open\"}";
-  private static final String B = "{\"id\":\"b\",\"t\":\"bounce\"}";
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -175,55 +166,5 @@ class FormBatchTest {
     assertThat(keyOrNull("{body: e.0}", form + "%fc")).isNull();
     assertThat(keyOf("e.0", form + "a&e[1]=%fc"))
         .isNotEqualTo(keyOf("e.0", form + "a&e[1]=%c3%bc"));
-  }
-
-  private static Source sourceWith(String settings) {
-    return YamlSource.of("type: none, " + settings);
-  }
-
-  private static List<String> idsIn(String form, String settings) {
-    return sourceWith(settings).events().eventsOf(FORM, view(form)).all().stream()
-        .map(event -> String.valueOf(event.id()))
-        .toList();
-  }
-
-  private static DedupeKey keyOf(String path, String form) {
-    return requireNonNull(keyOrNull("{body: " + path + "}", form));
-  }
-
-  private static @Nullable DedupeKey keyOrNull(String key, String form) {
-    var request = new UnverifiedRequest("POST", "/", FORM, bytes(form), 1);
-    return sourceWith("dedupe: " + key)
-        .dedupe()
-        .keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED));
-  }
-
-  private static boolean passes(Source source, String form, String... pathsAndValues) {
-    Map<String, String> settings = new HashMap<>();
-    for (int i = 0; i < pathsAndValues.length; i += 2) {
-      settings.put("filter[" + i / 2 + "].body", pathsAndValues[i]);
-      settings.put("filter[" + i / 2 + "].in", pathsAndValues[i + 1]);
-    }
-    var hook =
-        new Hook.Content(
-            HookId.of(1, 0, 1),
-            source.ref(),
-            "POST",
-            "/",
-            FORM,
-            bytes(form),
-            1,
-            VerificationStatus.VERIFIED,
-            "",
-            null);
-    return FilterSettings.extractFrom(settings).filter().matches(new ExpressionInput(source, hook));
-  }
-
-  private static LazyDecodedBody view(String form) {
-    return new LazyDecodedBody(FORM, bytes(form));
-  }
-
-  private static byte[] bytes(String form) {
-    return form.replace("A", A).replace("B", B).replace('~', '\n').getBytes(UTF_8);
   }
 }

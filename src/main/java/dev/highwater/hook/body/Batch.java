@@ -98,6 +98,11 @@ public final class Batch {
     return path.contains(FIRST);
   }
 
+  /** Splits a name that spells a list, as forms do in {@code events[0][id]}, into its steps. */
+  public static List<String> withIndexSteps(List<String> path) {
+    return FormPaths.withIndexSteps(path);
+  }
+
   /**
    * Returns a provider's lists if each has events of its own, and otherwise none. Outermost lists
    * that are not members of one object are other forms of the same events, as Dropbox's are.
@@ -139,7 +144,7 @@ public final class Batch {
 
   private void addLists(List<String> written) {
     linesAt(written).ifPresent(fieldsWithLines::add);
-    List<String> path = isListPath(written) ? canonical(written) : written;
+    List<String> path = isListPath(withIndexSteps(written)) ? canonical(written) : written;
     for (int end = 1; end <= path.size(); end++) {
       if (path.get(end - 1).equals(FIRST) && !lists.contains(path.subList(0, end))) {
         lists.add(path.subList(0, end));
@@ -199,6 +204,18 @@ public final class Batch {
     var visit = new Visit(wanted);
     var whole = new Shared(_ -> {});
     return hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
+  }
+
+  /** The body without the values that {@link #varies vary}, which hold for unread events too. */
+  public BodyValues common() {
+    BodyValues values = new Shared(_ -> {});
+    if (hasLines()) {
+      values = new Item(values, List.of(), JsonDocument.empty());
+    }
+    for (List<String> list : lists) {
+      values = new Item(values, list, JsonDocument.empty());
+    }
+    return values;
   }
 
   /**

@@ -3,6 +3,8 @@ package dev.highwater.hook.body;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows body paths through the fields of a form. */
@@ -10,7 +12,38 @@ final class FormPaths {
   /** The form field in which GitHub, Slack and others put their JSON. */
   static final String PAYLOAD = "payload";
 
+  private static final Pattern BRACKETED = Pattern.compile("[^\\[\\]]++(?:\\[[^\\[\\]]++])++");
+
   private FormPaths() {}
+
+  /** See {@link Batch#withIndexSteps}. */
+  static List<String> withIndexSteps(List<String> path) {
+    if (path.stream().noneMatch(step -> step.contains("[0]"))) {
+      return path;
+    }
+    return path.stream()
+        .flatMap(
+            step ->
+                BRACKETED.matcher(step).matches()
+                    ? Stream.of(step.split("[\\[\\]]+", 0))
+                    : Stream.of(step))
+        .toList();
+  }
+
+  /** One spelling for the paths that lead to the same value of a form. */
+  static List<String> canonical(List<FormField> fields, List<String> written) {
+    List<String> inSteps = withIndexSteps(written);
+    boolean namesField =
+        !inSteps.equals(written)
+            && fields.stream().anyMatch(field -> field.stepsMatched(written) > 0);
+    List<String> path = namesField ? inSteps : written;
+    return leadsIntoPayload(path) ? withoutPayloadStep(fields, path) : path;
+  }
+
+  /** Whether {@link #canonical} may change it, which takes a decoded body to tell. */
+  static boolean hasOtherSpellings(List<String> path) {
+    return leadsIntoPayload(path) || !withIndexSteps(path).equals(path);
+  }
 
   /** The last of two fields with one name counts: Mailgun appends its own to those of the user. */
   static BodyPathResult find(
@@ -84,7 +117,7 @@ final class FormPaths {
   }
 
   /** Drops the step {@code payload} where {@link #find} gives the same value without it. */
-  static List<String> withoutPayloadStep(List<FormField> fields, List<String> path) {
+  private static List<String> withoutPayloadStep(List<FormField> fields, List<String> path) {
     List<String> rest = path.subList(1, path.size());
     boolean isOptional =
         fields.stream()
@@ -96,7 +129,7 @@ final class FormPaths {
     return isOptional ? rest : path;
   }
 
-  static boolean leadsIntoPayload(List<String> path) {
+  private static boolean leadsIntoPayload(List<String> path) {
     return path.size() > 1 && path.getFirst().equals(PAYLOAD);
   }
 }

@@ -466,8 +466,8 @@ public final class LazyDecodedBody implements BodyValues {
     if (part != null) {
       return part.fromRequest(path, this::scanOwn);
     }
-    return FormPaths.leadsIntoPayload(path) && lenient() instanceof Form(var fields, _)
-        ? FormPaths.withoutPayloadStep(fields, path)
+    return FormPaths.hasOtherSpellings(path) && lenient() instanceof Form(var fields, _)
+        ? FormPaths.canonical(fields, path)
         : path;
   }
 

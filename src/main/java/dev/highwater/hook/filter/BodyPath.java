@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,13 @@ public final class BodyPath {
   private final List<List<String>> scanOrder;
 
   private BodyPath(String text, String normalised, List<List<String>> readings) {
-    this(text, normalised, readings, readings.reversed());
+    this(text, normalised, withList(readings), withList(readings).reversed());
+  }
+
+  /** A path that is spelled like a form's field, {@code events[0][id]}, also declares its list. */
+  private static List<List<String>> withList(List<List<String>> readings) {
+    List<String> inSteps = Batch.withIndexSteps(readings.getFirst());
+    return Stream.concat(Stream.of(inSteps), readings.stream()).distinct().toList();
   }
 
   private BodyPath(
@@ -89,9 +96,7 @@ public final class BodyPath {
     return new BodyPath(
         text,
         path.getPath(),
-        dotted != null && !dotted.steps().equals(steps)
-            ? List.of(steps, dotted.steps())
-            : List.of(steps));
+        dotted == null ? List.of(steps) : List.of(steps, dotted.readings.getLast()));
   }
 
   /**
