@@ -1,6 +1,7 @@
 package dev.highwater.sink;
 
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.expression.ExpressionScope;
@@ -37,17 +38,17 @@ public interface EventReader {
       Function<BodyValues, Event> read =
           values -> new Event(source.eventId(headers, values), source.eventType(headers, values));
       var shared = new AtomicReference<@Nullable Event>();
-      var _ =
-          source
-              .batchOf(headers, input.body())
-              .find(
-                  values -> {
-                    Event next = read.apply(values);
-                    Event before = shared.get();
-                    shared.set(before == null ? next : before.sharedWith(next));
-                    return false;
-                  });
-      return Objects.requireNonNullElseGet(shared.get(), () -> read.apply(input.body()));
+      Batch batch = source.batchOf(headers, input.body());
+      Batch.End end =
+          batch.find(
+              values -> {
+                Event next = read.apply(values);
+                Event before = shared.get();
+                shared.set(before == null ? next : before.sharedWith(next));
+                return false;
+              });
+      Event event = Objects.requireNonNullElseGet(shared.get(), () -> read.apply(input.body()));
+      return end == Batch.End.UNREADABLE ? event.sharedWith(read.apply(batch.common())) : event;
     };
   }
 }

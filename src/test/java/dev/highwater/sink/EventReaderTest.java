@@ -31,4 +31,22 @@ class EventReaderTest {
     assertThat(EventReader.of(source).read(attempt.received()))
         .isEqualTo(new EventReader.Event(id, type));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"type":"mail","e":[{"id":"a"},{"id":"a","file":"LARGE"}]} | mail
+          {"type":"mail","e":[{"id":"a"},{"id":                      | mail
+          {"type":"mail","e":[{"id":"a"}]} {bad} {"type":"sms"}      |
+          """)
+  void aBatchThatCannotBeReadToItsEndHasOnlyWhatIsOutsideItsList(
+      String text, @Nullable String type) {
+    var source = YamlSource.of("type: none, event-id: {body: e.0.id}, event-type: {body: type}");
+    byte[] body = text.replace("LARGE", "x".repeat(1_100_000)).getBytes(UTF_8);
+
+    assertThat(EventReader.of(source).read(TestAttempts.of(1, body).received()))
+        .isEqualTo(new EventReader.Event(null, type));
+  }
 }
