@@ -141,7 +141,7 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
-  void aHookWhoseKeyIsARoundedDecimalIsNeverSkipped() throws StoreException {
+  void aHookWhoseKeyIsADecimalNumberIsNeverSkipped() throws StoreException {
     FakeSink sink = start(VERSION);
 
     rig.acceptBodies(
@@ -149,12 +149,13 @@ class NewestStateTest extends KeyedOrderFixture {
         "shop",
         "{\"k\":1709294400.123456701,\"v\":2}",
         "{\"k\":1709294400.123456789,\"v\":1}",
-        "{\"k\":2.1,\"v\":3}",
         "{\"k\":2.10,\"v\":2}",
-        "{\"k\":2.1,\"v\":1}");
+        "{\"k\":2.1,\"v\":1}",
+        "{\"k\":\"3.1\",\"v\":2}",
+        "{\"k\":\"3.1\",\"v\":1}");
 
     awaitPending(0);
-    assertThat(sink.seqs()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L);
+    assertThat(sink.seqs()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L);
   }
 
   @Test

@@ -111,13 +111,13 @@ public sealed interface OrderRule {
       String value = scanned == null ? key.select(body).text() : scanned;
       return (value != null
               && (value.isEmpty() || (scanned == null && value.indexOf('\uFFFD') >= 0)))
-          || (scanned != null && isRounded(scanned, key, body))
+          || (scanned != null && isDecimal(scanned, key, body))
           || key.differsWithin(body, eventLists);
     }
 
     /** A decimal number becomes a key as a double, so different ones can share that. */
-    private static boolean isRounded(String sent, BodyPath key, LazyDecodedBody body) {
-      return DECIMAL.matcher(sent).matches() && !sent.equals(key.select(body).text());
+    private static boolean isDecimal(String sent, BodyPath key, LazyDecodedBody body) {
+      return DECIMAL.matcher(sent).matches() && key.select(body).scalar() instanceof Double;
     }
   }
 
