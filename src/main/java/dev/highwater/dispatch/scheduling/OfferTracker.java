@@ -179,6 +179,7 @@ public final class OfferTracker {
       case OfferEvent.Returned _ -> {
         offersOf(entry.row).setLeased(entry, false, stamp.getAsLong());
         entry.row.notRunning();
+        entry.isRevoked = false;
         if (entry.isWithdrawn) {
           board.withdraw(entry.offer);
         }

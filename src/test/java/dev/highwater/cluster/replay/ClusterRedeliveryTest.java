@@ -452,6 +452,19 @@ class ClusterRedeliveryTest extends OperatorConformance {
     }
 
     @Test
+    void aHookWhoseLeaseTheDatabaseLostCanStillBeGivenUp() {
+      definePull("");
+      String giveUp = "/api/v1/hooks/" + send(0, "1") + "/give-up";
+      lease(1, ",'lease':'1h'");
+
+      cluster
+          .database()
+          .execute("DELETE FROM hw_pull_offer WHERE sink LIKE ?", "%" + this.source + "%");
+
+      await().until(() -> a.post(giveUp, null).status() == 202);
+    }
+
+    @Test
     void aLeaseFromBeforeTheClockWasSetBackLastsItsTime() {
       definePull("");
       send(0, "1");
