@@ -132,7 +132,11 @@ public final class Batch {
     linesAt(path).ifPresent(fieldsWithLines::add);
     List<ItemPath> inItems = body.itemPaths(path);
     // Once the body is known to be the list, it may also be an object with numbered members.
-    if (inItems.isEmpty() && lists.contains(List.of(FIRST)) && body.hasItems(List.of())) {
+    // A value beside the list is the same for all events, and need not be tested for each.
+    if (inItems.isEmpty()
+        && lists.contains(List.of(FIRST))
+        && body.hasItems(List.of())
+        && !body.select(path).isPresent()) {
       inItems = ItemPath.of(List.of(), path);
     }
     for (ItemPath inItem : inItems) {
@@ -385,6 +389,7 @@ public final class Batch {
   private final class Shared implements BodyValues {
     private final Map<List<String>, BodyPathResult> scanned = new HashMap<>();
     private final Map<List<String>, List<ItemPath>> itemPaths = new HashMap<>();
+    private final Map<List<String>, BodyPathResult> selected = new HashMap<>();
     private final Consumer<List<String>> onScan;
 
     Shared(Consumer<List<String>> onScan) {
@@ -399,7 +404,7 @@ public final class Batch {
 
     @Override
     public BodyPathResult select(List<String> path) {
-      return body.select(path);
+      return selected.computeIfAbsent(path, body::select);
     }
 
     @Override
