@@ -190,9 +190,9 @@ public final class DedupeKeyExtractor implements DedupeRule {
         key instanceof DedupeKeySpec.WithBody
             ? withBody(id, request)
             : withLaterEvents(id, key, request);
-    // Release 1.0.0 stored the id alone.
-    return Arrays.equals(whole, id)
-        ? new DedupeKey(DedupeKey.hashIfTooLong(id), window)
+    // Release 1.0.0 stored the id alone. It took no GET, whose bodies would all match.
+    return Arrays.equals(whole, id) || request.view().query() != null
+        ? new DedupeKey(DedupeKey.hashIfTooLong(whole), window)
         : new DedupeKey(DedupeKey.hashIfTooLong(whole), window, DedupeKey.hashIfTooLong(id));
   }
 

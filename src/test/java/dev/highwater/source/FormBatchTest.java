@@ -9,12 +9,17 @@ import static dev.highwater.source.FormRequests.passes;
 import static dev.highwater.source.FormRequests.sourceWith;
 import static dev.highwater.source.FormRequests.view;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.DedupeKey;
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.source.config.YamlSource;
+import dev.highwater.source.signature.UnverifiedRequest;
+import dev.highwater.source.signature.VerifiedRequest;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,6 +152,20 @@ class FormBatchTest {
       })
   void listsWithoutSuchEventsLeaveTheKeyAlone(String form) {
     assertThat(keyOf("opens.0.id", form).bytes()).asString(UTF_8).isEqualTo("a");
+  }
+
+  @Test
+  void aGetHasNoOlderKeyThatItsEmptyBodyWouldMatch() {
+    String target = "/?payload=%7B%22id%22:1%7D%0A%7B%22id%22:2%7D";
+    var request = new UnverifiedRequest("GET", target, Headers.none(), new byte[0], 1);
+
+    DedupeKey key =
+        sourceWith("methods: [GET], dedupe: {body: id}")
+            .dedupe()
+            .keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED));
+
+    assertThat(requireNonNull(key).legacy()).isNull();
+    assertThat(key.bytes()).isNotEqualTo(bytes("1"));
   }
 
   @Test
