@@ -13,6 +13,7 @@
       "queue::command",
       "queue::rows",
       "source",
+      "source::handshake",
       "source::signature",
       "ingest::split"
     })
