@@ -3,6 +3,7 @@ package dev.highwater.cluster.retention;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.IdleDetector;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.retention.RetentionProperties;
 import dev.highwater.task.BackgroundTask;
 import java.time.Duration;
@@ -14,8 +15,14 @@ import org.springframework.context.annotation.Configuration;
 class DatabaseRetentionConfiguration {
   @Bean
   BackgroundTask databaseRetentionTask(
-      IdleDetector idle, Database database, MemberSession session, RetentionProperties settings) {
-    var sweeper = new DatabaseRetentionSweeper(database, settings);
+      IdleDetector idle,
+      Database database,
+      MemberSession session,
+      RetentionProperties settings,
+      WriteQueueStatusReader queue) {
+    var sweeper =
+        new DatabaseRetentionSweeper(
+            database, settings, new DedupeKeyExpiry(queue::clockOffsetSeconds));
     return idle.polling(
         "database-retention",
         Duration.ofSeconds(2),

@@ -39,9 +39,12 @@ final class DatabaseRetentionSweeper {
 
   private final Database database;
   private final RetentionProperties settings;
+  private final DedupeKeyExpiry keyExpiry;
   private volatile boolean failed;
 
-  DatabaseRetentionSweeper(Database database, RetentionProperties settings) {
+  DatabaseRetentionSweeper(
+      Database database, RetentionProperties settings, DedupeKeyExpiry keyExpiry) {
+    this.keyExpiry = keyExpiry;
     this.database = database;
     this.settings = settings;
   }
@@ -52,7 +55,7 @@ final class DatabaseRetentionSweeper {
     String lock = failed ? AWAIT_LOCK : TRY_LOCK;
     failed = true;
     boolean outcomes = exclusively(lock, DatabaseRetentionSweeper::batchOutcomes);
-    boolean keys = exclusively(lock, DatabaseRetentionSweeper::expireKeys);
+    boolean keys = exclusively(lock, keyExpiry::expire);
     boolean versions = exclusively(lock, VersionTable::expire);
     boolean parts = StagedValue.expire(database);
     boolean hooks = exclusively(lock, this::purge);
@@ -84,17 +87,6 @@ final class DatabaseRetentionSweeper {
         BATCH_BYTES,
         BATCH_MILLIS,
         MAX_ROWS);
-  }
-
-  private static boolean expireKeys(Transaction transaction) throws SQLException {
-    int expired =
-        transaction.update(
-            """
-        DELETE FROM hw_dedupe_key WHERE digest = ANY (ARRAY(
-          SELECT digest FROM hw_dedupe_key WHERE expires_at <= hw_now()
-          ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED))""",
-            MAX_ROWS);
-    return expired == MAX_ROWS;
   }
 
   private record Candidate(HookId id, long finishedAt) {}

@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +58,7 @@ class DatabaseRetentionSweeperTest {
   void clear() {
     tables.execute(
         """
-        TRUNCATE hw_hook, hw_delivery, hw_finished, hw_retention_batch;
+        TRUNCATE hw_dedupe_key, hw_hook, hw_delivery, hw_finished, hw_retention_batch;
         UPDATE hw_retention SET bytes = 0; UPDATE hw_cluster SET purged_before = 0""");
   }
 
@@ -165,12 +166,43 @@ class DatabaseRetentionSweeperTest {
     assertThat(tables.number("SELECT count(*) FROM hw_dedupe_key")).isEqualTo(2);
   }
 
-  /** Returns the sources that still have hooks. */
+  @Test
+  void aKeyFromBeforeTheClockWasSetBackEndsWithItsWindow() throws Exception {
+    var secondsAhead = new AtomicLong(3_600);
+    var expiry = new DedupeKeyExpiry(secondsAhead::get);
+    key("ten minutes, before the step", 60, 10);
+    key("a day, before the step", 60, 24 * 60);
+    key("half an hour, after the step", 0, 30);
+    String keys = "SELECT convert_from(key, 'UTF8') FROM hw_dedupe_key";
+
+    database.transaction(expiry::expire);
+    assertThat(tables.strings(keys)).hasSize(3);
+
+    tables.skewClock(Duration.ofMinutes(11));
+    try {
+      secondsAhead.addAndGet(-11 * 30);
+      database.transaction(expiry::expire);
+    } finally {
+      tables.skewClock(Duration.ZERO);
+    }
+    assertThat(tables.strings(keys))
+        .containsExactlyInAnyOrder("a day, before the step", "half an hour, after the step");
+  }
+
+  private static void key(String name, long minutesAhead, long windowMinutes) {
+    long at = tables.number("SELECT hw_now()") + minutesAhead * 60_000;
+    tables.execute(
+        "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', %d, '%s')"
+            .formatted(HookId.of(at, 1, 1), at + windowMinutes * 60_000, name));
+  }
+
   @Test
   void aFailingSweepDoesNotSucceedByLeavingItsWorkToAPeer() throws Exception {
     var sweeper =
         new DatabaseRetentionSweeper(
-            database, new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)));
+            database,
+            new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)),
+            new DedupeKeyExpiry(() -> null));
     tables.execute("ALTER TABLE hw_retention_batch RENAME TO broken");
     try (Connection peer = tables.connect()) {
       assertThatThrownBy(sweeper::sweep).isInstanceOf(StoreException.class);
@@ -191,10 +223,13 @@ class DatabaseRetentionSweeperTest {
     }
   }
 
+  /** Returns the sources that still have hooks. */
   private static List<String> sweep() throws StoreException {
     var sweeper =
         new DatabaseRetentionSweeper(
-            database, new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)));
+            database,
+            new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)),
+            new DedupeKeyExpiry(() -> null));
     for (int sweeps = 0; sweeper.sweep(); sweeps++) {
       assertThat(sweeps).isLessThan(40);
     }
