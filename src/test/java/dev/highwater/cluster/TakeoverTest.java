@@ -52,9 +52,9 @@ class TakeoverTest extends TwoNodeFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 100000, true", "true, 100000, true", "false, 600000, false"})
-  void aPeerReadsTheEnvelopeOfAPartThatItTakesOver(
-      boolean acceptedInAnOutage, int size, boolean isCopied) throws Exception {
+  @CsvSource({"false, 100000", "true, 100000", "false, 600000"})
+  void aPeerCopiesTheEnvelopeOfAPartThatItTakesOver(boolean acceptedInAnOutage, int size)
+      throws Exception {
     consumer.respondWith("enclosed", 500);
     if (acceptedInAnOutage) {
       disconnect(a);
@@ -67,10 +67,10 @@ class TakeoverTest extends TwoNodeFixture {
     revoke("a");
 
     awaitOwner(id, "b");
+    await().until(() -> stores(b, EnvelopeIds.of(HookId.parse(id)).toString()));
     consumer.respondWith("enclosed", 204);
     awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", id);
     assertThat(consumer.awaitDelivery(id).body()).isEqualTo("[7," + size + "]");
-    assertThat(stores(b, EnvelopeIds.of(HookId.parse(id)).toString())).isEqualTo(isCopied);
   }
 
   /** The list's ends decide which delivery has the bare hook id as a broker's dedupe id. */

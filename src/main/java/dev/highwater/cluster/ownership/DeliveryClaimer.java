@@ -116,7 +116,8 @@ final class DeliveryClaimer {
   private final LocalCopyUpdate.Factory updates;
   private final DispatchProperties limits;
   private final Store store;
-  private final LargeHookDownload download;
+  private final LargeHookDownload<OwnerSinkQueue> download;
+  private final ClaimedEnvelopes envelopes;
   private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize(System::nanoTime);
   private final AtomicLong takenOver = new AtomicLong();
 
@@ -136,11 +137,18 @@ final class DeliveryClaimer {
     this.updates = updates;
     this.limits = limits;
     this.store = store;
-    this.download = new LargeHookDownload(database, hooks);
+    this.download = new LargeHookDownload<>(database, hooks);
+    this.envelopes =
+        new ClaimedEnvelopes(session, updates, store, new LargeHookDownload<>(database, hooks));
   }
 
   long takenOver() {
     return takenOver.get();
+  }
+
+  /** Whether {@link #claim} has work even without queues. */
+  boolean hasEnvelopesToCopy() {
+    return envelopes.hasDeferred();
   }
 
   /** Claims from the queues in turns, and returns whether more is ready. */
@@ -164,7 +172,7 @@ final class DeliveryClaimer {
         reached.ifPresentOrElse(turn::setValue, turns::remove);
       }
     }
-    return !cursors.isEmpty();
+    return envelopes.copyNext(member) || !cursors.isEmpty();
   }
 
   /** How many rows this node's own limits allow. Any node can keep a dead letter. */
@@ -240,10 +248,10 @@ final class DeliveryClaimer {
               }
               found.putAll(readSound(transaction, ids));
               LocalCopyUpdate update = updates.create(member);
-              List<HookId> envelopes = ClaimedEnvelopes.toImport(transaction, store, found);
-              if (!envelopes.isEmpty()) {
-                ReadBudget.requireToWrite(bytes + HookTable.storedBytes(transaction, envelopes));
-                for (HookRow envelope : readSound(transaction, envelopes).values()) {
+              List<HookId> lacking = envelopes.toImport(transaction, found);
+              if (!lacking.isEmpty()) {
+                ReadBudget.requireToWrite(bytes + HookTable.storedBytes(transaction, lacking));
+                for (HookRow envelope : readSound(transaction, lacking).values()) {
                   update.store(envelope, List.of(), LocalCopyUpdate.Reason.DUPLICATED);
                 }
               }

@@ -20,8 +20,10 @@ import org.slf4j.LoggerFactory;
  * Reads a large hook before it is claimed, so that a slow link holds up neither this member's
  * transactions nor other sinks' claims. Holds one hook at most. Owned by the ownership thread; a
  * virtual thread does the reading.
+ *
+ * @param <K> what the hook is wanted for
  */
-final class LargeHookDownload {
+final class LargeHookDownload<K> {
   private static final Logger log = LoggerFactory.getLogger(LargeHookDownload.class);
 
   /** On a fast link the claim goes on without waiting for the next poll. */
@@ -34,11 +36,11 @@ final class LargeHookDownload {
    */
   record Result(HookId id, @Nullable HookRow hook) {}
 
-  private record Download(OwnerSinkQueue queue, FutureTask<@Nullable Result> task) {}
+  private record Download<K>(K key, FutureTask<@Nullable Result> task) {}
 
   private final Database database;
   private final HookTable hooks;
-  private @Nullable Download current;
+  private @Nullable Download<K> current;
 
   LargeHookDownload(Database database, HookTable hooks) {
     this.database = database;
@@ -46,12 +48,12 @@ final class LargeHookDownload {
   }
 
   /** Starts unless one is held, and returns whether it has already finished. */
-  boolean start(OwnerSinkQueue queue, HookId id) {
+  boolean start(K key, HookId id) {
     if (current != null) {
       return false;
     }
     var task = new FutureTask<@Nullable Result>(() -> read(id));
-    current = new Download(queue, task);
+    current = new Download<>(key, task);
     Thread.ofVirtual().name("highwater-transfer").start(task);
     try {
       return task.get(WAIT_MILLIS, TimeUnit.MILLISECONDS) != null;
@@ -59,7 +61,7 @@ final class LargeHookDownload {
       Thread.currentThread().interrupt();
       return false;
     } catch (ExecutionException | TimeoutException e) {
-      return false; // The queue's next claim meets the result.
+      return false; // The caller's next step meets the result.
     }
   }
 
@@ -76,14 +78,14 @@ final class LargeHookDownload {
     }
   }
 
-  boolean isRunningFor(OwnerSinkQueue queue) {
-    return current != null && current.queue().equals(queue) && !current.task().isDone();
+  boolean isRunningFor(K key) {
+    return current != null && current.key().equals(key) && !current.task().isDone();
   }
 
   /** Null if there is none, or the hook is gone. A failed download is thrown and forgotten. */
-  @Nullable Result resultFor(OwnerSinkQueue queue) throws StoreException {
-    Download download = current;
-    if (download == null || !download.queue().equals(queue) || !download.task().isDone()) {
+  @Nullable Result resultFor(K key) throws StoreException {
+    Download<K> download = current;
+    if (download == null || !download.key().equals(key) || !download.task().isDone()) {
       return null;
     }
     if (download.task().state() == Future.State.SUCCESS) {
@@ -96,17 +98,17 @@ final class LargeHookDownload {
         : new StoreException("cannot read a large hook: " + cause.getMessage(), cause);
   }
 
-  /** Frees the hook that was read for this queue. */
-  void discard(OwnerSinkQueue queue) {
-    if (current != null && current.queue().equals(queue) && current.task().isDone()) {
+  /** Frees the hook that was read for this key. */
+  void discard(K key) {
+    if (current != null && current.key().equals(key) && current.task().isDone()) {
       current = null;
     }
   }
 
-  /** Frees a hook whose queue has nothing left to claim. */
-  void retain(Collection<OwnerSinkQueue> queues) {
-    if (current != null && !queues.contains(current.queue())) {
-      discard(current.queue());
+  /** Frees a hook whose key is no longer among these. */
+  void retain(Collection<K> keys) {
+    if (current != null && !keys.contains(current.key())) {
+      discard(current.key());
     }
   }
 }

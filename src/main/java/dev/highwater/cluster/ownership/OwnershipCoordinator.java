@@ -115,6 +115,7 @@ public final class OwnershipCoordinator {
   boolean hasLocalWork() throws StoreException {
     return gate.currentHold() != null
         || !handover.acceptsWork()
+        || claimer.hasEnvelopesToCopy()
         || leases.isStopping()
         || reconciling.uploader().unreplicatedHooks() > 0;
   }
