@@ -3,6 +3,8 @@ package dev.highwater.hook.body;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -29,27 +31,24 @@ public final class BodyToken {
       Pattern.compile("\\s*+\\{\\s*+\"" + FIELD + "\"\\s*+:\\s*+\"" + TOKEN + "\"\\s*+}\\s*+");
   private static final List<Pattern> FORMS = List.of(IN_JSON, ALONE, IN_FORM);
 
-  /** Enough to rule out other bodies without copying them. */
-  private static final int PREFIX_BYTES = 256;
-
+  private final Latin1View text;
   private final Matcher parts;
   private @Nullable JsonDocument claims;
 
-  private BodyToken(Matcher parts) {
+  private BodyToken(Latin1View text, Matcher parts) {
+    this.text = text;
     this.parts = parts;
   }
 
-  @SuppressWarnings("JdkObsolete") // hitEnd tells whether the rest of the body could complete it.
   static @Nullable BodyToken in(BytesWithCharset body) {
-    int length = Math.min(body.length(), PREFIX_BYTES);
-    String prefix = new String(body.bytes(), body.start(), length, ISO_8859_1);
-    for (Pattern form : FORMS) {
-      Matcher parts = form.matcher(prefix);
-      if (parts.matches() || parts.hitEnd()) {
-        parts.reset(new String(body.bytes(), body.start(), body.length(), ISO_8859_1));
-        if (parts.matches()) {
-          return new BodyToken(parts);
-        }
+    return in(new Latin1View(body.bytes(), body.start(), body.length()), FORMS);
+  }
+
+  private static @Nullable BodyToken in(Latin1View text, List<Pattern> forms) {
+    for (Pattern form : forms) {
+      Matcher parts = form.matcher(text);
+      if (parts.matches()) {
+        return new BodyToken(text, parts);
       }
     }
     return null;
@@ -77,7 +76,9 @@ public final class BodyToken {
 
   /** The bytes that the signature covers. */
   public byte[] signingInput() {
-    return (header() + "." + parts.group("claims")).getBytes(ISO_8859_1);
+    int start = text.start();
+    return Arrays.copyOfRange(
+        text.bytes(), start + parts.start("header"), start + parts.end("claims"));
   }
 
   /** Empty if they are not valid base64. */
@@ -85,7 +86,7 @@ public final class BodyToken {
     return new BodyText(document().text());
   }
 
-  /** The size of the copies that reading it takes. */
+  /** At least the size of its decoded claims and of its {@link #signingInput}. */
   int heldBytes() {
     return 2 * parts.regionEnd();
   }
@@ -111,11 +112,10 @@ public final class BodyToken {
       List<String> path, BiFunction<JsonDocument, List<String>, BodyPathResult> lookup) {
     BodyPathResult value = lookup.apply(document(), path);
     for (int steps = path.size() - 1; steps > 0 && value.isAbsent(); steps--) {
-      if (lookup.apply(document(), path.subList(0, steps)).scalar() instanceof String text) {
-        Matcher inner = ALONE.matcher(text);
-        return inner.matches()
-            ? new BodyToken(inner).findInClaims(path.subList(steps, path.size()), lookup)
-            : value;
+      if (lookup.apply(document(), path.subList(0, steps)).scalar() instanceof String claim) {
+        byte[] bytes = claim.getBytes(ISO_8859_1);
+        BodyToken inner = in(new Latin1View(bytes, 0, bytes.length), List.of(ALONE));
+        return inner == null ? value : inner.findInClaims(path.subList(steps, path.size()), lookup);
       }
     }
     return value;
@@ -125,7 +125,13 @@ public final class BodyToken {
     if (claims == null) {
       byte[] json;
       try {
-        json = Base64.getUrlDecoder().decode(parts.group("claims"));
+        Latin1View encoded = text.subSequence(parts.start("claims"), parts.end("claims"));
+        ByteBuffer decoded = Base64.getUrlDecoder().decode(encoded.asBuffer());
+        int from = decoded.arrayOffset();
+        json = decoded.array();
+        if (json.length != decoded.limit()) {
+          json = Arrays.copyOfRange(json, from, from + decoded.limit());
+        }
       } catch (IllegalArgumentException malformed) {
         json = new byte[0];
       }
