@@ -12,7 +12,7 @@ public final class HttpUrlParser {
   private HttpUrlParser() {}
 
   /**
-   * Parses the text as written; Spring's conversion would escape '%' again.
+   * Keeps the text's escapes as written; Spring's conversion would escape '%' again.
    *
    * @param key the setting, with which error messages start
    * @throws IllegalArgumentException unless it is an http or https URL without user info or
@@ -44,7 +44,8 @@ public final class HttpUrlParser {
         key + " must not contain a user or password; use the separate settings");
     UrlHost.parse(key, parsed);
     require(parsed.getRawFragment() == null, key + " must not contain a fragment (#)");
-    return parsed;
+    // Browsers show a path or query with its letters, and send those as escaped UTF-8.
+    return URI.create(parsed.toASCIIString());
   }
 
   /** Where to connect for a URL that {@link #parse} returned. */
