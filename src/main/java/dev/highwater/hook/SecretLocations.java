@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.StringTokenizer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a source's requests carry secrets, by name. {@link RequestSecrets} finds them in a hook.
@@ -42,6 +44,9 @@ public record SecretLocations(
   /** Providers' tokens. They are secret for every source, whose type may have changed. */
   static final Set<String> TOKEN_HEADERS =
       Set.of("x-gitlab-token", "x-telegram-bot-api-secret-token");
+
+  /** Providers' tokens in a body, for settings whose source is not at hand. */
+  private static final Set<String> TOKEN_FIELDS = Set.of("clientState");
 
   public static final Set<String> TOKEN_PARAMETERS = Set.of("access_token", "hub.verify_token");
 
@@ -134,6 +139,24 @@ public record SecretLocations(
     return CREDENTIAL_HEADERS.contains(name)
         || name.equals("x-gitlab-token")
         || TARGET_HEADERS.contains(name);
+  }
+
+  /**
+   * Whether the values of a filter rule on this header, or else on this body path, may be secrets.
+   * Only the path's last name counts, since it may start in the request or in a part.
+   */
+  public boolean mayBeTestedBy(@Nullable String header, String path) {
+    if (header != null) {
+      return mayHoldSecret(header.strip()) || suggestsSecret(header.strip());
+    }
+    return Stream.concat(fields.stream(), TOKEN_FIELDS.stream())
+        .map(SecretLocations::lastNameOf)
+        .anyMatch(lastNameOf(path)::equals);
+  }
+
+  private static String lastNameOf(String path) {
+    String field = fieldOf(List.of(path.strip().replaceAll("['\"]", "")));
+    return field.substring(field.lastIndexOf('.') + 1);
   }
 
   /** A guess from the name of a header or parameter, for when its source cannot say. */

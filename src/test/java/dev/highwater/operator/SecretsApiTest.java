@@ -136,6 +136,30 @@ class SecretsApiTest extends OperatorApiFixture {
         .contains("would show the masked value");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'type': 'msgraph', 'split': true | body   | clientState
+          'type': 'msgraph'                | body   | $.value[0].clientState
+          'type': 'custom', 'scheme': {'algorithm': 'token', 'encoding': 'raw', 'signature': {'body': 'shop.pin'}} | body   | shop.pin
+          'type': 'custom', 'scheme': {'algorithm': 'token', 'encoding': 'raw', 'signature': {'header': 'X-Pin'}}  | header | x-pin
+          """)
+  void aRuleThatExcludesTheSourcesOwnSecretDoesNotShowIt(String type, String kind, String place) {
+    String rules =
+        "'filter': [{'%s': '%s', 'not-in': ['%%s']}, {'body': 'action', 'not-in': ['closed']}]"
+            .formatted(kind, place);
+    create(type + ", 'secrets': ['s3cret']", rules.formatted("s3cret"));
+
+    put(type + ", 'secrets': 1", rules.formatted("(hidden)")).is(200);
+
+    for (String route : List.of(path, path + "/sinks")) {
+      assertThat(api.get(route).is(200).body()).contains("closed").doesNotContain("s3cret");
+    }
+  }
+
   @Test
   void aSinksPatternSeesARepeatedUrlWithoutItsSecret() {
     String rule = "'filter': [{'header': 'x-url', 'matches': ['%s']}]";

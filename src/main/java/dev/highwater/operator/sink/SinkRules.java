@@ -21,7 +21,7 @@ final class SinkRules {
 
   private SinkRules() {}
 
-  static String filter(FilterRuleSettings rule, EventRule events) {
+  static String filter(FilterRuleSettings rule, EventRule events, SecretLocations secrets) {
     if (rule.when() != null) {
       return FixedTextMasker.mask(rule.when(), rule.when().strip());
     }
@@ -34,11 +34,7 @@ final class SinkRules {
     // An accepted value may be a token, unless it is an event type, which every list shows.
     boolean isType = header == null ? events.readsTypeFromBody(path) : events.readsTypeFrom(header);
     if (rule.notIn() != null) {
-      boolean isSecret =
-          header != null
-              && (SecretLocations.NONE.mayHoldSecret(header)
-                  || SecretLocations.suggestsSecret(header));
-      return subject + " is not " + anyOf(rule.notIn(), !isSecret);
+      return subject + " is not " + anyOf(rule.notIn(), !secrets.mayBeTestedBy(header, path));
     }
     return rule.in() != null
         ? subject + " is " + anyOf(rule.in(), isType)

@@ -50,7 +50,7 @@ final class SinkRulesController {
           sink.type(),
           SinkDestination.of(source.ref(), sink),
           sink.common().filter().stream()
-              .map(rule -> SinkRules.filter(rule, source.events()))
+              .map(rule -> SinkRules.filter(rule, source.events(), source.secretLocations()))
               .toList(),
           SinkRules.ordering(sink.common()),
           SinkRules.retry(sink.common().retry()),

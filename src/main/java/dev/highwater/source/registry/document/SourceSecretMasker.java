@@ -7,10 +7,14 @@ import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,13 +41,39 @@ public final class SourceSecretMasker {
   private static final Pattern FIELD_LOOKUP =
       Pattern.compile("\\b(body|headers|query)\\[\\??[\"'][\\w.-]+[\"']]");
 
-  private SourceSecretMasker() {}
+  private static final Pattern SECRET_LOCATION =
+      Pattern.compile("(?:scheme\\.signature|challenge\\.verifywith)\\.(header|body).*");
+
+  private final SecretLocations locations;
+
+  private SourceSecretMasker(SecretLocations locations) {
+    this.locations = locations;
+  }
 
   /** Returns a redacted copy, with each list of secrets replaced by its size. */
   public static Map<String, Object> of(SourceDocument document) {
-    Map<String, Object> shown = section("", document.tree());
+    Map<String, Object> shown =
+        new SourceSecretMasker(locationsIn(document)).section("", document.tree());
     shown.replaceAll((_, value) -> withoutCatchUrls(value));
     return shown;
+  }
+
+  /** Read from the text, because the document need not make a valid source. */
+  private static SecretLocations locationsIn(SourceDocument document) {
+    Set<String> headers = new HashSet<>();
+    Set<String> fields = new HashSet<>();
+    document
+        .flat()
+        .forEach(
+            (key, value) -> {
+              Matcher location = SECRET_LOCATION.matcher(uniform(key));
+              if (location.matches() && location.group(1).equals("body")) {
+                fields.add(value.toString());
+              } else if (location.matches()) {
+                headers.add(value.toString().strip().toLowerCase(Locale.ROOT));
+              }
+            });
+    return new SecretLocations(headers, Set.of(), fields, Set.of(), true);
   }
 
   /** Any text may repeat the source's URL, as the audience of a token does. */
@@ -60,7 +90,7 @@ public final class SourceSecretMasker {
     };
   }
 
-  private static Map<String, Object> section(String key, Map<?, ?> settings) {
+  private Map<String, Object> section(String key, Map<?, ?> settings) {
     Map<String, Object> shown = new LinkedHashMap<>();
     settings.forEach(
         (name, value) -> {
@@ -73,7 +103,7 @@ public final class SourceSecretMasker {
     return shown;
   }
 
-  private static Object mask(String key, Object value) {
+  private Object mask(String key, Object value) {
     if (SettingSecrecy.isSecret(key)) {
       return SecretMaskDetector.isSecretList(key) && value instanceof List<?> list
           ? list.size()
@@ -114,9 +144,9 @@ public final class SourceSecretMasker {
         || ISO_DURATION.matcher(text).matches();
   }
 
-  private static boolean testsSecret(Map<?, ?> rule) {
-    String header = Objects.toString(rule.get("header"), "").strip();
-    return SecretLocations.NONE.mayHoldSecret(header) || SecretLocations.suggestsSecret(header);
+  private boolean testsSecret(Map<?, ?> rule) {
+    return locations.mayBeTestedBy(
+        Objects.toString(rule.get("header"), null), Objects.toString(rule.get("body"), ""));
   }
 
   /** The body is shown so that it can be edited. */
