@@ -8,11 +8,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -149,6 +151,18 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
     } catch (CharacterCodingException malformed) {
       return null;
     }
+  }
+
+  /**
+   * Makes readers that omit a byte-order mark and fail at a malformed byte; null if the charset is
+   * ambiguous.
+   */
+  @Nullable Supplier<Reader> strictReaders() {
+    return UNAMBIGUOUS.matcher(charset.name()).matches()
+        ? () ->
+            new InputStreamReader(
+                new ByteArrayInputStream(bytes, start, length()), charset.newDecoder())
+        : null;
   }
 
   /**

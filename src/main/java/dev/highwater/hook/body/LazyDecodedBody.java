@@ -10,6 +10,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
+import java.io.Reader;
 import java.nio.charset.Charset;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,17 +249,17 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   /**
-   * The whole JSON text, for a strict parser; null if it is malformed in its charset. A form must
+   * Makes readers of the whole JSON text, for a strict parser; null if there is none. A form must
    * have nothing but {@code payload}, or a consumer could read fields that were not verified.
    * Multipart is refused, because its preamble can hold a second document.
    */
-  public @Nullable String jsonText() {
+  public @Nullable Supplier<Reader> jsonText() {
     if (decoded() instanceof Json(var document)) {
-      return document.text().decodeStrictly();
+      return document.text().strictReaders();
     }
     FormField only = onlyField();
     return only != null && only.isNamed(FormPaths.PAYLOAD)
-        ? only.document().text().decodeStrictly()
+        ? only.document().text().strictReaders()
         : null;
   }
 

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.source.signature.scheme.SignedJsonItemSplitter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
@@ -225,7 +227,7 @@ class BodyEncodingsTest {
                 () -> {
                   path.select(view);
                   path.read(view);
-                  view.jsonText();
+                  new SignedJsonItemSplitter(path).split(view);
                 })
             .as("%s, round %d", sent.name(), i)
             .doesNotThrowAnyException();
@@ -269,7 +271,7 @@ class BodyEncodingsTest {
   }
 
   @Test
-  void aDocumentThatAConsumerCouldReadDifferentlyIsNotOfferedForVerification() {
+  void aDocumentThatAConsumerCouldReadDifferentlyIsNotOfferedForVerification() throws IOException {
     String twoDocuments =
         "/**/{}/*"
             + multipart("payload", JSON).replaceFirst("(?s)--b;1.*--b;1\r", "--b;1\r")
@@ -282,11 +284,14 @@ class BodyEncodingsTest {
         .isNull();
 
     assertThat(
-            new Sent("", "text/json; charset=latin1", "", JSON.getBytes(ISO_8859_1))
-                .view()
-                .jsonText())
+            jsonTextOf(
+                new Sent("", "text/json; charset=latin1", "", JSON.getBytes(ISO_8859_1)).view()))
         .isEqualTo(JSON);
-    assertThat(view(FORM, "payload=" + URLEncoder.encode(JSON, UTF_8)).jsonText()).isEqualTo(JSON);
+    assertThat(jsonTextOf(view(FORM, "payload=" + URLEncoder.encode(JSON, UTF_8)))).isEqualTo(JSON);
+  }
+
+  private static String jsonTextOf(LazyDecodedBody body) throws IOException {
+    return Objects.requireNonNull(body.jsonText()).get().readAllAsString();
   }
 
   @Test

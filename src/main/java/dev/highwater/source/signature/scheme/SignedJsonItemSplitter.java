@@ -3,9 +3,14 @@ package dev.highwater.source.signature.scheme;
 import dev.highwater.hook.body.JsonPathNavigator;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.BodyPath;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -51,7 +56,7 @@ public record SignedJsonItemSplitter(BodyPath list) {
    *     is one JSON value with unique names and at most {@value #MAX_TOKENS} tokens
    */
   public @Nullable List<byte[]> split(LazyDecodedBody body) {
-    String text = body.jsonText();
+    Supplier<Reader> text = body.jsonText();
     if (text == null) {
       return null;
     }
@@ -64,13 +69,17 @@ public record SignedJsonItemSplitter(BodyPath list) {
     return null;
   }
 
-  private static @Nullable List<byte[]> itemsAt(String text, List<String> steps) {
+  /** A second reader follows the parser and copies the items, so the text is never held whole. */
+  private static @Nullable List<byte[]> itemsAt(Supplier<Reader> text, List<String> steps) {
     try (JsonParser json =
-        JsonPathNavigator.open(() -> STRICT.createParser(ObjectReadContext.empty(), text), steps)) {
+            JsonPathNavigator.open(
+                () -> STRICT.createParser(ObjectReadContext.empty(), text.get()), steps);
+        Reader copier = text.get()) {
       if (json == null || json.currentToken() != JsonToken.START_ARRAY) {
         return null;
       }
       List<byte[]> items = new ArrayList<>();
+      long copied = 0;
       while (json.nextToken() != JsonToken.END_ARRAY) {
         long start = json.currentTokenLocation().getCharOffset();
         if (json.currentToken() != JsonToken.START_OBJECT || items.size() == MAX_ITEMS) {
@@ -78,12 +87,27 @@ public record SignedJsonItemSplitter(BodyPath list) {
         }
         json.skipChildren();
         long end = json.currentLocation().getCharOffset();
-        items.add(text.substring((int) start, (int) end).getBytes(StandardCharsets.UTF_8));
+        var _ = copier.skip(start - copied);
+        items.add(nextInUtf8(copier, (int) (end - start)));
+        copied = end;
       }
       return endsAfterOneValue(json) ? items : null;
-    } catch (JacksonException notJson) {
+    } catch (JacksonException | IOException notJson) {
       return null;
     }
+  }
+
+  private static byte[] nextInUtf8(Reader text, int length) throws IOException {
+    var bytes = new ByteArrayOutputStream(length);
+    char[] buffer = new char[Math.min(length, 8192)];
+    try (var writer = new OutputStreamWriter(bytes, StandardCharsets.UTF_8)) {
+      for (int left = length; left > 0; ) {
+        int read = text.read(buffer, 0, Math.min(left, buffer.length));
+        writer.write(buffer, 0, read);
+        left -= read;
+      }
+    }
+    return bytes.toByteArray();
   }
 
   private static boolean endsAfterOneValue(JsonParser json) {

@@ -2,11 +2,13 @@ package dev.highwater.source.signature.x509;
 
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.source.signature.scheme.SignedJsonItemSplitter;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -47,12 +49,12 @@ record SnsMessage(Map<String, String> fields) {
    *     strings
    */
   static @Nullable SnsMessage read(LazyDecodedBody body) {
-    String text = body.jsonText();
+    Supplier<Reader> text = body.jsonText();
     if (text == null) {
       return null;
     }
     try (JsonParser json =
-        SignedJsonItemSplitter.STRICT.createParser(ObjectReadContext.empty(), text)) {
+        SignedJsonItemSplitter.STRICT.createParser(ObjectReadContext.empty(), text.get())) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         return null;
       }
