@@ -225,7 +225,7 @@ public final class ClusterMonitor implements ClusterInspector {
       self = membership.id();
       reports = reportTable.exchange(transaction, membership.number(), local);
     }
-    mutes.refresh(transaction);
+    mutes.refresh(transaction, membership != null);
     commits = ClusterStatusQueries.commits(transaction);
     return new Snapshot(
         now(),

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * a query.
  */
 final class DatabaseProblemMutes implements ProblemMutes {
+  private static final String BEGAN_IN_THE_FUTURE = "muted_at > hw_now() + 60000";
+
+  private record Row(String id, Instant until, boolean beganInTheFuture) {}
+
   private final Database database;
   private Map<String, Instant> mutes = new HashMap<>();
   private boolean loaded;
@@ -30,19 +34,26 @@ final class DatabaseProblemMutes implements ProblemMutes {
     this.database = database;
   }
 
-  void refresh(Transaction transaction) throws SQLException {
+  void refresh(Transaction transaction, boolean mayWrite) throws SQLException {
     long before;
     synchronized (this) {
       before = changes;
     }
-    List<Map.Entry<String, Instant>> rows =
+    List<Row> rows =
         transaction.query(
-            "SELECT id, muted_until FROM hw_problem_mute LIMIT ?",
-            row -> Map.entry(row.getString(1), Instant.ofEpochMilli(row.getLong(2))),
+            "SELECT id, muted_until, " + BEGAN_IN_THE_FUTURE + " FROM hw_problem_mute LIMIT ?",
+            row ->
+                new Row(row.getString(1), Instant.ofEpochMilli(row.getLong(2)), row.getBoolean(3)),
             MAX_MUTES);
+    if (mayWrite && rows.stream().anyMatch(Row::beganInTheFuture)) {
+      // Otherwise a mute would last as much longer as the clock was set back.
+      transaction.update(
+          "UPDATE hw_problem_mute SET muted_until = muted_until - muted_at + hw_now(), muted_at = hw_now() WHERE "
+              + BEGAN_IN_THE_FUTURE);
+    }
     synchronized (this) {
       if (changes == before) {
-        mutes = rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        mutes = rows.stream().collect(Collectors.toMap(Row::id, Row::until));
         loaded = true;
       }
     }

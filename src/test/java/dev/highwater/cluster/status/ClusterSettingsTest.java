@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -258,6 +259,18 @@ class ClusterSettingsTest {
             .json();
     assertThat(muted.has("mutedUntil")).isTrue();
     await().until(() -> problem(cluster.a(), id).equals(muted));
+    // As if the database's clock had been a day ahead.
+    cluster
+        .database()
+        .execute(
+            "UPDATE hw_problem_mute SET muted_at = muted_at + 86400000, muted_until = muted_until + 86400000");
+    await()
+        .until(
+            () -> problem(cluster.a(), id),
+            now ->
+                !now.equals(muted)
+                    && Instant.parse(now.path("mutedUntil").asString())
+                        .isBefore(Instant.now().plus(Duration.ofHours(2))));
     cluster.a().api().delete("/api/v1/problems/" + id + "/mute").is(204);
 
     cluster.a().api().call("PUT", path, source.formatted("right", url), "If-Match", tag).is(200);
