@@ -173,10 +173,11 @@ class DatabaseRetentionSweeperTest {
     key("ten minutes, before the step", 60, 10);
     key("a day, before the step", 60, 24 * 60);
     key("half an hour, after the step", 0, 30);
+    key("half an hour, uploaded after the step", 60, 30 - 60);
     String keys = "SELECT convert_from(key, 'UTF8') FROM hw_dedupe_key";
 
     database.transaction(expiry::expire);
-    assertThat(tables.strings(keys)).hasSize(3);
+    assertThat(tables.strings(keys)).hasSize(4);
 
     tables.skewClock(Duration.ofMinutes(11));
     try {
@@ -186,14 +187,17 @@ class DatabaseRetentionSweeperTest {
       tables.skewClock(Duration.ZERO);
     }
     assertThat(tables.strings(keys))
-        .containsExactlyInAnyOrder("a day, before the step", "half an hour, after the step");
+        .containsExactlyInAnyOrder(
+            "a day, before the step",
+            "half an hour, after the step",
+            "half an hour, uploaded after the step");
   }
 
-  private static void key(String name, long minutesAhead, long windowMinutes) {
+  private static void key(String name, long minutesAhead, long minutesFromHookToEnd) {
     long at = tables.number("SELECT hw_now()") + minutesAhead * 60_000;
     tables.execute(
         "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', %d, '%s')"
-            .formatted(HookId.of(at, 1, 1), at + windowMinutes * 60_000, name));
+            .formatted(HookId.of(at, 1, 1), at + minutesFromHookToEnd * 60_000, name));
   }
 
   @Test
