@@ -1,14 +1,19 @@
 package dev.highwater.sink.http;
 
 import static dev.highwater.sink.SinkSettingsBinder.require;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.sink.UrlHost;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
+import java.util.regex.Pattern;
 import org.apache.hc.core5.http.HttpHost;
 
 /** Parses URL settings. Errors never quote the URL, whose path and query may be secrets. */
 public final class HttpUrlParser {
+  private static final Pattern BEYOND_ASCII = Pattern.compile("\\P{ASCII}+");
+
   private HttpUrlParser() {}
 
   /**
@@ -44,8 +49,10 @@ public final class HttpUrlParser {
         key + " must not contain a user or password; use the separate settings");
     UrlHost.parse(key, parsed);
     require(parsed.getRawFragment() == null, key + " must not contain a fragment (#)");
-    // Browsers show a path or query with its letters, and send those as escaped UTF-8.
-    return URI.create(parsed.toASCIIString());
+    require(UTF_8.newEncoder().canEncode(url), key + " is not valid Unicode");
+    // As a browser sends them. URI.toASCIIString would also normalize them, to another path.
+    return URI.create(
+        BEYOND_ASCII.matcher(url).replaceAll(run -> URLEncoder.encode(run.group(), UTF_8)));
   }
 
   /** Where to connect for a URL that {@link #parse} returned. */

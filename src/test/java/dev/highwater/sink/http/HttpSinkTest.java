@@ -108,9 +108,9 @@ class HttpSinkTest {
   @Test
   void lettersBeyondAsciiInTheUrlAreSentAsABrowserSendsThem() throws Exception {
     ScriptedHttp1Server peer = peer((request, wire) -> wire.status(200));
-    sink(Map.of("url", peer.url() + "/ü%2F?team=日")).deliver(attempt());
+    sink(Map.of("url", peer.url() + "/ü%2F?team=日&e=e\u0301")).deliver(attempt());
     assertThat(peer.requests().getFirst().line())
-        .isEqualTo("POST /hooks/%C3%BC%2F?team=%E6%97%A5 HTTP/1.1");
+        .isEqualTo("POST /hooks/%C3%BC%2F?team=%E6%97%A5&e=e%CC%81 HTTP/1.1");
   }
 
   @Test
