@@ -90,13 +90,14 @@ final class ClaimedEnvelopes {
     }
   }
 
+  /** Whether {@link #copyNext} has work. */
   boolean hasDeferred() {
-    return !deferred.isEmpty();
+    return !deferred.isEmpty() && store.hasFreeSpace();
   }
 
   /** Copies one envelope once it has been read, and returns whether another is ready to be. */
   boolean copyNext(Membership member) throws StoreException {
-    if (deferred.isEmpty() || !store.hasFreeSpace()) {
+    if (!hasDeferred()) {
       return false;
     }
     HookId id = deferred.getFirst();
@@ -104,7 +105,14 @@ final class ClaimedEnvelopes {
     if (download.isRunningFor(id)) {
       return false;
     }
-    LargeHookDownload.Result read = download.resultFor(id);
+    LargeHookDownload.Result read;
+    try {
+      read = download.resultFor(id);
+    } catch (StoreException e) {
+      // One that cannot be read must not hold up the others.
+      deferred.addLast(id);
+      throw e;
+    }
     HookRow envelope = read == null ? null : read.hook();
     if (envelope != null) {
       var _ =
