@@ -29,9 +29,6 @@ public final class Batch {
 
   static final String FIRST = "0";
 
-  /** All events share the values outside the list, so each must be cheap to read again. */
-  private static final int MAX_SHARED_LENGTH = 1024;
-
   /** How a visit ended. */
   public enum End {
     /** The visitor found what it wanted. */
@@ -79,7 +76,7 @@ public final class Batch {
   public Batch(LazyDecodedBody body, Consumer<BodyValues> reader, List<List<String>> declared) {
     this.body = body;
     this.declared = declared;
-    reader.accept(new Shared(this::addLists));
+    reader.accept(new SharedValues(body, this::addLists));
     declared.forEach(this::addLists);
   }
 
@@ -206,13 +203,13 @@ public final class Batch {
   /** Visits the events in order until one is wanted. A body without a list is one event. */
   public End find(Predicate<BodyValues> wanted) {
     var visit = new Visit(wanted);
-    var whole = new Shared(_ -> {});
+    var whole = new SharedValues(body, _ -> {});
     return hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
   }
 
   /** The body without the values that {@link #varies vary}, which hold for unread events too. */
   public BodyValues common() {
-    BodyValues values = new Shared(_ -> {});
+    BodyValues values = new SharedValues(body, _ -> {});
     if (hasLines()) {
       values = new Item(values, List.of(), JsonDocument.empty());
     }
@@ -385,58 +382,6 @@ public final class Batch {
     }
   }
 
-  /** The body, with each value read once. */
-  private final class Shared implements BodyValues {
-    private final Map<List<String>, BodyPathResult> scanned = new HashMap<>();
-    private final Map<List<String>, List<ItemPath>> itemPaths = new HashMap<>();
-    private final Map<List<String>, BodyPathResult> selected = new HashMap<>();
-    private final Consumer<List<String>> onScan;
-
-    Shared(Consumer<List<String>> onScan) {
-      this.onScan = onScan;
-    }
-
-    @Override
-    public BodyPathResult scan(List<String> path) {
-      onScan.accept(path);
-      return scanned.computeIfAbsent(path, _ -> shortened(body.scanWithClaims(path)));
-    }
-
-    @Override
-    public BodyPathResult select(List<String> path) {
-      return selected.computeIfAbsent(path, body::select);
-    }
-
-    @Override
-    public byte[] sha256() {
-      return body.sha256();
-    }
-
-    @Override
-    public List<ItemPath> itemPaths(List<String> path) {
-      return itemPaths.computeIfAbsent(path, body::itemPaths);
-    }
-
-    @Override
-    public @Nullable LazyDecodedBody query() {
-      return body.query();
-    }
-
-    @Override
-    public BodyValues orQuery() {
-      return body.orQuery().equals(body) ? this : body.orQuery();
-    }
-  }
-
-  private static BodyPathResult shortened(BodyPathResult value) {
-    String text = value.text();
-    if (text == null || text.length() <= MAX_SHARED_LENGTH) {
-      return value;
-    }
-    boolean splitsPair = Character.isLowSurrogate(text.charAt(MAX_SHARED_LENGTH));
-    return BodyPathResult.of(text.substring(0, MAX_SHARED_LENGTH - (splitsPair ? 1 : 0)));
-  }
-
   /** The body, with another item in the place of a list's first. A line has an empty path. */
   private final class Item implements BodyValues {
     private final BodyValues outer;
@@ -451,7 +396,7 @@ public final class Batch {
 
     @Override
     public BodyPathResult scan(List<String> path) {
-      return leadsIn(path) ? item.scan(within(path)) : shortened(outer.scan(path));
+      return leadsIn(path) ? item.scan(within(path)) : SharedValues.shortened(outer.scan(path));
     }
 
     @Override
