@@ -59,7 +59,7 @@ final class MangledSettingDetector {
             twin
                 + " and "
                 + source
-                + " differ only in dashes and share their settings; rename one");
+                + " differ only in dashes, so environment variables set both, as does a name without a type of its own");
       }
     }
     return warnings.stream().limit(MAX_WARNINGS).toList();

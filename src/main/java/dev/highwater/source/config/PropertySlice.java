@@ -2,9 +2,12 @@ package dev.highwater.source.config;
 
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +85,7 @@ final class PropertySlice {
     Map<String, ConfigurationPropertyName> byKey = new LinkedHashMap<>();
     // As in the binder, names that differ only in dashes are equal.
     Map<ConfigurationPropertyName, Names[]> names = new LinkedHashMap<>();
+    Map<ConfigurationPropertyName, Set<String>> definedKeys = new HashMap<>();
     for (int i = 0; i < sources.size(); i++) {
       if (sources.get(i) instanceof IterableConfigurationPropertySource iterable) {
         int index = i;
@@ -90,7 +94,11 @@ final class PropertySlice {
             .forEach(
                 name -> {
                   var entry = name.chop(map.getNumberOfElements() + 1);
-                  byKey.putIfAbsent(entry.getLastElement(Form.ORIGINAL), entry);
+                  String key = entry.getLastElement(Form.ORIGINAL);
+                  byKey.putIfAbsent(key, entry);
+                  if (SimilarNames.defines(iterable, name)) {
+                    definedKeys.computeIfAbsent(entry, _ -> new HashSet<>()).add(key);
+                  }
                   Names[] ofEntry = names.computeIfAbsent(entry, any -> new Names[sources.size()]);
                   if (ofEntry[index] == null) {
                     ofEntry[index] = new Names(new ArrayList<>());
@@ -100,8 +108,19 @@ final class PropertySlice {
       }
     }
     List<Entry> entries = new ArrayList<>();
-    byKey.forEach((key, name) -> entries.add(new Entry(key, name, slice(names.get(name)))));
+    byKey.forEach(
+        (key, name) -> {
+          PropertySlice slice = slice(names.get(name));
+          Set<String> others = new HashSet<>(definedKeys.getOrDefault(name, Set.of()));
+          boolean hasTwins = others.remove(key) && !others.isEmpty();
+          entries.add(new Entry(key, name, hasTwins ? slice.withoutKeys(name, others) : slice));
+        });
     return entries;
+  }
+
+  private PropertySlice withoutKeys(ConfigurationPropertyName entry, Set<String> others) {
+    return new PropertySlice(
+        sources.stream().map(source -> SimilarNames.without(source, entry, others)).toList());
   }
 
   private record Names(List<ConfigurationPropertyName> list) {

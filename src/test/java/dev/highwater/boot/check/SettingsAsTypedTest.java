@@ -217,6 +217,53 @@ class SettingsAsTypedTest {
   }
 
   @Test
+  void namesThatDifferOnlyInDashesKeepTheirOwnSettings() throws IOException {
+    String sink = "{name: %s, type: http, url: 'http://a'}";
+    var sources =
+        sources(
+            yaml(
+                """
+                highwater:
+                  sources:
+                    shop-1: {type: none, maxBody: 1KB, sinks: [%s]}
+                    shop1: {type: none, maxBody: 2KB, sinks: [%s, %s]}
+                  tenants:
+                    org-1-23: {sources: {shop: {type: none, sinks: [%s]}}}
+                    org-12-3:
+                      rate-limit: {hooks-per-second: 5}
+                      sources: {shop: {type: none, sinks: [%s]}, crm: {type: none, sinks: [%s]}}
+                """
+                    .formatted(
+                        Stream.of("a", "b", "c", "d", "e", "f").map(sink::formatted).toArray())));
+
+    assertThat(sources.all())
+        .map(source -> source.ref() + " " + source.sinks().stream().map(one -> one.name()).toList())
+        .containsExactly(
+            "default/shop-1 [a]",
+            "default/shop1 [b, c]",
+            "org-1-23/shop [d]",
+            "org-12-3/crm [f]",
+            "org-12-3/shop [e]");
+    assertThat(sources.all().subList(0, 2)).map(Source::maxBody).containsExactly(1024L, 2048L);
+    assertThat(sources.limitOf("org-1-23")).isNull();
+    assertThat(sources.limitOf("org-12-3")).isNotNull();
+  }
+
+  @Test
+  void aSpellingWithoutATypeStillOverridesItsSource() throws IOException {
+    var sources =
+        sources(
+            yaml(
+                """
+                highwater.sources:
+                  my-shop: {type: none, sinks: [{name: a, type: http, url: 'http://a'}]}
+                  myshop: {max-body: 1KB}
+                """));
+
+    assertThat(requireNonNull(sources.find("default", "my-shop")).maxBody()).isEqualTo(1024);
+  }
+
+  @Test
   void warnsOfNamesAndVariablesThatAreAltered() throws IOException {
     var environment =
         load(
