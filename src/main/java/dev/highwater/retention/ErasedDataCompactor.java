@@ -99,7 +99,7 @@ public final class ErasedDataCompactor {
   public ErasureCleanupStatus status() {
     Requests known = requests;
     if (known.since() == NEVER) {
-      boolean justErased = erasures.completed() != known.asOf();
+      boolean justErased = erasures.begun() != known.asOf();
       return new ErasureCleanupStatus(
           justErased ? ErasureCleanupStatus.State.PENDING : ErasureCleanupStatus.State.IDLE,
           Duration.ZERO,

@@ -195,6 +195,18 @@ class ErasedDataCompactorTest {
   }
 
   @Test
+  void anErasureIsPendingBeforeTheWriterHasEndedIt() {
+    rig.erasures.begin();
+    try {
+      assertThat(rig.pollAfter(Duration.ZERO).state()).isEqualTo(State.PENDING);
+    } finally {
+      rig.erasures.end();
+    }
+
+    assertThat(rig.pollAfter(Duration.ZERO).state()).isEqualTo(State.IDLE);
+  }
+
+  @Test
   void anOpenCursorKeepsItPendingAndAnErasureMadeMeanwhileGetsItsOwnRun() throws Exception {
     List<Hook> hooks = rig.store(10, LARGE);
     rig.compact();

@@ -46,6 +46,7 @@ final class ErasureRig implements AutoCloseable {
   final AtomicLong freeBytes = new AtomicLong(1L << 40);
   final StoreService store;
   final WriteQueueStatusReader queue;
+  final ErasureDispatchLock erasures;
   final HookEraser erasure;
   final ErasedDataCompactor cleanup;
 
@@ -74,7 +75,7 @@ final class ErasureRig implements AutoCloseable {
     context.refresh();
     queue = context.getBean(WriteQueueStatusReader.class);
     var writer = context.getBean(WriterService.class);
-    var erasures = context.getBean(ErasureDispatchLock.class);
+    erasures = context.getBean(ErasureDispatchLock.class);
     erasure = new HookEraser(store, queue, writer, erasures, _ -> {});
     cleanup =
         new ErasedDataCompactor(

@@ -13,11 +13,13 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ErasureDispatchLock {
   private final ReentrantLock lock = new ReentrantLock();
+  private final AtomicLong begun = new AtomicLong();
   private final AtomicLong completed = new AtomicLong();
 
   /** Takes the lock until {@link #end}. Writer thread only. */
   public void begin() {
     lock.lock();
+    begun.incrementAndGet();
   }
 
   /** Ends an applied or abandoned erasure, if one began. */
@@ -27,6 +29,11 @@ public final class ErasureDispatchLock {
       completed.incrementAndGet();
       lock.unlock();
     }
+  }
+
+  /** Also counts a running erasure, whose caller may be answered before it ends. Any thread. */
+  public long begun() {
+    return begun.get();
   }
 
   /** The number of finished erasures. Any thread. */
