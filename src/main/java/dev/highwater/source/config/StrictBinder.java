@@ -64,7 +64,10 @@ final class StrictBinder {
   <T> @Nullable T bind(Binder binder, ConfigurationPropertyName name, Bindable<T> target) {
     // As in Spring Boot, environment variables and system properties never count as unknown keys.
     PlaceholdersResolver resolver = placeholders == null ? PlaceholdersResolver.NONE : placeholders;
-    var known = new KnownNames(new DurationUnitCheck(new SplitSecretCheck(), resolver));
+    var known =
+        new KnownNames(
+            new DurationUnitCheck(
+                new WholeClaimKeeper(new SplitSecretCheck(), resolver), resolver));
     BindHandler strict = new NoUnboundElementsBindHandler(known, new UnboundElementsSourceFilter());
     try {
       return binder

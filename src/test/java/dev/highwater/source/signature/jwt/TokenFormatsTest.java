@@ -231,6 +231,26 @@ class TokenFormatsTest {
     assertThat(verdict(source, post(token))).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'Acme, Inc.'   | Acme, Inc. | verified
+          ['Acme, Inc.'] | Acme, Inc. | verified
+          ['Acme, Inc.'] | Acme       | no_match
+          'one,two'      | two        | verified
+          """)
+  void anIssuerOrAudienceMayHaveAComma(String setting, String claim, String expected) {
+    Source source =
+        source(
+            "s3cret", "algorithm: HS256, body: $, issuer: " + setting + ", audience: " + setting);
+    String token = sign("'iss':'" + claim + "','aud':'" + claim + "'," + EXP);
+
+    assertThat(verdict(source, post(token))).isEqualTo(expected);
+  }
+
   @Test
   void theEventAndItsDedupeKeyComeFromTheClaims() {
     Source source =
