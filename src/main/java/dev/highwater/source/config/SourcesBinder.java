@@ -75,7 +75,8 @@ final class SourcesBinder {
     for (PropertySlice.Entry entry : entries) {
       var source = bind(entry.name(), entry.slice(), Bindable.of(SourceProperties.class));
       if (source != null) {
-        new EmptyPasswordCheck(entry.name(), entry.slice()).check(source);
+        new EmptyPasswordCheck(entry).check(source);
+        new WeakenedSettingWarnings(entry, placeholders).log(source);
         sources.put(entry.key(), source);
       }
     }

@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,8 @@ import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcesso
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -261,6 +264,34 @@ class SettingsAsTypedTest {
                 """));
 
     assertThat(requireNonNull(sources.find("default", "my-shop")).maxBody()).isEqualTo(1024);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void warnsOfAListThatItsVariableEmptiesOrSplits(CapturedOutput log) throws IOException {
+    String settings =
+        """
+        highwater.sources:
+          open:
+            type: none
+            allow-from: ${EMPTY}
+            sinks:
+              - {name: a, type: http, url: 'http://a', secrets: '${EMPTY}'}
+              - {name: b, type: http, url: 'http://a', secrets: '${TWO}'}
+          meant:
+            type: none
+            allow-from: []
+            sinks: [{name: a, type: http, url: 'http://a', secrets: ['${TWO}']}]
+        """;
+
+    sources(load(Map.of("EMPTY", "", "TWO", "canary-one,canary-two"), file("yml", settings)));
+
+    assertThat(log.getAll())
+        .contains(
+            "open.allow-from is empty, so every address is allowed",
+            "open.sinks[0].secrets is empty, so deliveries are not signed",
+            "open.sinks[1].secrets has a comma")
+        .doesNotContain("canary", "sources.meant");
   }
 
   @Test
