@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 
 /**
  * Refuses a configured Basic password that is empty without being written so, as from an empty
  * variable. An API key is often sent as the user name with no password, but a source that lost its
  * password would accept anyone who knows the user name.
  *
- * @param source one source's settings as written
+ * @param source the source's full setting name
+ * @param slice its settings as written
  */
-record EmptyPasswordCheck(PropertySlice.Entry source) {
+record EmptyPasswordCheck(ConfigurationPropertyName source, PropertySlice slice) {
   private static final Pattern INNERMOST_PLACEHOLDER = Pattern.compile("\\$\\{[^{}]*}");
 
   /**
@@ -38,7 +41,7 @@ record EmptyPasswordCheck(PropertySlice.Entry source) {
         continue;
       }
       // A single secret may be written without a list.
-      ConfigurationProperty written = source.find("secrets[" + i + "]", "secrets");
+      ConfigurationProperty written = find("secrets[" + i + "]", "secrets");
       if (written != null && hasPasswordAfterColon(written.getValue().toString().strip())) {
         throw new SourceConfigurationException(
             written.getName().toString(),
@@ -64,13 +67,26 @@ record EmptyPasswordCheck(PropertySlice.Entry source) {
       String key = "sinks[" + i + "].basic.password";
       if (sinks.get(i).entrySet().stream()
           .anyMatch(e -> SinkDefinitionParser.isEmptyBasicPassword(e.getKey(), e.getValue()))) {
-        ConfigurationProperty written = source.find(key);
+        ConfigurationProperty written = find(key);
         if (written == null || !SettingOrigin.isWrittenAsEmpty(written)) {
           throw new SourceConfigurationException(
-              source.name().append(key).toString(),
+              source.append(key).toString(),
               "is empty; set it, or to send no password write \"\" in the settings file itself");
         }
       }
     }
+  }
+
+  /** The first of these settings in the property source of highest precedence that has one. */
+  private @Nullable ConfigurationProperty find(String... keys) {
+    for (ConfigurationPropertySource properties : slice.sources()) {
+      for (String key : keys) {
+        ConfigurationProperty found = properties.getConfigurationProperty(source.append(key));
+        if (found != null) {
+          return found;
+        }
+      }
+    }
+    return null;
   }
 }

@@ -38,20 +38,7 @@ final class PropertySlice {
    * @param name its full property name
    * @param slice the names at and below it
    */
-  record Entry(String key, ConfigurationPropertyName name, PropertySlice slice) {
-    /** The first of these settings in the property source of highest precedence that has one. */
-    @Nullable ConfigurationProperty find(String... keys) {
-      for (ConfigurationPropertySource properties : slice.sources()) {
-        for (String below : keys) {
-          ConfigurationProperty found = properties.getConfigurationProperty(name.append(below));
-          if (found != null) {
-            return found;
-          }
-        }
-      }
-      return null;
-    }
-  }
+  record Entry(String key, ConfigurationPropertyName name, PropertySlice slice) {}
 
   /** The whole configuration. */
   static PropertySlice of(Environment environment) {

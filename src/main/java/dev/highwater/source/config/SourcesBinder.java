@@ -75,8 +75,7 @@ final class SourcesBinder {
     for (PropertySlice.Entry entry : entries) {
       var source = bind(entry.name(), entry.slice(), Bindable.of(SourceProperties.class));
       if (source != null) {
-        new EmptyPasswordCheck(entry).check(source);
-        new WeakenedSettingWarnings(entry, placeholders).log(source);
+        new EmptyPasswordCheck(entry.name(), entry.slice()).check(source);
         sources.put(entry.key(), source);
       }
     }

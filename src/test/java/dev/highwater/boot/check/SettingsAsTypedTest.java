@@ -30,7 +30,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,8 +38,6 @@ import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcesso
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -267,8 +264,7 @@ class SettingsAsTypedTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void warnsOfAListThatItsVariableEmptiesOrSplits(CapturedOutput log) throws IOException {
+  void warnsOfAListThatItsVariableEmptiesOrSplits() throws IOException {
     String settings =
         """
         highwater.sources:
@@ -284,11 +280,14 @@ class SettingsAsTypedTest {
             sinks: [{name: a, type: http, url: 'http://a', secrets: ['${TWO}']}]
         """;
 
-    sources(load(Map.of("EMPTY", "", "TWO", "canary-one,canary-two"), file("yml", settings)));
+    var environment =
+        load(Map.of("EMPTY", "", "TWO", "canary-one,canary-two"), file("yml", settings));
 
-    assertThat(log.getAll())
+    assertThat(MangledSettingDetector.of(environment))
+        .hasSize(3)
+        .asString()
         .contains(
-            "open.allow-from is empty, so every address is allowed",
+            "open.allow-from is empty, so it restricts nothing",
             "open.sinks[0].secrets is empty, so deliveries are not signed",
             "open.sinks[1].secrets has a comma")
         .doesNotContain("canary", "sources.meant");
