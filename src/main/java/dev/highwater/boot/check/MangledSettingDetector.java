@@ -1,7 +1,5 @@
 package dev.highwater.boot.check;
 
-import dev.highwater.config.PlaceholderException;
-import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,14 +22,10 @@ final class MangledSettingDetector {
       Pattern.compile("highwater\\.(tenants\\.[^.\\[]+\\.)?sources\\.[^.\\[]+");
   private static final Pattern DROPPED = Pattern.compile("[^\\w.-]");
 
-  /** Lists that protect a source or sink, as one text. */
-  private static final Pattern PROTECTION =
-      Pattern.compile(".*\\.(?:(allow[-_]?[fF]rom|jwt\\.email)|sinks\\[\\d+]\\.secrets)");
-
   private MangledSettingDetector() {}
 
   static List<String> of(ConfigurableEnvironment environment) {
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(WeakenedSettingDetector.of(environment));
     Set<String> sources = new LinkedHashSet<>();
     for (PropertySource<?> properties : environment.getPropertySources()) {
       if (properties instanceof UnlistedSourcesPropertySource file) {
@@ -39,8 +33,6 @@ final class MangledSettingDetector {
             .map(SOURCE::matcher)
             .filter(Matcher::lookingAt)
             .forEach(source -> sources.add(source.group()));
-        file.hidden()
-            .forEach((name, value) -> addIfWeakened(warnings, name, value.toString(), environment));
       } else if (properties instanceof SystemEnvironmentPropertySource variables) {
         variables
             .getSource()
@@ -71,29 +63,5 @@ final class MangledSettingDetector {
       }
     }
     return warnings.stream().limit(MAX_WARNINGS).toList();
-  }
-
-  /** The binder reads an empty text as an empty list, and splits any other at its commas. */
-  private static void addIfWeakened(
-      List<String> warnings, String name, String written, ConfigurableEnvironment environment) {
-    Matcher setting = PROTECTION.matcher(name);
-    if (!setting.matches() || written.isEmpty()) {
-      return;
-    }
-    String text;
-    try {
-      text = String.valueOf(new PlaceholderExpander(environment).resolve(name, written));
-    } catch (PlaceholderException reportedWhenBound) {
-      return;
-    }
-    boolean isSecret = setting.group(1) == null;
-    if (text.isBlank()) {
-      warnings.add(
-          name
-              + " is empty, so "
-              + (isSecret ? "deliveries are not signed" : "it restricts nothing"));
-    } else if (isSecret && text.contains(",")) {
-      warnings.add(name + " has a comma, so each piece is a secret of its own; write a list");
-    }
   }
 }

@@ -267,6 +267,9 @@ class SettingsAsTypedTest {
   void warnsOfAListThatItsVariableEmptiesOrSplits() throws IOException {
     String settings =
         """
+        highwater.encryption.keys: ${EMPTY}
+        highwater.backup.to: '${UNSET:}'
+        highwater.access.oidc: {admins: 'CN=Admins,DC=corp', viewers: 'a,b'}
         highwater.sources:
           open:
             type: none
@@ -284,11 +287,13 @@ class SettingsAsTypedTest {
         load(Map.of("EMPTY", "", "TWO", "canary-one,canary-two"), file("yml", settings));
 
     assertThat(MangledSettingDetector.of(environment))
-        .hasSize(3)
+        .hasSize(5)
         .asString()
         .contains(
-            "open.allow-from is empty, so it restricts nothing",
-            "open.sinks[0].secrets is empty, so deliveries are not signed",
+            "encryption.keys has no effect, because its variable is empty",
+            "oidc.admins has a comma",
+            "open.allow-from has no effect",
+            "open.sinks[0].secrets has no effect",
             "open.sinks[1].secrets has a comma")
         .doesNotContain("canary", "sources.meant");
   }
