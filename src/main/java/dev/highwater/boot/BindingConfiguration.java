@@ -3,7 +3,10 @@ package dev.highwater.boot;
 import dev.highwater.boot.check.KnownSettings;
 import dev.highwater.config.DurationUnitCheck;
 import dev.highwater.config.PlaceholderExpander;
+import dev.highwater.config.SimilarEntriesBindHandler;
 import dev.highwater.config.ValueParsingBindHandler;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
@@ -21,6 +24,13 @@ public class BindingConfiguration {
   private static final ConfigurationPropertyName ROOT =
       ConfigurationPropertyName.of(KnownSettings.ROOT);
 
+  private static final Map<ConfigurationPropertyName, Set<String>> DEFINING_SETTINGS =
+      Map.of(
+          ROOT.append("access.tokens"),
+          Set.of("role", "hash", "file"),
+          ROOT.append("notifications.targets"),
+          Set.of("url"));
+
   @Bean
   static ConfigurationPropertiesBindHandlerAdvisor bindHandlerAdvisor(Environment environment) {
     return others -> bindHandler(environment, others);
@@ -28,9 +38,12 @@ public class BindingConfiguration {
 
   public static BindHandler bindHandler(Environment environment, BindHandler others) {
     var placeholders = new PlaceholderExpander(environment);
-    return new ValueParsingBindHandler(
-        new HighwaterOnlyHandler(new DurationUnitCheck(others, placeholders), others),
-        placeholders);
+    return new SimilarEntriesBindHandler(
+        new ValueParsingBindHandler(
+            new HighwaterOnlyHandler(new DurationUnitCheck(others, placeholders), others),
+            placeholders),
+        placeholders,
+        DEFINING_SETTINGS);
   }
 
   /** Exempts Spring Boot's settings, such as {@code server.tomcat.connection-timeout}. */

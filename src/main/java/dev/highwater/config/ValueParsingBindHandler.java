@@ -22,7 +22,8 @@ import org.springframework.core.env.MapPropertySource;
 /**
  * Makes Spring Boot's binder read text by {@link PlaceholderExpander} and other values by {@link
  * SettingValueParser}. A handler is the only extension point that the binder of configuration beans
- * offers for both. It must be the outermost one, so that the others see the corrected value.
+ * offers for both. It must enclose the handlers that check values, so that they see the corrected
+ * one.
  */
 public final class ValueParsingBindHandler extends AbstractBindHandler {
   private static final Logger log = LoggerFactory.getLogger(ValueParsingBindHandler.class);

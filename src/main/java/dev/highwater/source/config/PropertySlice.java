@@ -1,5 +1,6 @@
 package dev.highwater.source.config;
 
+import dev.highwater.config.SimilarNames;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * every map and list it binds, so binding each source from its own slice keeps startup linear.
  */
 final class PropertySlice {
+  private static final Set<String> DEFINING_SETTINGS = Set.of("type");
   private final List<ConfigurationPropertySource> sources;
 
   private PropertySlice(List<ConfigurationPropertySource> sources) {
@@ -96,7 +98,7 @@ final class PropertySlice {
                   var entry = name.chop(map.getNumberOfElements() + 1);
                   String key = entry.getLastElement(Form.ORIGINAL);
                   byKey.putIfAbsent(key, entry);
-                  if (SimilarNames.defines(iterable, name)) {
+                  if (SimilarNames.defines(iterable, name, DEFINING_SETTINGS)) {
                     definedKeys.computeIfAbsent(entry, _ -> new HashSet<>()).add(key);
                   }
                   Names[] ofEntry = names.computeIfAbsent(entry, any -> new Names[sources.size()]);

@@ -1,4 +1,4 @@
-package dev.highwater.source.config;
+package dev.highwater.config;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,18 +13,19 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Keeps sources or tenants apart whose names differ only in dashes, such as {@code org-1-23} and
+ * Keeps entries of a map apart whose names differ only in dashes, such as {@code org-1-23} and
  * {@code org-12-3}. The binder takes those for one name, and would mix their secrets and sinks.
  */
-final class SimilarNames {
+public final class SimilarNames {
   private SimilarNames() {}
 
   /**
-   * Whether the property makes its entry one of its own. A spelling without a {@code type} only
-   * overrides settings of another, and so does a variable, which can have no dashes.
+   * Whether the property makes its entry one of its own. A spelling with none of the {@code
+   * settings} only overrides those of another, and so does a variable, which can have no dashes.
    */
-  static boolean defines(ConfigurationPropertySource source, ConfigurationPropertyName name) {
-    return name.getLastElement(Form.UNIFORM).equals("type") && keepsDashes(source);
+  public static boolean defines(
+      ConfigurationPropertySource source, ConfigurationPropertyName name, Set<String> settings) {
+    return settings.contains(name.getLastElement(Form.UNIFORM)) && keepsDashes(source);
   }
 
   private static boolean keepsDashes(ConfigurationPropertySource source) {
@@ -33,7 +34,7 @@ final class SimilarNames {
   }
 
   /** The properties of an entry, without those that are written under the {@code others} keys. */
-  static ConfigurationPropertySource without(
+  public static ConfigurationPropertySource without(
       ConfigurationPropertySource source, ConfigurationPropertyName entry, Set<String> others) {
     if (!keepsDashes(source)) {
       return source;

@@ -1,0 +1,110 @@
+package dev.highwater.config;
+
+import static java.util.Comparator.comparingInt;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+
+/**
+ * Applies {@link SimilarNames} to maps of records. Left alone, the binder makes an entry of every
+ * spelling of a name, and fills each with the settings of all of them.
+ */
+public final class SimilarEntriesBindHandler extends AbstractBindHandler {
+  private final BindHandler parent;
+  private final PlaceholderExpander placeholders;
+  private final Map<ConfigurationPropertyName, Set<String>> definingSettings;
+
+  /**
+   * @param definingSettings for each map, the settings that make a spelling an entry of its own
+   */
+  public SimilarEntriesBindHandler(
+      BindHandler parent,
+      PlaceholderExpander placeholders,
+      Map<ConfigurationPropertyName, Set<String>> definingSettings) {
+    super(parent);
+    this.parent = parent;
+    this.placeholders = placeholders;
+    this.definingSettings = definingSettings;
+  }
+
+  @Override
+  public @Nullable Object onSuccess(
+      ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+    Object value =
+        definingSettings.containsKey(name) && result instanceof Map<?, ?> bound
+            ? separate(name, bound, context)
+            : result;
+    return super.onSuccess(name, target, context, value);
+  }
+
+  private Map<Object, Object> separate(
+      ConfigurationPropertyName map, Map<?, ?> bound, BindContext context) {
+    Map<ConfigurationPropertyName, Set<String>> spellings = new LinkedHashMap<>();
+    for (Object key : bound.keySet()) {
+      spellings
+          .computeIfAbsent(
+              ConfigurationPropertyName.adapt(map + "." + key, '.'), _ -> new TreeSet<>())
+          .add(key.toString());
+    }
+    List<ConfigurationPropertySource> sources =
+        StreamSupport.stream(context.getSources().spliterator(), false).toList();
+    Map<Object, Object> entries = new LinkedHashMap<>(bound);
+    spellings.forEach(
+        (entry, keys) -> {
+          if (keys.size() == 1) {
+            return;
+          }
+          Set<String> own = ownKeys(map, keys, sources);
+          entries.keySet().removeIf(key -> keys.contains(key) && !own.contains(key));
+          for (String key : own) {
+            Set<String> others = new HashSet<>(own);
+            others.remove(key);
+            entries.computeIfPresent(
+                key, (_, mixed) -> bindWithout(others, entry, sources, mixed.getClass()));
+          }
+        });
+    return entries;
+  }
+
+  /** If only variables define the entry, it is named as in the file, which can have dashes. */
+  private Set<String> ownKeys(
+      ConfigurationPropertyName map, Set<String> keys, List<ConfigurationPropertySource> sources) {
+    Set<String> settings = definingSettings.getOrDefault(map, Set.of());
+    Set<String> own = new TreeSet<>();
+    for (ConfigurationPropertySource source : sources) {
+      if (source instanceof IterableConfigurationPropertySource names) {
+        names.stream()
+            .filter(name -> map.isAncestorOf(name) && SimilarNames.defines(source, name, settings))
+            .map(name -> name.getElement(map.getNumberOfElements(), Form.ORIGINAL))
+            .filter(keys::contains)
+            .forEach(own::add);
+      }
+    }
+    return own.isEmpty() ? Set.of(Collections.max(keys, comparingInt(String::length))) : own;
+  }
+
+  private Object bindWithout(
+      Set<String> others,
+      ConfigurationPropertyName entry,
+      List<ConfigurationPropertySource> sources,
+      Class<?> type) {
+    var own = sources.stream().map(source -> SimilarNames.without(source, entry, others)).toList();
+    return new Binder(own, placeholders).bindOrCreate(entry, Bindable.of(type), parent);
+  }
+}
