@@ -212,7 +212,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     if ((takesAnyBody || key.equals(configured))
         && paths(key)
             .flatMap(path -> path.scanOrder().stream())
-            .anyMatch(request.view().orQuery()::hasLinesAt)) {
+            .anyMatch(request.view().orQuery().lists()::hasLinesAt)) {
       return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
     }
     List<BodyPath> paths = paths(key).filter(path -> Batch.isListPath(path.steps())).toList();

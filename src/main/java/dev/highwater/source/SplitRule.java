@@ -30,11 +30,13 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
     }
     var body = new LazyDecodedBody(hook.headers(), hook.body());
     return lists.stream()
-        .anyMatch(list -> body.hasList(list) || (list.isEmpty() && body.hasLines()));
+        .anyMatch(
+            list -> body.lists().hasList(list) || (list.isEmpty() && body.lists().hasLines()));
   }
 
   boolean hasEmptyList(LazyDecodedBody body) {
-    return lists.stream().anyMatch(list -> body.hasList(list) && !body.hasItems(list));
+    return lists.stream()
+        .anyMatch(list -> body.lists().hasList(list) && !body.lists().hasItems(list));
   }
 
   /** Whether one of the paths finds a value in one of the request's elements. */

@@ -114,11 +114,12 @@ public final class Batch {
   }
 
   private List<String> canonical(List<String> path) {
-    return canonical.computeIfAbsent(path, body::canonical);
+    return canonical.computeIfAbsent(path, body.lists()::canonical);
   }
 
   private Optional<FormField> linesAt(List<String> path) {
-    return linesByPath.computeIfAbsent(path, _ -> Optional.ofNullable(body.fieldWithLinesAt(path)));
+    return linesByPath.computeIfAbsent(
+        path, _ -> Optional.ofNullable(body.lists().fieldWithLinesAt(path)));
   }
 
   /**
@@ -132,7 +133,7 @@ public final class Batch {
     // A value beside the list is the same for all events, and need not be tested for each.
     if (inItems.isEmpty()
         && lists.contains(List.of(FIRST))
-        && body.hasItems(List.of())
+        && body.lists().hasItems(List.of())
         && !body.select(path).isPresent()) {
       inItems = ItemPath.of(List.of(), path);
     }
@@ -167,12 +168,12 @@ public final class Batch {
   }
 
   private boolean hasLines() {
-    return body.hasLines() || !fieldsWithLines.isEmpty();
+    return body.lists().hasLines() || !fieldsWithLines.isEmpty();
   }
 
   private boolean findLine(Predicate<BatchItem> wanted) {
     if (fieldsWithLines.isEmpty()) {
-      return body.findLine(wanted::test);
+      return body.lists().findLine(wanted::test);
     }
     FormField field = fieldsWithLines.getFirst();
     return field
@@ -190,12 +191,13 @@ public final class Batch {
   private boolean hasEventsBesideLines() {
     return fieldsWithLines.size() > 1
         || outerLists().stream()
-            .anyMatch(list -> !isInLine(ElementValues.firstOf(list)) && body.hasItems(list));
+            .anyMatch(
+                list -> !isInLine(ElementValues.firstOf(list)) && body.lists().hasItems(list));
   }
 
   /** Whether each event has its own value at the path. */
   public boolean varies(List<String> path) {
-    return body.hasLines()
+    return body.lists().hasLines()
         || linesAt(path).filter(fieldsWithLines::contains).isPresent()
         || lists.stream().anyMatch(list -> startsWith(canonical(path), list));
   }
@@ -204,7 +206,7 @@ public final class Batch {
   public End find(Predicate<BodyValues> wanted) {
     var visit = new Visit(wanted);
     var whole = new SharedValues(body, _ -> {});
-    return hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body::findItem);
+    return hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body.lists()::findItem);
   }
 
   /** The body without the values that {@link #varies vary}, which hold for unread events too. */

@@ -10,15 +10,17 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SecretLocations;
+import dev.highwater.hook.body.BodyDecoder.Decoded;
+import dev.highwater.hook.body.BodyDecoder.Form;
+import dev.highwater.hook.body.BodyDecoder.Json;
+import dev.highwater.hook.body.BodyDecoder.Opaque;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,21 +43,11 @@ public final class LazyDecodedBody implements BodyValues {
   private static final Headers FORM_HEADERS =
       Headers.of("content-type", "application/x-www-form-urlencoded");
 
-  private sealed interface Decoded {}
-
-  private record Json(JsonDocument document) implements Decoded {}
-
-  private record Form(List<FormField> fields, BytesWithCharset text) implements Decoded {}
-
-  private record Opaque() implements Decoded {}
-
   private final Headers headers;
   private final byte[] raw;
-  private @Nullable Decoded decoded;
-  private @Nullable Decoded lenient;
+  private BodyDecoder decoder;
   private @Nullable BodyToken token;
   private boolean tokenSought;
-  private int inflatedBytes;
   private boolean isPrefix;
   private boolean neededMore;
   private byte @Nullable [] sha256;
@@ -74,6 +66,7 @@ public final class LazyDecodedBody implements BodyValues {
     this.headers = headers;
     this.raw = raw;
     this.part = part;
+    this.decoder = new BodyDecoder(headers, raw);
   }
 
   private static @Nullable PartContext contextOf(@Nullable HookPart part) {
@@ -161,7 +154,7 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   private BodyPathResult scanPrefix(List<String> path) {
-    var text = BytesWithCharset.of(raw, MimeParameters.charset(contentType(), UTF_8));
+    var text = BytesWithCharset.of(raw, MimeParameters.charset(decoder.contentType(), UTF_8));
     // An index from the end needs the whole array.
     BodyPathResult value =
         text.looksLikeJson() && path.stream().noneMatch(step -> step.startsWith("-"))
@@ -183,7 +176,7 @@ public final class LazyDecodedBody implements BodyValues {
         : part.find(path, this::scanOwn, LazyDecodedBody::scan);
   }
 
-  private BodyPathResult scanOwn(List<String> path) {
+  BodyPathResult scanOwn(List<String> path) {
     if (isPrefix) {
       return scanPrefix(path);
     }
@@ -216,8 +209,7 @@ public final class LazyDecodedBody implements BodyValues {
       return this;
     }
     var exact = new LazyDecodedBody(headers, raw, part);
-    exact.decoded = decoded;
-    exact.lenient = decoded;
+    exact.decoder = decoder.withoutLeniency();
     exact.query = query;
     return exact;
   }
@@ -240,7 +232,9 @@ public final class LazyDecodedBody implements BodyValues {
       case Json(var document) when document.hasLines() -> document.selectInFirstLine(path);
       // Under a coding that we do not know, bytes that are not JSON may still hold some.
       case Json(var document) ->
-          document.tree() == null && ContentEncoding.isDeclared(headers) && inflatedBytes == 0
+          document.tree() == null
+                  && ContentEncoding.isDeclared(headers)
+                  && decoder.inflatedBytes() == 0
               ? BodyPathResult.UNREADABLE
               : document.select(path);
       case Form(var fields, _) -> FormPaths.find(fields, path, FormField::select);
@@ -266,7 +260,7 @@ public final class LazyDecodedBody implements BodyValues {
   /** Null unless the body is a URL-encoded form of one field. */
   @Nullable FormField onlyField() {
     return decoded() instanceof Form(var fields, _)
-            && FormParser.isUrlEncoded(contentType())
+            && FormParser.isUrlEncoded(decoder.contentType())
             && fields.size() == 1
         ? fields.getFirst()
         : null;
@@ -325,9 +319,9 @@ public final class LazyDecodedBody implements BodyValues {
 
   /** The body as text, inflated if that is possible within the bound. */
   public String text() {
-    byte[] plain = inflate();
+    byte[] plain = decoder.inflate();
     return BytesWithCharset.of(
-            plain == null ? raw : plain, MimeParameters.charset(contentType(), UTF_8))
+            plain == null ? raw : plain, MimeParameters.charset(decoder.contentType(), UTF_8))
         .decode();
   }
 
@@ -336,14 +330,10 @@ public final class LazyDecodedBody implements BodyValues {
     if (!isForm() || !(decoded() instanceof Form(var fields, var text))) {
       return null;
     }
-    Charset named = charsetOf(fields);
+    Charset named = decoder.charsetOf(fields);
     return named.equals(UTF_8)
         ? null
         : new String(FormParser.unescape(text.bytes(), text.start(), text.bytes().length), named);
-  }
-
-  private Charset charsetOf(List<FormField> fields) {
-    return MimeParameters.charset(contentType(), FormParser.charsetNamedIn(fields));
   }
 
   /** The fields of a form as filters read it; null for any other body. */
@@ -382,49 +372,14 @@ public final class LazyDecodedBody implements BodyValues {
 
   /** Frees the decoded copies. The next read decodes the body again. */
   public void dropCopies() {
-    decoded = null;
-    lenient = null;
+    decoder = new BodyDecoder(headers, raw);
     token = null;
     tokenSought = false;
-    inflatedBytes = 0;
   }
 
   /** The size of the body plus that of its inflated and decoded copies. */
   public int heldBytes() {
-    return raw.length + inflatedBytes + (token == null ? 0 : token.heldBytes());
-  }
-
-  /** Whether the body is a {@link Batch} of NDJSON lines. The line breaks may be missing. */
-  public boolean hasLines() {
-    return decoded() instanceof Json(var document) && document.hasLines();
-  }
-
-  /** Whether the path leads into lines of NDJSON, which are the body or a field of its form. */
-  public boolean hasLinesAt(List<String> path) {
-    return hasLines() || fieldWithLinesAt(path) != null;
-  }
-
-  @Nullable FormField fieldWithLinesAt(List<String> path) {
-    FormField field =
-        lenient() instanceof Form(var fields, _) ? FormPaths.enteredBy(fields, path) : null;
-    return field != null && field.document().hasLines() ? field : null;
-  }
-
-  /** See {@link JsonDocument#findLine}. */
-  boolean findLine(Predicate<JsonDocument> wanted) {
-    return decoded() instanceof Json(var document) && document.findLine(wanted);
-  }
-
-  /** Whether there is a list at the path, even an empty one. It may be in numbered fields. */
-  public boolean hasList(List<String> path) {
-    return findItem(path, _ -> true).isPresent();
-  }
-
-  /** Whether there is a list at the path, and it is not empty. */
-  public boolean hasItems(List<String> path) {
-    boolean[] seen = {false};
-    var _ = findItem(path, _ -> seen[0] = true);
-    return seen[0];
+    return raw.length + decoder.inflatedBytes() + (token == null ? 0 : token.heldBytes());
   }
 
   /**
@@ -443,113 +398,20 @@ public final class LazyDecodedBody implements BodyValues {
     };
   }
 
-  /** See {@link JsonDocument#findItem}. */
-  BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
-    BodyPathResult own = findOwnItem(path, wanted);
-    return part == null || !own.isAbsent()
-        ? own
-        : part.findItem(path, wanted, rest -> findOwnItem(rest, wanted));
+  public BodyLists lists() {
+    return new BodyLists(this, part);
   }
 
-  private BodyPathResult findOwnItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
-    BodyToken found = token();
-    if (found != null) {
-      return found.findItem(path, wanted);
-    }
-    return switch (lenient()) {
-      case Json(var document) -> document.findItem(path, wanted);
-      case Form(var fields, _) -> FormItem.findIn(fields, path, wanted);
-      case Opaque() -> BodyPathResult.UNREADABLE;
-    };
+  Decoded decoded() {
+    return isPrefix ? unreadablePrefix() : decoder.exact();
   }
 
-  /** One spelling for the paths that lead to the same value, so that a batch can compare them. */
-  List<String> canonical(List<String> path) {
-    if (part != null) {
-      return part.fromRequest(path, this::scanOwn);
-    }
-    return FormPaths.hasOtherSpellings(path) && lenient() instanceof Form(var fields, _)
-        ? FormPaths.canonical(fields, path)
-        : path;
+  Decoded lenient() {
+    return isPrefix ? unreadablePrefix() : decoder.lenient();
   }
 
-  private String contentType() {
-    return Objects.requireNonNullElse(headers.first("content-type"), "");
-  }
-
-  private Decoded decoded() {
-    if (decoded == null) {
-      decoded = decode();
-    }
-    return decoded;
-  }
-
-  /**
-   * For filters, ordering and event ids; signatures and dedupe keys depend on the exact reading.
-   */
-  private Decoded lenient() {
-    if (lenient == null) {
-      lenient =
-          switch (decoded()) {
-            case Json(var document) -> repair(document.text());
-            case Form form -> inNamedCharset(repair(form.text()));
-            case Opaque opaque -> opaque;
-          };
-    }
-    return lenient;
-  }
-
-  private Decoded inNamedCharset(Decoded body) {
-    if (body instanceof Form(var fields, var text) && FormParser.isUrlEncoded(contentType())) {
-      Charset named = charsetOf(fields);
-      if (!named.equals(MimeParameters.charset(contentType(), UTF_8))) {
-        return new Form(
-            FormParser.urlEncoded(text.bytes(), text.start(), text.trimmedEnd(), named), text);
-      }
-    }
-    return body;
-  }
-
-  private Decoded repair(BytesWithCharset text) {
-    List<FormField> fields = FormParser.repair(contentType(), text);
-    return fields == null ? decoded() : new Form(fields, text);
-  }
-
-  private Decoded decode() {
-    if (isPrefix) {
-      neededMore = true;
-      return new Opaque();
-    }
-    byte[] plain = inflate();
-    String type = contentType();
-    Charset charset = MimeParameters.charset(type, UTF_8);
-    BytesWithCharset text = BytesWithCharset.of(plain == null ? raw : plain, charset);
-    // The bytes decide before the labels: curl -d sends JSON as a form.
-    if (text.looksLikeJson()) {
-      return new Json(new JsonDocument(text));
-    }
-    if (plain == null) {
-      return new Opaque();
-    }
-    List<FormField> fields = FormParser.parse(type, text, charset);
-    return fields == null ? new Json(new JsonDocument(text)) : new Form(List.copyOf(fields), text);
-  }
-
-  /** The uncompressed bytes; null if they are unavailable or over the bound. */
-  byte @Nullable [] inflate() {
-    ContentEncoding encoding = ContentEncoding.of(headers, raw);
-    if (encoding == null) {
-      return null;
-    }
-    if (encoding == ContentEncoding.NONE) {
-      return raw;
-    }
-    int max = DecodingBounds.inflationLimit(raw);
-    long length = encoding.inflatedLength(raw, max);
-    if (length < 0 || length > max) {
-      return null;
-    }
-    inflatedBytes = (int) length;
-    return encoding.inflate(raw, inflatedBytes);
+  private Decoded unreadablePrefix() {
+    neededMore = true;
+    return new Opaque();
   }
 }

@@ -86,7 +86,8 @@ public final class ListSplitter {
     }
     for (List<String> path : paths) {
       Result result =
-          new ListSplitter(text, json.charset(), path).read(path.isEmpty() && body.hasLines());
+          new ListSplitter(text, json.charset(), path)
+              .read(path.isEmpty() && body.lists().hasLines());
       if (result instanceof Elements found
           && (hasListBeside(found, paths) || leavesEvents(found, eventLists))) {
         return new Whole(UnsplitReason.SEVERAL_LISTS);

@@ -117,7 +117,7 @@ public final class MaskedBody {
     if (fields.isEmpty() || hook.body().length == 0) {
       return unchanged(fields, hook);
     }
-    byte[] inflated = new LazyDecodedBody(hook.headers(), hook.body()).inflate();
+    byte[] inflated = new BodyDecoder(hook.headers(), hook.body()).inflate();
     if (inflated != null) {
       return isGzip(inflated) ? withheld(fields, hook) : mask(fields, hook, inflated);
     }
@@ -142,9 +142,7 @@ public final class MaskedBody {
       return this;
     }
     byte[] bytes =
-        extent == Extent.VALUES
-            ? plain
-            : new LazyDecodedBody(hook.headers(), hook.body()).inflate();
+        extent == Extent.VALUES ? plain : new BodyDecoder(hook.headers(), hook.body()).inflate();
     if (bytes == null) {
       return this;
     }

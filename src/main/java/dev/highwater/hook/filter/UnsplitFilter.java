@@ -36,7 +36,7 @@ final class UnsplitFilter {
     List<String> outermost = first.subList(0, first.indexOf("0"));
     Predicate<BodyValues> passes =
         event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event));
-    return hook.body().hasItems(outermost)
+    return hook.body().lists().hasItems(outermost)
         && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
         && new Batch(hook.body(), _ -> {}, List.of(first)).find(hook.batch().inAnyContext(passes))
             != Batch.End.ALL_VISITED;

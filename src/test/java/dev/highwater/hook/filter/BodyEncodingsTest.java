@@ -169,7 +169,7 @@ class BodyEncodingsTest {
   void severalValuesOnOneLineAreABatch() {
     LazyDecodedBody body = view("", "{\"id\":1} {\"id\":2}\n");
 
-    assertThat(body.hasLines()).isTrue();
+    assertThat(body.lists().hasLines()).isTrue();
     assertThat(BodyPath.parse("id").select(body).text()).isEqualTo("1");
   }
 

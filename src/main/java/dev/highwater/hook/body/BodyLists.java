@@ -1,0 +1,85 @@
+package dev.highwater.hook.body;
+
+import dev.highwater.hook.body.BodyDecoder.Form;
+import dev.highwater.hook.body.BodyDecoder.Json;
+import dev.highwater.hook.body.BodyDecoder.Opaque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the lists in a body: JSON arrays, numbered form fields and lines of NDJSON. Confined to the
+ * thread of its body.
+ */
+public final class BodyLists {
+  private final LazyDecodedBody body;
+  private final @Nullable PartContext part;
+
+  BodyLists(LazyDecodedBody body, @Nullable PartContext part) {
+    this.body = body;
+    this.part = part;
+  }
+
+  /** Whether the body is a {@link Batch} of NDJSON lines. The line breaks may be missing. */
+  public boolean hasLines() {
+    return body.decoded() instanceof Json(var document) && document.hasLines();
+  }
+
+  /** Whether the path leads into lines of NDJSON, which are the body or a field of its form. */
+  public boolean hasLinesAt(List<String> path) {
+    return hasLines() || fieldWithLinesAt(path) != null;
+  }
+
+  @Nullable FormField fieldWithLinesAt(List<String> path) {
+    FormField field =
+        body.lenient() instanceof Form(var fields, _) ? FormPaths.enteredBy(fields, path) : null;
+    return field != null && field.document().hasLines() ? field : null;
+  }
+
+  /** See {@link JsonDocument#findLine}. */
+  boolean findLine(Predicate<JsonDocument> wanted) {
+    return body.decoded() instanceof Json(var document) && document.findLine(wanted);
+  }
+
+  /** Whether there is a list at the path, even an empty one. It may be in numbered fields. */
+  public boolean hasList(List<String> path) {
+    return findItem(path, _ -> true).isPresent();
+  }
+
+  /** Whether there is a list at the path, and it is not empty. */
+  public boolean hasItems(List<String> path) {
+    boolean[] seen = {false};
+    var _ = findItem(path, _ -> seen[0] = true);
+    return seen[0];
+  }
+
+  /** See {@link JsonDocument#findItem}. */
+  BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
+    BodyPathResult own = findOwnItem(path, wanted);
+    return part == null || !own.isAbsent()
+        ? own
+        : part.findItem(path, wanted, rest -> findOwnItem(rest, wanted));
+  }
+
+  private BodyPathResult findOwnItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
+    BodyToken found = body.token();
+    if (found != null) {
+      return found.findItem(path, wanted);
+    }
+    return switch (body.lenient()) {
+      case Json(var document) -> document.findItem(path, wanted);
+      case Form(var fields, _) -> FormItem.findIn(fields, path, wanted);
+      case Opaque() -> BodyPathResult.UNREADABLE;
+    };
+  }
+
+  /** One spelling for the paths that lead to the same value, so that a batch can compare them. */
+  List<String> canonical(List<String> path) {
+    if (part != null) {
+      return part.fromRequest(path, body::scanOwn);
+    }
+    return FormPaths.hasOtherSpellings(path) && body.lenient() instanceof Form(var fields, _)
+        ? FormPaths.canonical(fields, path)
+        : path;
+  }
+}
