@@ -23,6 +23,10 @@ final class StatusCommand implements Callable<Integer> {
   private static final List<String> COLUMNS =
       List.of("SINK", "STATE", "WAITING", "OLDEST", "DEAD", "LAST FAILURE");
 
+  /** The kinds of problem that stand as a sink's state, worst first. */
+  private static final List<String> SINK_PROBLEMS =
+      List.of("stalled", "failing", "not_pulled", "behind");
+
   private static final int MAX_REPLAY_HINTS = 5;
 
   private final InstantSource clock;
@@ -171,9 +175,12 @@ final class StatusCommand implements Callable<Integer> {
                   sink.path("breaker").path("holding").asBoolean(true) ? "down" : "failing";
               case "half-open" -> "trying";
               default ->
-                  has(problems, "stalled", sink)
-                      ? "stalled"
-                      : isFailing || has(problems, "failing", sink) ? "failing" : "ok";
+                  SINK_PROBLEMS.stream()
+                      .filter(
+                          kind ->
+                              has(problems, kind, sink) || (isFailing && kind.equals("failing")))
+                      .findFirst()
+                      .orElse("ok");
             };
     return List.of(
         sink.path("tenant").asString()
