@@ -17,19 +17,21 @@ import picocli.CommandLine.TypeConversionException;
 final class HookFilterOptions {
   static final String ONE_EVENT_ID = "--event-id takes one exact id, not a list or a pattern.";
 
+  private static final List<String> STATES = List.of("pending", "delivered", "dead");
+  private static final List<String> PROGRESSES =
+      List.of("queued", "retrying", "delivered", "superseded", "filtered", "dead", "discarded");
+
   static final class States implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("pending", "delivered", "dead").iterator();
+      return STATES.iterator();
     }
   }
 
   static final class Progresses implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of(
-              "queued", "retrying", "delivered", "superseded", "filtered", "dead", "discarded")
-          .iterator();
+      return PROGRESSES.iterator();
     }
   }
 
@@ -133,13 +135,16 @@ final class HookFilterOptions {
     Instant from = timeOf("--since", since, times::convert);
     Instant to = timeOf("--until", until, times::end);
     TimeParser.checkNotEmpty(since, until, command);
+    // A list shows both columns, and they are easily confused.
+    boolean isProgress =
+        progress == null && state != null && PROGRESSES.contains(state) && !STATES.contains(state);
     return new ApiQuery(route)
         .with(source)
         .with("q", text)
         .with("event-id", eventId)
         .with("event-type", eventTypes.isEmpty() ? null : String.join(",", eventTypes))
-        .with("state", state)
-        .with("progress", progress)
+        .with("state", isProgress ? null : state)
+        .with("progress", isProgress ? state : progress)
         .with("header", header)
         .with("since", from)
         .with("until", to);

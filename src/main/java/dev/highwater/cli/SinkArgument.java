@@ -33,7 +33,13 @@ final class SinkArgument {
   String route(String action) {
     Matcher whole = WHOLE.matcher(path);
     if (name == null && !whole.matches()) {
-      throw new ParameterException(spec.commandLine(), "Missing required parameter: 'SINK'");
+      String hint =
+          path.contains("/")
+              ? ". "
+                  + path
+                  + " is read as TENANT/SOURCE; put a space between a source and its sink."
+              : "";
+      throw new ParameterException(spec.commandLine(), "Missing required parameter: 'SINK'" + hint);
     }
     String sink = name == null ? whole.group(2) : name;
     try {

@@ -22,14 +22,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Reads a time option: an age, a Unix time, a date, or a date and time, by default in the clock's
- * zone.
+ * Reads a time option: an age, a Unix time, a date, a time of day, or both, by default in the
+ * clock's zone.
  */
 record TimeParser(Clock clock) implements ITypeConverter<Instant> {
   static final String EXAMPLES = "an age such as 10m, 2h or 3d, a date, or 2026-01-31T12:00:00Z";
 
   static final String END = "End of the time range; a date includes that day.";
   private static final Map<String, Integer> NAMED_DAYS = Map.of("today", 0, "yesterday", 1);
+
+  /** Without an offset, because the day is the local one. */
+  private static final Pattern TIME_OF_DAY =
+      Pattern.compile("(?i)((?:today|yesterday)\\h+|)(\\d\\d?:\\d\\d(?::\\d\\d)?(?:\\h?[ap]m)?)");
 
   /** In seconds or finer, up to 2033. A number that starts with 2 may be a date in digits. */
   private static final Pattern UNIX_TIME =
@@ -42,6 +46,11 @@ record TimeParser(Clock clock) implements ITypeConverter<Instant> {
   }
 
   private @Nullable PastedTime pasted(String typed) {
+    Matcher ofDay = TIME_OF_DAY.matcher(typed.strip());
+    if (ofDay.matches()) {
+      int daysAgo = Objects.requireNonNullElse(daysAgo(ofDay.group(1)), 0);
+      return PastedTime.parse(LocalDate.now(clock).minusDays(daysAgo) + " " + ofDay.group(2));
+    }
     Integer daysAgo = daysAgo(typed);
     return PastedTime.parse(
         daysAgo == null ? typed : LocalDate.now(clock).minusDays(daysAgo).toString());

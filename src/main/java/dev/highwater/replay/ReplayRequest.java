@@ -59,7 +59,7 @@ public record ReplayRequest(
             + "matching sink");
     check(
         kind == ReplayJob.Kind.STORED || choice.was().equals(ReplayJob.HookSelection.DEFAULT.was()),
-        "only stored hooks can be selected by delivery state");
+        "only stored hooks can be selected by delivery state, so set the kind to stored");
     check(
         kind == ReplayJob.Kind.STORED
             || kind == ReplayJob.Kind.ARCHIVED

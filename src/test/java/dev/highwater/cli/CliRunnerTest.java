@@ -39,6 +39,7 @@ class CliRunnerTest {
 
   private final Map<String, String> responses = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final List<String> queries = new CopyOnWriteArrayList<>();
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private volatile int errorStatus = 404;
@@ -52,6 +53,7 @@ class CliRunnerTest {
         exchange -> {
           String call = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
           requests.add(call + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          queries.add(String.valueOf(exchange.getRequestURI().getQuery()));
           String response = responses.get(call);
           byte[] body =
               (response == null ? "{\"detail\":\"There is no such thing.\"}" : response)
@@ -160,6 +162,37 @@ class CliRunnerTest {
     assertThat(run("status")).isZero();
     assertThat(out.toString())
         .contains("Backups are failing (began 5m ago)", "HTTP 403\\u001b.", "may be incomplete");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stalled", "failing", "not_pulled", "behind"})
+  void statusShowsASinksProblemAsItsState(String kind) {
+    queueIs(true);
+    String sink = "\"tenant\":\"default\",\"source\":\"shop\",";
+    responses.put(
+        "GET /api/v1/sinks",
+        "{\"items\":[{" + sink + "\"name\":\"out\",\"pending\":3,\"deadLetters\":0}]}");
+    String problem =
+        PROBLEM.replace("\"kind\":\"backup\"", sink + "\"sink\":\"out\",\"kind\":\"" + kind + "\"");
+    responses.put("GET /api/v1/problems", "{\"items\":[" + problem + "]}");
+
+    assertThat(run("status")).isZero();
+    assertThat(out.toString()).containsPattern("default/shop/out +" + kind + " +3 ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"retrying, progress=retrying, state=", "dead, state=dead, progress="})
+  void aProgressMayBeGivenAsTheState(String typed, String sent, String notSent) {
+    responses.put("GET /api/v1/hooks", "{\"items\":[]}");
+
+    assertThat(run("search", "--state", typed)).isZero();
+    assertThat(queries.getFirst()).contains(sent).doesNotContain(notSent);
+  }
+
+  @Test
+  void aSourceAndSinkWithASlashBetweenThemAreExplained() {
+    assertThat(run("pause", "shop/out")).isEqualTo(2);
+    assertThat(err.toString()).contains("shop/out is read as TENANT/SOURCE");
   }
 
   @Test

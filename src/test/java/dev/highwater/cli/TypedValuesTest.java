@@ -33,6 +33,14 @@ class TypedValuesTest {
     assertThat(new TimeParser(clock).end(typed)).isEqualTo(end);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0:30, 2026-03-15T22:30:00Z", "Yesterday 1:00:05 pm, 2026-03-15T11:00:05Z"})
+  void aTimeOfDayIsOnTheLocalDay(String typed, Instant expected) {
+    var clock = Clock.fixed(Instant.parse("2026-03-15T23:00:00Z"), ZoneOffset.ofHours(2));
+
+    assertThat(new TimeParser(clock).convert(typed)).isEqualTo(expected);
+  }
+
   @Test
   void theApplicationsUrlIsShownWithoutItsQuery() {
     assertThat(HookForwarder.shown(HookForwarder.parseUrl("3000/hooks?token=secret")))
