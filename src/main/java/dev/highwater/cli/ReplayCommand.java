@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -98,12 +99,8 @@ final class ReplayCommand implements Callable<Integer> {
     request.put("source", source.substring(slash + 1));
     request.put("kind", kind);
     request.put("rate", rate);
-    if (!sinks.isEmpty()) {
-      request.put("sinks", sinks);
-    }
-    if (!was.isEmpty()) {
-      request.put("was", was);
-    }
+    putList(request, "sinks", "--sink", sinks);
+    putList(request, "was", "--was", was);
     if (since != null) {
       request.put("since", timeOf(since, times::convert));
     }
@@ -155,6 +152,16 @@ final class ReplayCommand implements Callable<Integer> {
     return state(replay).equals("done") && replay.path("dead").asLong() == 0 ? 0 : 1;
   }
 
+  /** Unset shell variables between commas leave no values, which would select the default. */
+  private void putList(
+      Map<String, Object> request, String field, String option, List<String> values) {
+    if (!values.isEmpty()) {
+      request.put(field, values);
+    } else if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw new ParameterException(spec.commandLine(), option + " must not be empty.");
+    }
+  }
+
   /** A job covers the sinks that are configured, but others may have dead letters too. */
   private void tellOfRemovedSinks(JsonNode replay) {
     var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
@@ -204,11 +211,14 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   /** Leaves other text to the node, whose refusal exits with 1, as released. */
-  private static String timeOf(String typed, Function<String, Instant> reader) {
+  private String timeOf(String typed, Function<String, Instant> reader) {
     try {
       return reader.apply(typed).toString();
     } catch (TypeConversionException e) {
-      // The node would read 2026 or 20260302 as seconds since 1970.
+      // An older node would read no text as no bound, and 2026 or 20260302 as seconds since 1970.
+      if (typed.isBlank()) {
+        throw new ParameterException(spec.commandLine(), "--since and --until must not be empty.");
+      }
       if (typed.matches("[1-9]\\d{0,7}")) {
         throw new ApiClientException(typed + " is not a time; " + e.getMessage() + ".", e);
       }

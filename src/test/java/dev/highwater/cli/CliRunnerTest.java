@@ -189,6 +189,14 @@ class CliRunnerTest {
     assertThat(queries.getFirst()).contains(sent).doesNotContain(notSent);
   }
 
+  @ParameterizedTest
+  @CsvSource({"--since, ''", "--until, ' '", "--sink, ','", "--was, ','"})
+  void aReplayWithAnUnsetVariableIsNotStarted(String option, String value) {
+    assertThat(run("replay", "shop", "--kind", "stored", option, value)).isEqualTo(2);
+    assertThat(err.toString()).contains("must not be empty");
+    assertThat(requests).isEmpty();
+  }
+
   @Test
   void aSourceAndSinkWithASlashBetweenThemAreExplained() {
     assertThat(run("pause", "shop/out")).isEqualTo(2);

@@ -72,6 +72,15 @@ class OperatorRequestsTest extends OperatorApiFixture {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"\"\"", "\" \"", "\"2026\"", "20260302"})
+  void aReplayRefusesATimeThatWouldSelectAllHistory(String time) {
+    assertThat(
+            api.post("/api/v1/replays", "{\"source\":\"shop\",\"since\":" + time + "}")
+                .problem(400, "invalid_request"))
+        .contains("since", "2026-01-31T12:00:00Z");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "2026-03-02 10:00 CST, ambiguous",
     "2026-03-02T10:00:00cest, ambiguous",

@@ -108,6 +108,11 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
   private static final class BodyInstantDeserializer extends ValueDeserializer<Instant> {
     @Override
     public Instant deserialize(JsonParser parser, DeserializationContext context) {
+      // Jackson reads these as no time, or as seconds in 1970, so a range would cover everything.
+      if (parser.currentToken().isScalarValue()
+          && parser.getString().matches("\\s*([1-9]\\d{3,7})?\\s*")) {
+        return context.reportInputMismatch(Instant.class, "not a time");
+      }
       Instant pasted =
           parser.hasToken(JsonToken.VALUE_STRING) ? PastedTime.instant(parser.getString()) : null;
       return pasted != null ? pasted : InstantDeserializer.INSTANT.deserialize(parser, context);
