@@ -13,7 +13,9 @@ public record LocalDeliveryGate(Supplier<ClockHistory> history) implements Deliv
   @Override
   public long lateUntil(Hook hook) {
     long arrived = hook.content().arrivedAt();
-    long stored = history.get().timeOf(hook.at());
-    return stored - arrived > MIN_LATE_MILLIS ? stored : arrived;
+    ClockHistory steps = history.get();
+    long stored = steps.timeOf(hook.at());
+    // After a step back, even one that was undone, a hook with a later date may have come earlier.
+    return arrived > steps.highestTime() && stored - arrived > MIN_LATE_MILLIS ? stored : arrived;
   }
 }

@@ -337,6 +337,21 @@ class NewestStateTest extends KeyedOrderFixture {
     assertThat(sink.seqs()).endsWith(2L);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {DEBOUNCE, BOTH})
+  void hookIsNotSkippedBecauseAClockThatWasBehindHasBeenPutRight(String settings)
+      throws StoreException {
+    FakeSink sink =
+        startLate(settings, new ClockHistory(DispatchRig.WALL + 9_500, setBack(0).steps()));
+    sendDated(9);
+    advanceUntilNothingIsPending();
+
+    sendDated(2);
+    advanceUntilNothingIsPending();
+
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
+  }
+
   private DeliveryRequest.Result retry(long seq, @Nullable HookId job) {
     return rig.dispatcher()
         .request(new DeliveryRequest(DeliveryRequest.Action.RETRY, ID, seq, job))
