@@ -75,9 +75,15 @@ class ReplicatedWritePathTest extends TwoNodeFixture {
   @Test
   void anExpiredKeyIsTakenAgain() {
     String first = a.send("shop", "expiring", "x-id", "expiring");
-    database.execute("UPDATE hw_dedupe_key SET expires_at = 1 WHERE hook_id = ?::uuid", first);
+    database.execute(
+        "UPDATE hw_dedupe_key SET claimed_at = 0, expires_at = 1 WHERE hook_id = ?::uuid", first);
 
-    assertThat(b.send("shop", "expiring", "x-id", "expiring")).isNotEqualTo(first);
+    String second = b.send("shop", "expiring", "x-id", "expiring");
+
+    assertThat(second).isNotEqualTo(first);
+    assertThat(
+            database.number("SELECT claimed_at FROM hw_dedupe_key WHERE hook_id = ?::uuid", second))
+        .isPositive();
   }
 
   @Test

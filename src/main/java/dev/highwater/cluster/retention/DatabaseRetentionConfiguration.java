@@ -3,7 +3,6 @@ package dev.highwater.cluster.retention;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.IdleDetector;
 import dev.highwater.cluster.member.MemberSession;
-import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.retention.RetentionProperties;
 import dev.highwater.task.BackgroundTask;
 import java.time.Duration;
@@ -15,14 +14,8 @@ import org.springframework.context.annotation.Configuration;
 class DatabaseRetentionConfiguration {
   @Bean
   BackgroundTask databaseRetentionTask(
-      IdleDetector idle,
-      Database database,
-      MemberSession session,
-      RetentionProperties settings,
-      WriteQueueStatusReader queue) {
-    var sweeper =
-        new DatabaseRetentionSweeper(
-            database, settings, new DedupeKeyExpiry(queue::clockOffsetSeconds));
+      IdleDetector idle, Database database, MemberSession session, RetentionProperties settings) {
+    var sweeper = new DatabaseRetentionSweeper(database, settings);
     return idle.polling(
         "database-retention",
         Duration.ofSeconds(2),

@@ -39,12 +39,10 @@ final class DatabaseRetentionSweeper {
 
   private final Database database;
   private final RetentionProperties settings;
-  private final DedupeKeyExpiry keyExpiry;
+  private final DedupeKeyExpiry keyExpiry = new DedupeKeyExpiry();
   private volatile boolean failed;
 
-  DatabaseRetentionSweeper(
-      Database database, RetentionProperties settings, DedupeKeyExpiry keyExpiry) {
-    this.keyExpiry = keyExpiry;
+  DatabaseRetentionSweeper(Database database, RetentionProperties settings) {
     this.database = database;
     this.settings = settings;
   }

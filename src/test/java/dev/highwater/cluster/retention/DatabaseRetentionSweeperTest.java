@@ -19,11 +19,12 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.unit.DataSize;
 
 class DatabaseRetentionSweeperTest {
@@ -166,47 +167,65 @@ class DatabaseRetentionSweeperTest {
     assertThat(tables.number("SELECT count(*) FROM hw_dedupe_key")).isEqualTo(2);
   }
 
-  @Test
-  void aKeyFromBeforeTheClockWasSetBackEndsWithItsWindow() throws Exception {
-    var secondsAhead = new AtomicLong(3_600);
-    var expiry = new DedupeKeyExpiry(secondsAhead::get);
-    key("ten minutes, before the step", 60, 10);
-    key("a day, before the step", 60, 24 * 60);
-    key("half an hour, after the step", 0, 30);
-    key("half an hour, uploaded after the step", 60, 30 - 60);
-    String keys = "SELECT convert_from(key, 'UTF8') FROM hw_dedupe_key";
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aKeyFromBeforeTheClockWasSetBackEndsWithItsWindow(boolean hookIsPurged) throws Exception {
+    if (hookIsPurged) {
+      tables.execute("UPDATE hw_cluster SET purged_before = hw_now() + 3600000");
+    } else {
+      hooks("early", 1, 10, "{x}");
+      tables.execute("UPDATE hw_hook SET received_at = hw_now() + 3600000");
+    }
+    keys(1_500, "ten minutes, before the step", 60, 10);
+    keys(1, "a day, before the step", 60, 24 * 60);
+    keys(1, "half an hour, after the step", 0, 30);
+    String keys = "SELECT DISTINCT convert_from(key, 'UTF8') FROM hw_dedupe_key";
 
-    database.transaction(expiry::expire);
-    assertThat(tables.strings(keys)).hasSize(4);
+    sweep();
+    assertThat(tables.number("SELECT count(*) FROM hw_dedupe_key")).isEqualTo(1_502);
 
     tables.skewClock(Duration.ofMinutes(11));
     try {
-      secondsAhead.addAndGet(-11 * 30);
-      database.transaction(expiry::expire);
+      sweep();
     } finally {
       tables.skewClock(Duration.ZERO);
     }
     assertThat(tables.strings(keys))
-        .containsExactlyInAnyOrder(
-            "a day, before the step",
-            "half an hour, after the step",
-            "half an hour, uploaded after the step");
+        .containsExactlyInAnyOrder("a day, before the step", "half an hour, after the step");
   }
 
-  private static void key(String name, long minutesAhead, long minutesFromHookToEnd) {
-    long at = tables.number("SELECT hw_now()") + minutesAhead * 60_000;
+  @Test
+  void aMemberWhoseOwnClockIsAheadShortensNoWindow() throws Exception {
+    hooks("early", 1, 10, "{x}");
+    tables.execute("UPDATE hw_hook SET received_at = hw_now() + 3600000");
     tables.execute(
-        "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', %d, '%s')"
-            .formatted(HookId.of(at, 1, 1), at + minutesFromHookToEnd * 60_000, name));
+        "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', hw_now() + 5400000, '')"
+            .formatted(HookId.of(tables.number("SELECT hw_now() + 3600000"), 1, 1)));
+    String end = "SELECT expires_at FROM hw_dedupe_key WHERE claimed_at <= hw_now()";
+    long before = tables.number(end);
+
+    sweep();
+
+    assertThat(tables.number(end)).isEqualTo(before);
+  }
+
+  private static void keys(int count, String name, int minutesAhead, int windowMinutes) {
+    tables.execute(
+        """
+        INSERT INTO hw_dedupe_key (digest, hook_id, key, claimed_at, expires_at)
+        SELECT gen_random_uuid(), gen_random_uuid(), convert_to(?, 'UTF8'), at, at + ? * 60000
+        FROM generate_series(1, ?) n, LATERAL (SELECT hw_now() + ? * 60000 - n AS at) claimed""",
+        name,
+        windowMinutes,
+        count,
+        minutesAhead);
   }
 
   @Test
   void aFailingSweepDoesNotSucceedByLeavingItsWorkToAPeer() throws Exception {
     var sweeper =
         new DatabaseRetentionSweeper(
-            database,
-            new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)),
-            new DedupeKeyExpiry(() -> null));
+            database, new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)));
     tables.execute("ALTER TABLE hw_retention_batch RENAME TO broken");
     try (Connection peer = tables.connect()) {
       assertThatThrownBy(sweeper::sweep).isInstanceOf(StoreException.class);
@@ -231,9 +250,7 @@ class DatabaseRetentionSweeperTest {
   private static List<String> sweep() throws StoreException {
     var sweeper =
         new DatabaseRetentionSweeper(
-            database,
-            new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)),
-            new DedupeKeyExpiry(() -> null));
+            database, new RetentionProperties(Duration.ofHours(1), DataSize.ofMegabytes(1)));
     for (int sweeps = 0; sweeper.sweep(); sweeps++) {
       assertThat(sweeps).isLessThan(40);
     }
