@@ -215,11 +215,11 @@ final class ReplayCommand implements Callable<Integer> {
     try {
       return reader.apply(typed).toString();
     } catch (TypeConversionException e) {
-      // An older node would read no text as no bound, and 2026 or 20260302 as seconds since 1970.
+      // An older node would read no text as no bound, and 14.30 or 2026 as seconds since 1970.
       if (typed.isBlank()) {
         throw new ParameterException(spec.commandLine(), "--since and --until must not be empty.");
       }
-      if (typed.matches("[1-9]\\d{0,7}")) {
+      if (typed.strip().matches("(?!0$)[-+]?\\d{0,8}(\\.\\d*)?")) {
         throw new ApiClientException(typed + " is not a time; " + e.getMessage() + ".", e);
       }
       return typed;

@@ -62,7 +62,8 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
             .toUpperCase(Locale.ROOT)
             .replaceFirst("^(MON|TUE|WED|THU|FRI|SAT|SUN),? ", "")
             // The date command writes the year last.
-            .replaceFirst("^([A-Z]{3}) (\\d\\d?) (.+) (\\d{4})$", "$2 $1 $4 $3");
+            .replaceFirst("^([A-Z]{3}) (\\d\\d?) (.+) (\\d{4})$", "$2 $1 $4 $3")
+            .replaceFirst("^(\\d\\d? [A-Z]{3}) (\\d\\d?:.+) (\\d{4})$", "$1 $3 $2");
     Matcher parts = FORMAT.matcher(text);
     if (!parts.matches()) {
       return null;

@@ -197,6 +197,14 @@ class CliRunnerTest {
     assertThat(requests).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"14.30", "-30", "1.5", "20260302"})
+  void aReplayIsNotStartedFromANumberThatAnOlderNodeWouldReadAs1970(String time) {
+    assertThat(run("replay", "shop", "--since=" + time)).isEqualTo(1);
+    assertThat(err.toString()).contains(time + " is not a time");
+    assertThat(requests).isEmpty();
+  }
+
   @Test
   void aSourceAndSinkWithASlashBetweenThemAreExplained() {
     assertThat(run("pause", "shop/out")).isEqualTo(2);

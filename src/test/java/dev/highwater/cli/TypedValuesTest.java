@@ -42,6 +42,12 @@ class TypedValuesTest {
   }
 
   @Test
+  void theDateCommandMayWriteTheDayFirst() {
+    assertThat(new TimeParser(Clock.systemUTC()).convert("Tue 29 Dec 15:54:58 UTC 2026"))
+        .isEqualTo("2026-12-29T15:54:58Z");
+  }
+
+  @Test
   void theApplicationsUrlIsShownWithoutItsQuery() {
     assertThat(HookForwarder.shown(HookForwarder.parseUrl("3000/hooks?token=secret")))
         .isEqualTo("http://localhost:3000/hooks");

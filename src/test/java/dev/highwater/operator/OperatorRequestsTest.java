@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.highwater.operator.TestApiClient.ApiResponse;
+import dev.highwater.operator.http.ApiSerializationSetup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,12 +74,31 @@ class OperatorRequestsTest extends OperatorApiFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\"\"", "\" \"", "\"2026\"", "20260302"})
+  @ValueSource(
+      strings = {"\"\"", "\" \"", "\"2026\"", "20260302", "\"14.30\"", "1.5", "\"-30\"", "7"})
   void aReplayRefusesATimeThatWouldSelectAllHistory(String time) {
     assertThat(
             api.post("/api/v1/replays", "{\"source\":\"shop\",\"since\":" + time + "}")
                 .problem(400, "invalid_request"))
         .contains("since", "2026-01-31T12:00:00Z");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1970-01-01T00:00:00Z",
+    "1772445600, 2026-03-02T10:00:00Z",
+    "1772445600500, 2026-03-02T10:00:00.500Z"
+  })
+  void aReplayTakesUnixSecondsOrMilliseconds(String number, Instant expected) {
+    assertThat(ApiSerializationSetup.mapper().build().readValue(number, Instant.class))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "-30", "2026"})
+  void aSmallNumberInAQueryIsNoTime(String time) {
+    assertThat(api.get("/api/v1/hooks?since=" + time).problem(400, "invalid_request"))
+        .contains("since");
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import java.text.ParseException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.core.convert.converter.ConverterFactory;
 import org.springframework.format.FormatterRegistry;
@@ -88,8 +89,8 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
   private static final class QueryInstantFormatter extends InstantFormatter {
     @Override
     public Instant parse(String text, Locale locale) throws ParseException {
-      // A year, a date without hyphens or Unix seconds would be read as milliseconds in 1970.
-      if (text.matches("[1-9]\\d{3,10}")) {
+      // An age, a year, a date without hyphens or Unix seconds would be milliseconds in 1970.
+      if (text.matches("(?!-?1$)-?[1-9]\\d{0,10}")) {
         throw new ParseException("not a time", 0);
       }
       Instant pasted = PastedTime.instant(text);
@@ -106,12 +107,20 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
 
   /** Reads the same times as a query does, besides Jackson's own forms. */
   private static final class BodyInstantDeserializer extends ValueDeserializer<Instant> {
+    /**
+     * Jackson reads these as no time, or as seconds around 1970. Only 0, 1 and -1 can mean that.
+     */
+    private static final Pattern SELECTS_EVERYTHING =
+        Pattern.compile("(?!-?[01](\\.0+)?$)([-+]?\\d{1,8}(\\.\\d*)?|-\\d+|\\.\\d*)?");
+
     @Override
     public Instant deserialize(JsonParser parser, DeserializationContext context) {
-      // Jackson reads these as no time, or as seconds in 1970, so a range would cover everything.
-      if (parser.currentToken().isScalarValue()
-          && parser.getString().matches("\\s*([1-9]\\d{3,7})?\\s*")) {
+      String text = parser.currentToken().isScalarValue() ? parser.getString().strip() : null;
+      if (text != null && SELECTS_EVERYTHING.matcher(text).matches()) {
         return context.reportInputMismatch(Instant.class, "not a time");
+      }
+      if (text != null && text.matches("1\\d{12}")) {
+        return Instant.ofEpochMilli(Long.parseLong(text));
       }
       Instant pasted =
           parser.hasToken(JsonToken.VALUE_STRING) ? PastedTime.instant(parser.getString()) : null;
