@@ -144,6 +144,27 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
     await().until(() -> problemsOf("topics").isEmpty());
   }
 
+  @Test
+  void hooksWithAWrongMethodAreAProblemButCrawlersAreNot() throws IOException {
+    apply(
+        source(
+            "calls",
+            "type: twilio, external-url: 'https://example.com/calls', secrets: [token-of-the-account]",
+            ""),
+        target("methods", "events: [rejections]"));
+    provider.get("/webhooks/calls").is(405);
+    for (int i = 0; i < 5; i++) {
+      provider.call("PUT", "/webhooks/calls", "{}").is(405);
+      provider.call("GET", "/webhooks/calls?CallSid=1", null, "X-Twilio-Signature", "AAAA").is(405);
+    }
+
+    JsonNode problem = awaitProblem("calls", "rejections");
+    assertThat(problem.path("count").asLong()).isEqualTo(10);
+    assertThat(problem.path("action").asString()).contains("add it to the source's methods");
+    assertThat(awaitNotification("methods", "rejections.default.calls").body())
+        .contains("10 method_not_allowed");
+  }
+
   /** Runs a command against that port, and returns all that it prints. */
   private static String outputOf(String command, String portKind) {
     var text = new StringWriter();

@@ -89,6 +89,11 @@ final class HookController implements HttpRequestHandler {
     if (reply instanceof ProblemResponse problem) {
       ProblemReportValve.remember(request, problem);
       meant = recordRejection(request, path, ref, problem);
+      if (problem.code() == IngestErrorCode.METHOD_NOT_ALLOWED
+          && source != null
+          && looksLikeHook(request, source)) {
+        observer.hookHadWrongMethod(source.ref());
+      }
     }
     if (meant != null) {
       reportArrival(meant, source, reply, request);
@@ -117,6 +122,14 @@ final class HookController implements HttpRequestHandler {
         outcome,
         result.bodyBytes(),
         System.nanoTime() - start);
+  }
+
+  /** Crawlers and link checkers send neither a body nor the provider's signature. */
+  private static boolean looksLikeHook(HttpServletRequest request, Source source) {
+    return request.getContentLengthLong() > 0
+        || request.getHeader("transfer-encoding") != null
+        || source.secretLocations().signatureHeaders().stream()
+            .anyMatch(name -> request.getHeader(name) != null);
   }
 
   private void reportArrival(

@@ -45,6 +45,11 @@ public interface IngestObserver {
   /** Follows {@link #verificationFailed} if the request goes to the quarantine. */
   default void quarantining(SourceRef source, VerificationFailure reason, @Nullable String hint) {}
 
+  /**
+   * A request was refused for its method, although it looks like a hook and not like a crawler's.
+   */
+  default void hookHadWrongMethod(SourceRef source) {}
+
   /** A hook was stored in which at least one body path of that rule found nothing. */
   default void pathMissed(SourceRef source, BodyPathMissCounters.Rule rule) {}
 

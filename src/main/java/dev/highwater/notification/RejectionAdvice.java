@@ -144,6 +144,8 @@ final class RejectionAdvice {
           "Check the source's type and verify-token against the provider's settings.";
       case UNKNOWN_SOURCE ->
           "Shorten the URL at the provider, or set sub-paths: true and name the tenant in the URL.";
+      case METHOD_NOT_ALLOWED ->
+          "Change the method at the provider, or add it to the source's methods.";
       case CLIENT_REFUSED -> "Correct the source's allow-from, or the node's trusted-proxies.";
       case PAYLOAD_TOO_LARGE ->
           "Raise the source's max-body, or the heap if the rejection names it.";

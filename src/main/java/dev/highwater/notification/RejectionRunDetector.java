@@ -69,6 +69,11 @@ public final class RejectionRunDetector implements TroubleDetector {
 
     Map<SourceRef, Map<String, Long>> flaggedBySourceAndReason();
 
+    /** The requests with a wrong method that are not a crawler's. */
+    default Map<SourceRef, Long> hooksWithWrongMethod() {
+      return Map.of();
+    }
+
     /**
      * How many requests were last rejected or flagged in a row, if a verified hook has followed
      * them; otherwise 0.
@@ -197,12 +202,25 @@ public final class RejectionRunDetector implements TroubleDetector {
       BooleanSupplier isDiskLow,
       Supplier<NotificationProperties.Rejections> settings) {
     return new RejectionRunDetector(
-        () -> counts.bySourceAndOutcome(IGNORED),
+        () -> rejectedIn(counts),
         counts,
         corrections::isCorrectedAfter,
         state,
         settings,
         new RejectedWording(counts, log, state, sinks, isDiskLow));
+  }
+
+  private static Map<SourceRef, Map<String, Long>> rejectedIn(RequestCounts counts) {
+    Map<SourceRef, Map<String, Long>> rejected = new HashMap<>(counts.bySourceAndOutcome(IGNORED));
+    counts
+        .hooksWithWrongMethod()
+        .forEach(
+            (source, count) -> {
+              Map<String, Long> outcomes = new HashMap<>(rejected.getOrDefault(source, Map.of()));
+              outcomes.put(IngestErrorCode.METHOD_NOT_ALLOWED.code(), count);
+              rejected.put(source, outcomes);
+            });
+    return rejected;
   }
 
   public static RejectionRunDetector ofFlagged(

@@ -76,6 +76,7 @@ final class IntakeMeters
   private final ConcurrentMap<SourceRef, Streak> streaks = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Majority> usualFailures = new ConcurrentHashMap<>();
   private final ConcurrentMap<Series, Counter> splits = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SourceRef, Long> wrongMethods = new ConcurrentHashMap<>();
   private final Traffic all;
   private final Map<String, Traffic> byTenant;
 
@@ -175,6 +176,18 @@ final class IntakeMeters
           }
         });
     return counts;
+  }
+
+  @Override
+  public void hookHadWrongMethod(SourceRef source) {
+    extendStreak(source);
+    wrongMethods.merge(source, 1L, Long::sum);
+    removeIfDeleted(source);
+  }
+
+  @Override
+  public Map<SourceRef, Long> hooksWithWrongMethod() {
+    return Map.copyOf(wrongMethods);
   }
 
   private boolean exists(SourceRef source) {
@@ -318,6 +331,7 @@ final class IntakeMeters
     removeSeries(failures, failure -> failure.source().equals(source));
     removeSeries(splits, series -> Objects.equals(series.source(), source));
     streaks.remove(source);
+    wrongMethods.remove(source);
     usualFailures.remove(source);
     flagged.keySet().removeIf(failure -> failure.source().equals(source));
   }
