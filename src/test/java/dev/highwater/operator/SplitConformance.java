@@ -54,6 +54,9 @@ public abstract class SplitConformance extends OperatorConformance {
         .containsEntry("content-type", "application/json")
         .containsEntry("x-github-delivery", "e1")
         .doesNotContainKeys("x-hub-signature-256", "highwater");
+    assertThat(b.get("/api/v1/hooks/" + id + "/request").is(200).json().path("headers").toString())
+        .contains("highwater-part", "1/3")
+        .doesNotContain("highwater:");
     assertThat(consumer.awaitDelivery(part(id, 3)).body()).isEqualTo("7");
     JsonNode dead = awaitState(b, part(id, 2), "dead");
     assertThat(dead.path("part").toString()).isEqualTo("{\"number\":2,\"count\":3}");

@@ -9,6 +9,7 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookPart;
 import dev.highwater.hook.OutgoingRequest;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.body.ContentEncoding;
@@ -198,9 +199,15 @@ final class SentRequestController {
       }
       sent = sent.with(sent.headers().without(InflatingSinkFactory.ENCODING_HEADERS));
     }
+    Headers forwarded = forwarded(sent, secrets);
+    HookPart part = HookPart.of(hook.headers());
+    if (part != null && sink.type().equals("http")) {
+      // The request gives a part's position and is signed differently, but has no envelope.
+      forwarded = part.withEnvelope("{}").recordIn(forwarded);
+    }
     var attempt =
         new DeliveryAttempt(
-            new Hook(stored.seq(), stored.at(), sent.with(forwarded(sent, secrets)), new int[0]),
+            new Hook(stored.seq(), stored.at(), sent.with(forwarded), new int[0]),
             past == null ? 1 : past.sentNumber(),
             to.delivery().replay(),
             to.delivery().sinkId(),
