@@ -30,4 +30,9 @@ public interface ClusterClock {
   default long arrivalMillis(long receivedAt) {
     return receivedAt;
   }
+
+  /** Whether the clock was set back, and has not yet passed the times that it showed before. */
+  default boolean isRepeating() {
+    return false;
+  }
 }

@@ -78,7 +78,8 @@ class IngestConfiguration {
       SinkIds sinkIds,
       RateLimiter limiter,
       IngestObserver observer,
-      IntakeTracer tracer) {
+      IntakeTracer tracer,
+      ClusterClock clock) {
     return new IngestPipeline(
         intakeLimiter,
         intake,
@@ -89,7 +90,8 @@ class IngestConfiguration {
         new ClientAddressResolver(properties.trustedRanges()),
         limiter,
         observer,
-        tracer);
+        tracer,
+        clock);
   }
 
   @Bean

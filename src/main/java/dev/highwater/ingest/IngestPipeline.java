@@ -1,11 +1,13 @@
 package dev.highwater.ingest;
 
+import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
+import dev.highwater.hook.RepeatedTimeMark;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.UnsplitReason;
@@ -76,6 +78,7 @@ final class IngestPipeline {
 
   private final IngestObserver observer;
   private final IntakeTracer tracer;
+  private final ClusterClock clock;
   private final LargeBodyTurns largeBodies = new LargeBodyTurns();
 
   /** Separate, because verification may wait for a key, and anyone can ask for it. */
@@ -90,7 +93,8 @@ final class IngestPipeline {
       ClientAddressResolver clients,
       RateLimiter limiter,
       IngestObserver observer,
-      IntakeTracer tracer) {
+      IntakeTracer tracer,
+      ClusterClock clock) {
     this.intakeLimiter = intakeLimiter;
     this.intake = intake;
     this.sinkIds = sinkIds;
@@ -101,6 +105,7 @@ final class IngestPipeline {
     this.flaggedLimiter = limiter.independentCopy();
     this.observer = observer;
     this.tracer = tracer;
+    this.clock = clock;
   }
 
   /**
@@ -527,17 +532,18 @@ final class IngestPipeline {
         : ProblemResponse.tooLarge(limitOf(source));
   }
 
-  private static Hook.Content contentOf(
+  private Hook.Content contentOf(
       IncomingRequest incoming,
       UnverifiedRequest request,
       VerificationStatus verification,
       @Nullable DedupeKey dedupe) {
+    Headers headers = incoming.source().secretLocations().recordIn(request.headers());
     return new Hook.Content(
         incoming.id().get(),
         incoming.source().ref(),
         request.method(),
         request.target(),
-        incoming.source().secretLocations().recordIn(request.headers()),
+        clock.isRepeating() ? RepeatedTimeMark.recordIn(headers) : headers,
         request.body(),
         request.receivedAt(),
         verification,

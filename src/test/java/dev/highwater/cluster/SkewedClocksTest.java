@@ -500,6 +500,37 @@ class SkewedClocksTest extends TwoNodeFixture {
     consumer.awaitDelivery(newest);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Order(16)
+  void aPeerSkipsNoHookForAnEarlierOneFromBeforeAStepBack(boolean sawTheStep)
+      throws StoreException {
+    Duration ahead = Duration.ofDays(sawTheStep ? 50 : 40);
+    stepDatabase(ahead, a, b);
+    a.api().post("/api/v1/sinks/default/debounced/out/pause", null).is(200);
+    String old = b.send("debounced", "old");
+    if (sawTheStep) {
+      stepDatabase(ahead.minus(HOUR), a, b);
+    } else {
+      a.stop();
+      stepDatabase(ahead.minus(HOUR), b);
+      a.start();
+    }
+    String newest = a.send("debounced", "new");
+    stepDatabase(ahead, a, b);
+    a.stop();
+    b.stop().start();
+
+    b.api().post("/api/v1/sinks/default/debounced/out/resume", null).is(200);
+
+    try {
+      consumer.awaitDelivery(newest);
+    } finally {
+      a.start();
+    }
+    assertThat(HookId.parse(newest).unixMillis()).isLessThan(HookId.parse(old).unixMillis());
+  }
+
   private long storedSkewOfB() throws StoreException {
     try (StoreHandle handle = b.bean(Store.class).acquire()) {
       byte[] value = handle.get(ColumnFamily.DEFAULT, ClusterKeyCodec.clock());

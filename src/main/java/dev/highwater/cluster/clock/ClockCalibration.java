@@ -1,5 +1,6 @@
 package dev.highwater.cluster.clock;
 
+import dev.highwater.cluster.database.Transaction;
 import dev.highwater.hook.ArrivalLag;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -14,6 +15,7 @@ import dev.highwater.store.codec.ClockValue;
 import dev.highwater.store.codec.ClockValue.Correction;
 import dev.highwater.store.codec.ClusterKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ public final class ClockCalibration {
   /** A smaller correction is drift. */
   private static final long MIN_STEP_BACK_MILLIS = 50;
 
+  /** A hook that is dated less ahead may have arrived since the transaction began. */
+  private static final long MIN_LEAD_MILLIS = 1_000;
+
   private final DatabaseClock clock;
   private final DurableMarks marks;
   private final UnsyncedWriter writes;
@@ -51,7 +56,7 @@ public final class ClockCalibration {
   private OptionalLong applied = OptionalLong.empty();
   private volatile GuessedDates guessed;
   private volatile Correction correction;
-  private volatile Correction lastStepBack;
+
   private long measuredAt;
   private long lastSkew;
   private boolean skewed;
@@ -62,7 +67,7 @@ public final class ClockCalibration {
     this.marks = marks;
     this.writes = writes;
     this.correction = stored == null ? Correction.NONE : stored.correction();
-    this.lastStepBack = correction;
+
     this.lastSkew = stored == null ? 0 : stored.skew();
     this.measuredAt = clock.millis();
     this.guessedAfter = stored == null ? 0 : marks.read().appliedSeq();
@@ -105,7 +110,8 @@ public final class ClockCalibration {
       }
     }
     if (!first && moved <= -MIN_STEP_BACK_MILLIS) {
-      lastStepBack = new Correction(0, 0, moved, measuredAt - TOMBSTONE_DELAY_MILLIS, now - moved);
+      // Peers go on with the old time until their next measurement.
+      clock.hasShown(now - moved + DatabaseClock.MAX_SKEW.toMillis());
     }
     measuredAt = now;
   }
@@ -147,12 +153,15 @@ public final class ClockCalibration {
         + ArrivalLag.of(hook.content());
   }
 
-  /** Whether the database's clock may have shown that time twice, around its last step back. */
-  public boolean wasRepeated(long databaseMillis) {
-    Correction step = lastStepBack;
-    return step.millis() < 0
-        && databaseMillis >= step.unseenFrom() + step.millis()
-        && databaseMillis <= step.unseenUntil();
+  /** Finds a step back that this process has not seen, by the hooks that are dated ahead. */
+  public void checkNewestHook(Transaction transaction) throws SQLException {
+    transaction
+        .first(
+            "SELECT received_at FROM (SELECT received_at FROM hw_hook ORDER BY id DESC LIMIT 1) newest"
+                + " WHERE received_at > hw_now() + ?",
+            row -> row.getLong(1),
+            MIN_LEAD_MILLIS)
+        .ifPresent(clock::hasShown);
   }
 
   /** Whether the local hook with that seq and id had arrived when the database read that time. */

@@ -40,6 +40,9 @@ public final class DatabaseClock implements ClusterClock {
 
   private volatile OptionalLong firstCorrection = OptionalLong.empty();
 
+  /** Hooks may have ids up to this time. Written under this. */
+  private volatile long shownUpTo;
+
   /** Counts up to {@link #FIRST_MEASUREMENTS}. Guarded by this. */
   private int measurements;
 
@@ -65,6 +68,16 @@ public final class DatabaseClock implements ClusterClock {
   @Override
   public long arrivalMillis(long receivedAt) {
     return TimeUnit.NANOSECONDS.toMillis(arrivalOrigin + nanoTime.getAsLong());
+  }
+
+  @Override
+  public boolean isRepeating() {
+    return arrivalMillis(0) <= shownUpTo;
+  }
+
+  /** Notes that the database's clock showed this time before it was set back. */
+  synchronized void hasShown(long millis) {
+    shownUpTo = Math.max(shownUpTo, millis);
   }
 
   /** How many milliseconds {@link #arrivalMillis} is ahead until the first measurement. */

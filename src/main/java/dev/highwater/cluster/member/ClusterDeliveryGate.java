@@ -5,6 +5,7 @@ import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.RepeatedTimeMark;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.DurableMarks;
 import java.time.Duration;
@@ -130,7 +131,7 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   @Override
   public long lateUntil(Hook hook) {
     long arrived = arrivedAt(hook);
-    return clock.wasRepeated(arrived) ? arrived : hook.at() - times.lead();
+    return RepeatedTimeMark.isOn(hook.content()) ? arrived : hook.at() - times.lead();
   }
 
   public Set<String> leases() {

@@ -36,6 +36,11 @@ class MemberConfiguration {
   }
 
   @Bean
+  JoinCheck clockJoinCheck(ClockCalibration clock) {
+    return clock::checkNewestHook;
+  }
+
+  @Bean
   MemberSession memberSession(
       Database database,
       SchemaMigrator schema,
