@@ -128,7 +128,9 @@ export async function cluster(view, { signal }) {
 /** @param {string} name */
 async function forget(name) {
   const text = 'This ends the warning. Do it only if the member is gone for good, and does not run against another database.';
-  if (await ask({ title: `Forget ${name}?`, text, action: 'Forget', act: () => remove(path('cluster', 'missing-members', name)) })) {
+  // A path cannot carry a slash, among others.
+  const act = () => (/^\w[\w.-]*$/.test(name) ? remove(path('cluster', 'missing-members', name)) : remove('cluster/members', { name }));
+  if (await ask({ title: `Forget ${name}?`, text, action: 'Forget', act })) {
     say(`${name} is forgotten.`);
     await refreshProblems();
   }

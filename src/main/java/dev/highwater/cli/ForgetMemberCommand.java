@@ -1,7 +1,5 @@
 package dev.highwater.cli;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,9 +16,11 @@ final class ForgetMemberCommand implements Runnable {
 
   @Override
   public void run() {
+    String members = "/api/v1/cluster/members";
     node.delete(
-        "/api/v1/cluster/members/"
-            + URLEncoder.encode(member, StandardCharsets.UTF_8).replace("+", "%20"));
+        member.matches("\\w[\\w.-]*")
+            ? members + "/" + member
+            : new ApiQuery(members).with("name", member).target());
     out.json(Map.of("forgotten", member));
     out.println("Forgot " + member + ".");
   }

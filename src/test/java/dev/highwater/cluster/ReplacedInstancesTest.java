@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -165,6 +167,23 @@ class ReplacedInstancesTest {
     await().untilAsserted(() -> b.provider().get(claimPath(onlyCopy)).is(410));
     await().until(() -> b.api().get("/api/v1/cluster").json().path("members").size() == 1);
     assertThat(b.api().get("/api/v1/audit").body()).contains(MEMBERS + "a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prod/b", "..", "a;b %2F\\c", "knoten ü+1"})
+  @Order(5)
+  void aMemberOfAnyNameCanBeForgotten(String name) {
+    database.execute(
+        "INSERT INTO hw_member (id, name, revoked_at) VALUES (gen_random_uuid(), ?, hw_now())",
+        name);
+    var writer = new PrintWriter(new StringWriter(), true);
+    String[] command = {"forget-member", name, "--url=http://localhost:" + b.operatorPort()};
+
+    assertThat(new CliRunner(Clock.systemUTC()).run(command, writer, writer)).isZero();
+
+    assertThat(database.number("SELECT count(forgotten_at) FROM hw_member WHERE name = ?", name))
+        .isOne();
+    database.execute("DELETE FROM hw_member WHERE name = ?", name);
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -218,6 +219,15 @@ final class ClusterController {
       throw ApiException.notFound(
           "No departed member has that name or id; see GET /api/v1/cluster.");
     }
+  }
+
+  /** Forgets a member whose name a path cannot carry, such as one with a slash. */
+  @OpenApiName("forgetMemberByName")
+  @DeleteMapping("/api/v1/cluster/members")
+  @RequiresRole(Role.OPERATOR)
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void forgetByName(@RequestParam String name) throws StoreException {
+    forgetMember(name);
   }
 
   private ClusterStatus requireCluster() {
