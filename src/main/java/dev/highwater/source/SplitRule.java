@@ -23,15 +23,18 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
     return !lists.isEmpty();
   }
 
-  /** Whether the hook is a request that has the list, even an empty one, but stayed whole. */
+  /**
+   * Whether the hook is a request that has the list, even an empty one, or may, but stayed whole.
+   */
   public boolean leftWhole(Hook.Content hook) {
     if (!isOn() || HookPart.isPart(hook.headers())) {
       return false;
     }
     var body = new LazyDecodedBody(hook.headers(), hook.body());
-    return lists.stream()
-        .anyMatch(
-            list -> body.lists().hasList(list) || (list.isEmpty() && body.lists().hasLines()));
+    return body.isOpaque()
+        || lists.stream()
+            .anyMatch(
+                list -> body.lists().hasList(list) || (list.isEmpty() && body.lists().hasLines()));
   }
 
   boolean hasEmptyList(LazyDecodedBody body) {

@@ -6,6 +6,7 @@ import dev.highwater.hook.Headers;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ final class BodyDecoder {
   record Form(List<FormField> fields, BytesWithCharset text) implements Decoded {}
 
   record Opaque() implements Decoded {}
+
+  private static final Pattern LINES_TYPE =
+      Pattern.compile("(?i)[^;]*(ndjson|ldjson|jsonl|json-lines|json-seq)");
 
   private final Headers headers;
   private final byte[] raw;
@@ -58,6 +62,9 @@ final class BodyDecoder {
     if (lenient == null) {
       lenient =
           switch (exact()) {
+            case Json json
+                when !json.document().text().looksLikeJson() && json.document().hasLines() ->
+                json;
             case Json(var document) -> repair(document.text());
             case Form form -> inNamedCharset(repair(form.text()));
             case Opaque opaque -> opaque;
@@ -97,6 +104,9 @@ final class BodyDecoder {
     }
     if (plain == null) {
       return new Opaque();
+    }
+    if (LINES_TYPE.matcher(type).lookingAt() && text.hasLineThatStartsLikeJson()) {
+      return new Json(new JsonDocument(text, true));
     }
     List<FormField> fields = FormParser.parse(type, text, charset);
     return fields == null ? new Json(new JsonDocument(text)) : new Form(List.copyOf(fields), text);

@@ -104,7 +104,21 @@ public final class BodyToken {
   BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
     boolean startsWithField =
         !path.isEmpty() && path.getFirst().equals(field()) && document().scan(path).isAbsent();
-    return document().findItem(startsWithField ? path.subList(1, path.size()) : path, wanted);
+    return document()
+        .findItem(
+            startsWithField ? path.subList(1, path.size()) : path,
+            item -> wanted.test(item == null ? null : claimsIfToken(item)));
+  }
+
+  /** A path continues into the first item of a list of tokens, so it must into the others. */
+  private static BatchItem claimsIfToken(BatchItem item) {
+    BodyToken inner = item.scan(List.of()).scalar() instanceof String text ? of(text) : null;
+    return inner == null ? item : inner.document();
+  }
+
+  private static @Nullable BodyToken of(String claim) {
+    byte[] bytes = claim.getBytes(ISO_8859_1);
+    return in(new Latin1View(bytes, 0, bytes.length), List.of(ALONE));
   }
 
   /** A claim may be a token itself, as the transaction in an App Store notification is. */
@@ -113,8 +127,7 @@ public final class BodyToken {
     BodyPathResult value = lookup.apply(document(), path);
     for (int steps = path.size() - 1; steps > 0 && value.isAbsent(); steps--) {
       if (lookup.apply(document(), path.subList(0, steps)).scalar() instanceof String claim) {
-        byte[] bytes = claim.getBytes(ISO_8859_1);
-        BodyToken inner = in(new Latin1View(bytes, 0, bytes.length), List.of(ALONE));
+        BodyToken inner = of(claim);
         return inner == null ? value : inner.findInClaims(path.subList(steps, path.size()), lookup);
       }
     }

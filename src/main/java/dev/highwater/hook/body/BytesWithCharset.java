@@ -165,6 +165,15 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
         : null;
   }
 
+  boolean hasLineThatStartsLikeJson() {
+    for (int i = start + 1; i < bytes.length; i++) {
+      if (bytes[i - 1] == '\n' && (bytes[i] == '{' || bytes[i] == '[')) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * Whether an object or array follows another, as in NDJSON or without any separator. A single
    * value has such brackets only within a string, so other bodies rarely need the parser. Lines

@@ -46,6 +46,7 @@ final class JsonDocument implements BatchItem {
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private final BytesWithCharset text;
+  private final boolean startsWithOtherLine;
   private final @Nullable StreamingJsonSelector large;
 
   /** The dedupe key and the event id mostly read the same path. */
@@ -57,7 +58,15 @@ final class JsonDocument implements BatchItem {
   private @Nullable JsonDocument firstLine;
 
   JsonDocument(BytesWithCharset text) {
+    this(text, false);
+  }
+
+  /**
+   * @param startsWithOtherLine whether it is NDJSON although it does not start like JSON
+   */
+  JsonDocument(BytesWithCharset text, boolean startsWithOtherLine) {
     this.text = text;
+    this.startsWithOtherLine = startsWithOtherLine;
     this.large =
         text.length() > LazyDecodedBody.MAX_TREE_BYTES ? new StreamingJsonSelector(text) : null;
   }
@@ -154,7 +163,7 @@ final class JsonDocument implements BatchItem {
   /** Whether the text is NDJSON. The line breaks may be missing. */
   boolean hasLines() {
     if (hasLines == null) {
-      hasLines = text.looksLikeJson() && text.hasSeveralJsonValues();
+      hasLines = startsWithOtherLine || (text.looksLikeJson() && text.hasSeveralJsonValues());
       if (hasLines) {
         var _ =
             findLine(

@@ -188,13 +188,13 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   /**
-   * The same for ids, which may be claims of a {@linkplain #token token}, and are in the charset
-   * that a form names in a field. Neither holds for signed fields.
+   * The same for ids, which may be claims of a {@linkplain #token token}, are in the charset that a
+   * form names in a field, and may be in a mislabelled form. None of that holds for signed fields.
    */
   @Override
   public BodyPathResult scanWithClaims(List<String> path) {
     BodyPathResult value =
-        !isPrefix && decoded() instanceof Form && lenient() instanceof Form(var fields, _)
+        !isPrefix && lenient() instanceof Form(var fields, _)
             ? FormPaths.find(fields, path, FormField::scan)
             : scan(path);
     return orClaim(value, path, JsonDocument::scan);
@@ -205,7 +205,7 @@ public final class LazyDecodedBody implements BodyValues {
    * any charset, so in windows-1252 both {@code %FC} and {@code %C3%BC} would give one key.
    */
   public LazyDecodedBody exact() {
-    if (!(decoded() instanceof Form)) {
+    if (!(lenient() instanceof Form)) {
       return this;
     }
     var exact = new LazyDecodedBody(headers, raw, part);
@@ -348,6 +348,11 @@ public final class LazyDecodedBody implements BodyValues {
       case Form(var fields, var text) -> fields.size() > MAX_FIELDS ? null : new BodyText(text);
       case Opaque() -> null;
     };
+  }
+
+  /** Whether it cannot be decompressed, so that nothing is known of its content. */
+  public boolean isOpaque() {
+    return decoded() instanceof Opaque;
   }
 
   /** Whether reading it can take long: it has over 64 KiB as received or when decompressed. */

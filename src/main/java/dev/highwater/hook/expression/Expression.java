@@ -139,6 +139,11 @@ public final class Expression {
     return eventFields.stream().map(input.variables().event()::get).toList();
   }
 
+  /** Whether it reads an event's id or type that may be in a body which cannot be decompressed. */
+  public boolean readsUnknownEventOf(ExpressionInput input) {
+    return readsEvent() && eventValuesIn(input).contains("") && input.body().isOpaque();
+  }
+
   private static boolean truthOf(Object value) {
     if (value instanceof Boolean holds) {
       return holds;

@@ -162,7 +162,8 @@ final class BatchFilter {
         if (!value.isUnreadable() && !condition.holds(value)) {
           return false;
         }
-      } else if (rule instanceof WhenRule(var expression)) {
+      } else if (rule instanceof WhenRule(var expression)
+          && !expression.readsUnknownEventOf(current)) {
         Optional<Boolean> holds =
             results.computeIfAbsent(
                 List.of(expression, expression.eventValuesIn(current)), _ -> test(expression));

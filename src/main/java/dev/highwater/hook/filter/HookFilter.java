@@ -183,7 +183,18 @@ public record HookFilter(List<Rule> rules) {
    * @param keyPath if not null, only the events with the first one's value there count
    */
   public Share shareOf(ExpressionInput hook, @Nullable BodyPath keyPath) {
-    return BatchFilter.shareOf(rules, hook, keyPath);
+    return rules.stream().anyMatch(rule -> isUndecided(rule, hook))
+        ? Share.NONE
+        : BatchFilter.shareOf(rules, hook, keyPath);
+  }
+
+  /** Such a rule lets the hook pass, but does not show that any of its events would. */
+  private static boolean isUndecided(Rule rule, ExpressionInput hook) {
+    return switch (rule) {
+      case HeaderRule _ -> false;
+      case BodyRule body -> body.path().selectOfFirstEvent(hook.body()).isUnreadable();
+      case WhenRule when -> when.expression().readsUnknownEventOf(hook);
+    };
   }
 
   private static @Nullable String checkFirstEvent(List<Rule> rules, ExpressionInput hook)
@@ -205,7 +216,7 @@ public record HookFilter(List<Rule> rules) {
         }
       } else if (rules.get(i) instanceof WhenRule(var expression)) {
         try {
-          if (!expression.test(hook)) {
+          if (!expression.readsUnknownEventOf(hook) && !expression.test(hook)) {
             return "filter[" + i + "]: the when expression is false";
           }
         } catch (ExpressionException e) {

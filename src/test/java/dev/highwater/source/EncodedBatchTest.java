@@ -1,0 +1,156 @@
+package dev.highwater.source;
+
+import static dev.highwater.source.FormRequests.sourceWith;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.expression.ExpressionInput;
+import dev.highwater.hook.filter.FilterSettings;
+import dev.highwater.hook.filter.HookFilter;
+import dev.highwater.source.signature.UnverifiedRequest;
+import dev.highwater.source.signature.VerifiedRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Batches that are compressed, mislabelled or made of tokens. */
+@Tag("fast")
+class EncodedBatchTest {
+  private static final String EVENTS = "event-id: {body: e.0.id}, event-type: {body: e.0.t}";
+  private static final HookFilter BY_TYPE =
+      filter(Map.of("filter[0].when", "event.type == 'paid'"));
+  private static final HookFilter BY_PATH =
+      filter(Map.of("filter[0].body", "e.0.t", "filter[0].in", "paid"));
+
+  private final Source source = sourceWith(EVENTS);
+
+  static Stream<Hook.Content> opaqueHooks() throws IOException {
+    return Stream.of(
+        gzipped("new", 5 << 20),
+        hook(Headers.of("content-encoding", "br"), new byte[] {11, 2, -128}));
+  }
+
+  @ParameterizedTest
+  @MethodSource("opaqueHooks")
+  void aBodyThatCannotBeDecompressedPassesButSpeaksForNoEvent(Hook.Content hook) {
+    for (HookFilter filter : List.of(BY_TYPE, BY_PATH)) {
+      assertThat(filter.matches(new ExpressionInput(source, hook))).isTrue();
+      assertThat(filter.shareOf(new ExpressionInput(source, hook), null))
+          .isEqualTo(HookFilter.Share.NONE);
+    }
+    assertThat(sourceWith("split: e").split().leftWhole(hook)).isTrue();
+  }
+
+  @ParameterizedTest
+  @MethodSource("opaqueHooks")
+  void aTypeInAHeaderIsStillTested(Hook.Content hook) {
+    Source typed = sourceWith("event-type: {header: x-type}");
+
+    assertThat(
+            BY_TYPE.matches(
+                new ExpressionInput(typed, hook.with(hook.headers().with("x-type", "new")))))
+        .isFalse();
+  }
+
+  @Test
+  void aSmallCompressedBodyIsTested() throws IOException {
+    assertThat(BY_TYPE.matches(new ExpressionInput(source, gzipped("new", 10)))).isFalse();
+    assertThat(BY_TYPE.shareOf(new ExpressionInput(source, gzipped("paid", 10)), null))
+        .isEqualTo(HookFilter.Share.ALL);
+  }
+
+  @Test
+  void eachTokenOfAListInATokenIsAnEvent() {
+    String list =
+        "{\"e\":[\"%s\",\"%s\"]}"
+            .formatted(
+                token("{\"id\":\"a\",\"t\":\"new\"}"), token("{\"id\":\"b\",\"t\":\"paid\"}"));
+    Hook.Content hook = hook(Headers.none(), token(list).getBytes(UTF_8));
+
+    assertThat(idsOf(hook)).containsExactly("a", "b");
+    assertThat(BY_PATH.matches(new ExpressionInput(source, hook))).isTrue();
+  }
+
+  @Test
+  void aMislabelledFormHasItsFirstEventButNoDedupeKey() {
+    byte[] form = "e[0][id]=a&e[0][t]=paid&e[1][id]=b&e[1][t]=new".getBytes(UTF_8);
+    Hook.Content hook = hook(Headers.of("content-type", "text/plain"), form);
+    var request = new UnverifiedRequest("POST", "/", hook.headers(), "id=a".getBytes(UTF_8), 1);
+
+    assertThat(idsOf(hook)).containsExactly("a", "b");
+    assertThat(BY_TYPE.matches(new ExpressionInput(source, hook))).isTrue();
+    assertThat(
+            sourceWith("dedupe: {body: id}")
+                .dedupe()
+                .keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED)))
+        .isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"oops", "level=info"})
+  void linesAreABatchIfTheirTypeSaysSoEvenAfterOneThatIsNoJson(String first) {
+    byte[] lines = (first + "\n{\"e\":[{\"t\":\"paid\"}]}\n").getBytes(UTF_8);
+    Hook.Content declared = hook(Headers.of("content-type", "application/x-ndjson"), lines);
+    Hook.Content text = hook(Headers.of("content-type", "text/plain"), lines);
+
+    for (HookFilter filter : List.of(BY_TYPE, BY_PATH)) {
+      assertThat(filter.matches(new ExpressionInput(source, declared))).isTrue();
+      assertThat(filter.matches(new ExpressionInput(source, text))).isFalse();
+    }
+  }
+
+  private List<String> idsOf(Hook.Content hook) {
+    return source.events().eventsOf(hook.headers(), LazyDecodedBody.of(hook)).all().stream()
+        .map(event -> String.valueOf(event.id()))
+        .toList();
+  }
+
+  private static String token(String claims) {
+    return "eyJhbGciOiJIUzI1NiJ9."
+        + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(UTF_8))
+        + ".c2ln";
+  }
+
+  private static Hook.Content gzipped(String type, int padding) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(
+          "{\"e\":[{\"t\":\"%s\",\"note\":\"%s\"}]}"
+              .formatted(type, "x".repeat(padding))
+              .getBytes(UTF_8));
+    }
+    return hook(Headers.of("content-encoding", "gzip"), bytes.toByteArray());
+  }
+
+  private static Hook.Content hook(Headers headers, byte[] body) {
+    return new Hook.Content(
+        HookId.of(1, 0, 1),
+        sourceWith(EVENTS).ref(),
+        "POST",
+        "/",
+        headers,
+        body,
+        1,
+        VerificationStatus.VERIFIED,
+        "",
+        null);
+  }
+
+  private static HookFilter filter(Map<String, String> settings) {
+    return FilterSettings.extractFrom(settings).filter();
+  }
+}
