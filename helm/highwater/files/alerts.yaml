@@ -72,6 +72,14 @@ groups:
         annotations:
           summary: 'Sink {{ $labels.sink }} of {{ $labels.source }} is {{ $value | humanizeDuration }} behind'
           runbook: docs/alerts.md#highwatersinkbehind
+      - alert: HighwaterSinkStalled
+        expr: highwater_problems{job="highwater",problem="stalled"} > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Sinks stalled at {{ $labels.instance }}: {{ $value }}'
+          runbook: docs/alerts.md#highwatersinkstalled
       - alert: HighwaterSinkFails
         expr: |-
           sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result=~"transient|permanent"}[10m]))

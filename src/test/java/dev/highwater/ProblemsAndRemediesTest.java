@@ -262,6 +262,9 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
     assertThat(problem.path("cause").asString()).contains(head, "HTTP 500");
     assertThat(problem.path("count").asLong()).isEqualTo(1);
 
+    assertThat(api.get("/actuator/prometheus").body())
+        .containsPattern("highwater_problems\\{problem=\"stalled\"} [1-9]");
+
     api.post("/api/v1/hooks/" + head + "/give-up", null);
     await().until(() -> !problemsOf("keyed").toString().contains("stalled"));
   }

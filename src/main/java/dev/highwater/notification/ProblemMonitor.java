@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,16 @@ public final class ProblemMonitor {
     return nanoTime.getAsLong() - polledAt > STALE_AFTER.toNanos()
         ? new ProblemReport(latest.problems(), true)
         : latest;
+  }
+
+  /** The kinds of problem that this release can find. */
+  public static List<String> kinds() {
+    return Stream.of(TroubleKind.values()).map(TroubleKind::problem).distinct().toList();
+  }
+
+  /** How many problems of that kind the latest poll found. */
+  public int count(String kind) {
+    return (int) report.problems().stream().filter(problem -> problem.kind().equals(kind)).count();
   }
 
   /**

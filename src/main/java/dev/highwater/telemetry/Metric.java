@@ -305,6 +305,12 @@ enum Metric {
       "The settings files: 0 applied, 1 held for an explicit reload, 2 failed"),
   RELOAD_RESTART_REQUIRED(
       Kind.GAUGE, "reload.restart.required", "", "Changed settings that only a restart applies"),
+  PROBLEMS(
+      Kind.GAUGE,
+      "problems",
+      "",
+      "Problems that this node has found, muted or not",
+      MetricLabel.PROBLEM),
   NOTIFICATIONS_SENT(
       Kind.COUNTER, "notifications.sent", "", "Notifications that the current targets accepted"),
   NOTIFICATIONS_FAILED(

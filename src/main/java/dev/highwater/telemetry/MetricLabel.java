@@ -23,6 +23,7 @@ enum MetricLabel {
           + " or `failed`. Pull calls: `leased`, `empty`, `applied`, `stale` (at least one lease was),"
           + " `invalid_token`, `invalid_request`, `too_many_pullers`, `unavailable` or `disconnected`"),
   KIND("kind", "`no_space`, `io`, `corruption` or `other`"),
+  PROBLEM("problem", "The [kind of problem](../guides/problems.md), such as `stalled`"),
   STATE(
       "state",
       "Replays: `running` or `paused`. Members: `live`, `silent`, `draining`, `left` or"

@@ -4,6 +4,7 @@ import dev.highwater.config.reload.ReloadService;
 import dev.highwater.config.reload.ReloadStatus;
 import dev.highwater.notification.NotificationService;
 import dev.highwater.notification.NotificationStatus;
+import dev.highwater.notification.ProblemMonitor;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.Locale;
@@ -83,6 +84,18 @@ class SettingsTelemetryConfiguration {
       Metric.NOTIFICATIONS_WAITING
           .gaugeOf(notifications, sumOf(NotificationStatus.Target::waiting))
           .register(registry);
+    };
+  }
+
+  @Bean
+  MeterBinder problemMeters(ProblemMonitor problems) {
+    return registry -> {
+      for (String kind : ProblemMonitor.kinds()) {
+        Metric.PROBLEMS
+            .gaugeOf(problems, monitor -> monitor.count(kind))
+            .tag(MetricLabel.PROBLEM.key(), kind)
+            .register(registry);
+      }
     };
   }
 
