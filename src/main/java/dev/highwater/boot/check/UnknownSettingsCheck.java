@@ -38,9 +38,9 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * Fails startup on an unknown name under {@code highwater}, so that a misspelt limit is not
  * silently ignored. Runs before any bean is created.
  *
- * <p>Ignores three kinds of {@code HIGHWATER_} variables: those of the CLI (such as {@code
- * HIGHWATER_URL}), Kubernetes service links ({@code HIGHWATER_SERVICE_HOST}), and those that a
- * setting refers to in a placeholder.
+ * <p>Ignores three kinds of {@code HIGHWATER_} variables: {@link #OTHER_VARIABLES}, Kubernetes
+ * service links ({@code HIGHWATER_SERVICE_HOST}), and those that a setting refers to in a
+ * placeholder.
  */
 public final class UnknownSettingsCheck
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
@@ -49,8 +49,11 @@ public final class UnknownSettingsCheck
       ConfigurationPropertyName.of(KnownSettings.ROOT);
   private static final String VARIABLE_PREFIX = "HIGHWATER_";
   private static final String TENANT_SOURCES = ".sources.";
-  private static final Set<String> CLI_VARIABLES =
-      Set.of("HIGHWATER_URL", "HIGHWATER_TOKEN", "HIGHWATER_PULL_TOKEN");
+
+  /** Those of the CLI, and the one by which images and pipelines usually name a release. */
+  private static final Set<String> OTHER_VARIABLES =
+      Set.of("HIGHWATER_URL", "HIGHWATER_TOKEN", "HIGHWATER_PULL_TOKEN", "HIGHWATER_VERSION");
+
   private static final Set<String> BOUND_STRICTLY = Set.of("sources", "tenants");
   private static final String NO_VALUE = " has settings below it and no value of its own";
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{\\s*(HIGHWATER_\\w+)");
@@ -86,7 +89,7 @@ public final class UnknownSettingsCheck
       if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables) {
         for (String name : new TreeSet<>(List.of(variables.getPropertyNames()))) {
           String problem =
-              referenced.contains(name) || CLI_VARIABLES.contains(name)
+              referenced.contains(name) || OTHER_VARIABLES.contains(name)
                   ? null
                   : variable(name, variables, known);
           if (problem != null) {

@@ -179,8 +179,9 @@ class UnknownSettingsCheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"HIGHWATER_URL", "HIGHWATER_TOKEN", "HIGHWATER_PULL_TOKEN"})
-  void theVariablesOfCommandsAreIgnored(String variable) {
+  @ValueSource(
+      strings = {"HIGHWATER_URL", "HIGHWATER_TOKEN", "HIGHWATER_PULL_TOKEN", "HIGHWATER_VERSION"})
+  void theVariablesOfCommandsAndBuildsAreIgnored(String variable) {
     assertThat(unknownInEnvironment(Map.of(variable, "1"), Map.of())).isEmpty();
   }
 
