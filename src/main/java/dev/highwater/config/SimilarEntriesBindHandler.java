@@ -55,15 +55,23 @@ public final class SimilarEntriesBindHandler extends AbstractBindHandler {
 
   private Map<Object, Object> separate(
       ConfigurationPropertyName map, Map<?, ?> bound, BindContext context) {
-    Map<ConfigurationPropertyName, Set<String>> spellings = new LinkedHashMap<>();
-    for (Object key : bound.keySet()) {
-      spellings
-          .computeIfAbsent(
-              ConfigurationPropertyName.adapt(map + "." + key, '.'), _ -> new TreeSet<>())
-          .add(key.toString());
-    }
     List<ConfigurationPropertySource> sources =
         StreamSupport.stream(context.getSources().spliterator(), false).toList();
+    Map<ConfigurationPropertyName, Set<String>> spellings = new LinkedHashMap<>();
+    for (ConfigurationPropertySource source : sources) {
+      if (source instanceof IterableConfigurationPropertySource names) {
+        names.stream()
+            .filter(map::isAncestorOf)
+            .map(name -> name.chop(map.getNumberOfElements() + 1))
+            // The binder compares a name in brackets exactly.
+            .filter(entry -> !entry.isLastElementIndexed())
+            .forEach(
+                entry ->
+                    spellings
+                        .computeIfAbsent(entry, _ -> new TreeSet<>())
+                        .add(entry.getLastElement(Form.ORIGINAL)));
+      }
+    }
     Map<Object, Object> entries = new LinkedHashMap<>(bound);
     spellings.forEach(
         (entry, keys) -> {

@@ -95,6 +95,25 @@ class SimilarEntriesTest {
     assertThat(targets.get("on-call")).extracting("url").isEqualTo("http://localhost/new");
   }
 
+  @Test
+  void namesInBracketsKeepTheirSettings() throws IOException {
+    var environment =
+        environment(
+            Map.of(),
+            """
+            highwater.access.tokens:
+              "[a@bc.com]": {role: admin, hash: %s}
+              "[ab@c.com]": {role: viewer, hash: %s}
+            highwater.notifications.targets: {"[team-1-23]": {url: a}, "[team-12-3]": {url: b}}
+            """
+                .formatted(FIRST_HASH, SECOND_HASH));
+
+    assertThatCode(() -> validateTokens(environment)).doesNotThrowAnyException();
+    assertThat(NotificationConfiguration.bind(environment).targets().values())
+        .extracting("url")
+        .containsExactlyInAnyOrder("a", "b");
+  }
+
   private static void validateTokens(StandardEnvironment environment) {
     AccessSettingsValidator.validate(
         Binder.get(

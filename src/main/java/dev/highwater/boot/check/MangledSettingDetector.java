@@ -7,9 +7,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -20,6 +24,8 @@ final class MangledSettingDetector {
   private static final int MAX_WARNINGS = 20;
   private static final Pattern SOURCE =
       Pattern.compile("highwater\\.(tenants\\.[^.\\[]+\\.)?sources\\.[^.\\[]+");
+  private static final Pattern TOKEN_OR_TARGET =
+      Pattern.compile("highwater\\.(access\\.tokens|notifications\\.targets)\\.[^.\\[]+");
   private static final Pattern DROPPED = Pattern.compile("[^\\w.-]");
 
   private MangledSettingDetector() {}
@@ -59,9 +65,35 @@ final class MangledSettingDetector {
             twin
                 + " and "
                 + source
-                + " differ only in dashes, so environment variables set both, as does a name without a type of its own");
+                + " differ only in dashes, so an environment variable sets both. Each needs its own type, or they share their settings");
       }
     }
+    warnings.addAll(similarTokensAndTargets(environment));
     return warnings.stream().limit(MAX_WARNINGS).toList();
+  }
+
+  /** Files keep these apart, but a variable has no dashes. */
+  private static List<String> similarTokensAndTargets(ConfigurableEnvironment environment) {
+    Map<String, Set<String>> spellings = new TreeMap<>();
+    for (PropertySource<?> properties : environment.getPropertySources()) {
+      if (properties instanceof EnumerablePropertySource<?> listed) {
+        Stream.of(listed.getPropertyNames())
+            .map(TOKEN_OR_TARGET::matcher)
+            .filter(Matcher::lookingAt)
+            .map(Matcher::group)
+            .forEach(
+                name ->
+                    spellings
+                        .computeIfAbsent(name.replace("-", ""), _ -> new TreeSet<>())
+                        .add(name));
+      }
+    }
+    return spellings.values().stream()
+        .filter(names -> names.size() > 1)
+        .map(
+            names ->
+                String.join(" and ", names)
+                    + " differ only in dashes, so an environment variable sets both")
+        .toList();
   }
 }

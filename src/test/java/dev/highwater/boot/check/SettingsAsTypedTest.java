@@ -299,6 +299,22 @@ class SettingsAsTypedTest {
   }
 
   @Test
+  void warnsOfTokensAndTargetsWhoseNamesDifferOnlyInDashes() throws IOException {
+    var environment =
+        yaml(
+            """
+            highwater.access.tokens: {ci-1: {role: admin}, ci1: {hash: h}, ci2: {hash: h}}
+            highwater.notifications.targets: {on-call: {url: u}, oncall: {url: u}}
+            """);
+
+    assertThat(MangledSettingDetector.of(environment))
+        .satisfiesExactly(
+            warning -> assertThat(warning).contains("tokens.ci-1 and", "tokens.ci1 differ"),
+            warning ->
+                assertThat(warning).contains("targets.on-call and", "targets.oncall differ"));
+  }
+
+  @Test
   void warnsOfNamesAndVariablesThatAreAltered() throws IOException {
     var environment =
         load(
