@@ -31,10 +31,12 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
       return false;
     }
     var body = new LazyDecodedBody(hook.headers(), hook.body());
-    return body.isOpaque()
-        || lists.stream()
-            .anyMatch(
-                list -> body.lists().hasList(list) || (list.isEmpty() && body.lists().hasLines()));
+    return lists.stream()
+        .anyMatch(
+            list ->
+                body.lists().hasList(list)
+                    || body.select(list).isUnreadable()
+                    || (list.isEmpty() && body.lists().hasLines()));
   }
 
   boolean hasEmptyList(LazyDecodedBody body) {

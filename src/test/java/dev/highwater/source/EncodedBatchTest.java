@@ -38,15 +38,20 @@ class EncodedBatchTest {
 
   private final Source source = sourceWith(EVENTS);
 
-  static Stream<Hook.Content> opaqueHooks() throws IOException {
+  static Stream<Hook.Content> unreadableHooks() throws IOException {
     return Stream.of(
         gzipped("new", 5 << 20),
-        hook(Headers.of("content-encoding", "br"), new byte[] {11, 2, -128}));
+        hook(Headers.of("content-encoding", "br"), new byte[] {11, 2, -128}),
+        hook(Headers.of("content-encoding", "snappy"), new byte[] {11, 2, -128}),
+        hook(FormRequests.FORM, ("x=1&".repeat(5_000) + "e[0][t]=new").getBytes(UTF_8)),
+        hook(
+            Headers.none(),
+            ("{\"x\":" + "[".repeat(300) + "]".repeat(300) + ",\"e\":[]}").getBytes(UTF_8)));
   }
 
   @ParameterizedTest
-  @MethodSource("opaqueHooks")
-  void aBodyThatCannotBeDecompressedPassesButSpeaksForNoEvent(Hook.Content hook) {
+  @MethodSource("unreadableHooks")
+  void anUnreadableBodyPassesButSpeaksForNoEvent(Hook.Content hook) {
     for (HookFilter filter : List.of(BY_TYPE, BY_PATH)) {
       assertThat(filter.matches(new ExpressionInput(source, hook))).isTrue();
       assertThat(filter.shareOf(new ExpressionInput(source, hook), null))
@@ -56,7 +61,7 @@ class EncodedBatchTest {
   }
 
   @ParameterizedTest
-  @MethodSource("opaqueHooks")
+  @MethodSource("unreadableHooks")
   void aTypeInAHeaderIsStillTested(Hook.Content hook) {
     Source typed = sourceWith("event-type: {header: x-type}");
 
@@ -64,6 +69,36 @@ class EncodedBatchTest {
             BY_TYPE.matches(
                 new ExpressionInput(typed, hook.with(hook.headers().with("x-type", "new")))))
         .isFalse();
+  }
+
+  @ParameterizedTest
+  @MethodSource("unreadableHooks")
+  void theOtherTermsOfAConditionStillDecide(Hook.Content hook) {
+    HookFilter both =
+        filter(Map.of("filter[0].when", "event.type == 'paid' && headers['x-env'] == 'prod'"));
+    Source typed = sourceWith("event-type: {header: x-type}");
+
+    assertThat(
+            both.matches(
+                new ExpressionInput(source, hook.with(hook.headers().with("x-env", "prod")))))
+        .isTrue();
+    assertThat(
+            both.matches(
+                new ExpressionInput(source, hook.with(hook.headers().with("x-env", "test")))))
+        .isFalse();
+    assertThat(BY_TYPE.matches(new ExpressionInput(typed, hook))).isFalse();
+  }
+
+  @Test
+  void aListInATokenInATokenIsABatch() {
+    Source nested = sourceWith("event-id: {body: d.e.0.id}, event-type: {body: d.e.0.t}");
+    String inner = token("{\"e\":[{\"id\":\"a\",\"t\":\"new\"},{\"id\":\"b\",\"t\":\"paid\"}]}");
+    Hook.Content hook = hook(Headers.none(), token("{\"d\":\"" + inner + "\"}").getBytes(UTF_8));
+
+    assertThat(nested.events().eventsOf(hook.headers(), LazyDecodedBody.of(hook)).all())
+        .extracting(EventRule.Event::id)
+        .containsExactly("a", "b");
+    assertThat(BY_TYPE.matches(new ExpressionInput(nested, hook))).isTrue();
   }
 
   @Test
@@ -83,6 +118,14 @@ class EncodedBatchTest {
 
     assertThat(idsOf(hook)).containsExactly("a", "b");
     assertThat(BY_PATH.matches(new ExpressionInput(source, hook))).isTrue();
+    assertThat(
+            sourceWith("event-id: {body: e.0}")
+                .events()
+                .eventsOf(hook.headers(), LazyDecodedBody.of(hook))
+                .all())
+        .extracting(EventRule.Event::id)
+        .hasSize(2)
+        .doesNotContainNull();
   }
 
   @Test

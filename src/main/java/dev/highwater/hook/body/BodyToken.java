@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -92,46 +91,28 @@ public final class BodyToken {
   }
 
   /** Looks up a path in the claims. It may start with the token's field. */
-  BodyPathResult find(
-      List<String> path, BiFunction<JsonDocument, List<String>, BodyPathResult> lookup) {
-    BodyPathResult value = findInClaims(path, lookup);
+  BodyPathResult find(List<String> path, TokenEnteringItem.Lookup lookup) {
+    BodyPathResult value = lookup.apply(values(), path);
     return value.isAbsent() && path.size() > 1 && path.getFirst().equals(field())
-        ? findInClaims(path.subList(1, path.size()), lookup)
+        ? lookup.apply(values(), path.subList(1, path.size()))
         : value;
   }
 
   /** See {@link JsonDocument#findItem}. */
   BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
     boolean startsWithField =
-        !path.isEmpty() && path.getFirst().equals(field()) && document().scan(path).isAbsent();
-    return document()
-        .findItem(
-            startsWithField ? path.subList(1, path.size()) : path,
-            item -> wanted.test(item == null ? null : claimsIfToken(item)));
+        !path.isEmpty() && path.getFirst().equals(field()) && values().scan(path).isAbsent();
+    return values().findItem(startsWithField ? path.subList(1, path.size()) : path, wanted);
   }
 
-  /** A path continues into the first item of a list of tokens, so it must into the others. */
-  private static BatchItem claimsIfToken(BatchItem item) {
-    BodyToken inner = item.scan(List.of()).scalar() instanceof String text ? of(text) : null;
-    return inner == null ? item : inner.document();
-  }
-
-  private static @Nullable BodyToken of(String claim) {
-    byte[] bytes = claim.getBytes(ISO_8859_1);
+  /** The token that is all of the text, if any. */
+  static @Nullable BodyToken of(String text) {
+    byte[] bytes = text.getBytes(ISO_8859_1);
     return in(new Latin1View(bytes, 0, bytes.length), List.of(ALONE));
   }
 
-  /** A claim may be a token itself, as the transaction in an App Store notification is. */
-  private BodyPathResult findInClaims(
-      List<String> path, BiFunction<JsonDocument, List<String>, BodyPathResult> lookup) {
-    BodyPathResult value = lookup.apply(document(), path);
-    for (int steps = path.size() - 1; steps > 0 && value.isAbsent(); steps--) {
-      if (lookup.apply(document(), path.subList(0, steps)).scalar() instanceof String claim) {
-        BodyToken inner = of(claim);
-        return inner == null ? value : inner.findInClaims(path.subList(steps, path.size()), lookup);
-      }
-    }
-    return value;
+  BatchItem values() {
+    return new TokenEnteringItem(document());
   }
 
   private JsonDocument document() {

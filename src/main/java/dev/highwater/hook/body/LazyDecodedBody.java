@@ -20,7 +20,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +196,7 @@ public final class LazyDecodedBody implements BodyValues {
         !isPrefix && lenient() instanceof Form(var fields, _)
             ? FormPaths.find(fields, path, FormField::scan)
             : scan(path);
-    return orClaim(value, path, JsonDocument::scan);
+    return orClaim(value, path, BatchItem::scan);
   }
 
   /**
@@ -221,7 +220,7 @@ public final class LazyDecodedBody implements BodyValues {
    */
   @Override
   public BodyPathResult select(List<String> path) {
-    BodyPathResult own = orClaim(selectField(path), path, JsonDocument::select);
+    BodyPathResult own = orClaim(selectField(path), path, BatchItem::select);
     return part == null || !own.isAbsent()
         ? own
         : part.find(path, this::selectField, LazyDecodedBody::select);
@@ -288,9 +287,7 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   private BodyPathResult orClaim(
-      BodyPathResult value,
-      List<String> path,
-      BiFunction<JsonDocument, List<String>, BodyPathResult> lookup) {
+      BodyPathResult value, List<String> path, TokenEnteringItem.Lookup lookup) {
     BodyToken found = value.isPresent() ? null : token();
     return found == null ? value : found.find(path, lookup);
   }
@@ -348,11 +345,6 @@ public final class LazyDecodedBody implements BodyValues {
       case Form(var fields, var text) -> fields.size() > MAX_FIELDS ? null : new BodyText(text);
       case Opaque() -> null;
     };
-  }
-
-  /** Whether it cannot be decompressed, so that nothing is known of its content. */
-  public boolean isOpaque() {
-    return decoded() instanceof Opaque;
   }
 
   /** Whether reading it can take long: it has over 64 KiB as received or when decompressed. */

@@ -139,9 +139,24 @@ public final class Expression {
     return eventFields.stream().map(input.variables().event()::get).toList();
   }
 
-  /** Whether it reads an event's id or type that may be in a body which cannot be decompressed. */
+  /** Whether it reads an event's id or type at a place of the body that is unreadable. */
   public boolean readsUnknownEventOf(ExpressionInput input) {
-    return readsEvent() && eventValuesIn(input).contains("") && input.body().isOpaque();
+    return eventFields.stream().anyMatch(input.variables()::isUnknown);
+  }
+
+  /**
+   * Like {@link #test}, but an unknown id or type lets it hold, unless its other terms decide. A
+   * condition on the empty text would drop events that nobody has seen.
+   */
+  public boolean mayHold(ExpressionInput input) throws ExpressionException {
+    if (!readsUnknownEventOf(input)) {
+      return test(input);
+    }
+    try {
+      return test(input.withoutUnknownEventFields());
+    } catch (ExpressionException _) {
+      return true;
+    }
   }
 
   private static boolean truthOf(Object value) {

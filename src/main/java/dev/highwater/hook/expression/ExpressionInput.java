@@ -120,4 +120,12 @@ public final class ExpressionInput {
     other.variables = variables().at(event);
     return other;
   }
+
+  /** The same event, in which reading an unknown id or type is an error. */
+  ExpressionInput withoutUnknownEventFields() {
+    var other = new ExpressionInput(scope, hook, body).with(envelopes);
+    other.work = work;
+    other.variables = variables().withoutUnknown();
+    return other;
+  }
 }

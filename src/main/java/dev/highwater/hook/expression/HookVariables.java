@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The variables of one hook, without credentials. Confined to the thread of its input. */
@@ -65,6 +66,26 @@ final class HookVariables {
     var other = new HookVariables(scope, hook, body, bytesRead);
     other.shared = shared;
     other.eventValues = values;
+    return other;
+  }
+
+  /** Whether the event's {@code id} or {@code type} is empty because its place is unreadable. */
+  boolean isUnknown(String field) {
+    return "".equals(event().get(field))
+        && UnreadableValueProbe.test(
+            eventValues,
+            values -> {
+              var _ =
+                  field.equals("id")
+                      ? scope.eventId(hook.headers(), values)
+                      : scope.eventType(hook.headers(), values);
+            });
+  }
+
+  HookVariables withoutUnknown() {
+    HookVariables other = at(eventValues);
+    other.event = new LinkedHashMap<>(event());
+    other.event.keySet().removeAll(Stream.of("id", "type").filter(this::isUnknown).toList());
     return other;
   }
 

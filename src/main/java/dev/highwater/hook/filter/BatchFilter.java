@@ -162,11 +162,14 @@ final class BatchFilter {
         if (!value.isUnreadable() && !condition.holds(value)) {
           return false;
         }
-      } else if (rule instanceof WhenRule(var expression)
-          && !expression.readsUnknownEventOf(current)) {
+      } else if (rule instanceof WhenRule(var expression)) {
         Optional<Boolean> holds =
             results.computeIfAbsent(
-                List.of(expression, expression.eventValuesIn(current)), _ -> test(expression));
+                List.of(
+                    expression,
+                    expression.eventValuesIn(current),
+                    expression.readsUnknownEventOf(current)),
+                _ -> test(expression));
         if (!holds.orElse(true)) {
           return false;
         }
@@ -181,7 +184,7 @@ final class BatchFilter {
 
   private Optional<Boolean> test(Expression expression) {
     try {
-      return Optional.of(expression.test(current));
+      return Optional.of(expression.mayHold(current));
     } catch (ExpressionException e) {
       lastFailure = e;
       return Optional.empty();

@@ -216,7 +216,7 @@ public record HookFilter(List<Rule> rules) {
         }
       } else if (rules.get(i) instanceof WhenRule(var expression)) {
         try {
-          if (!expression.readsUnknownEventOf(hook) && !expression.test(hook)) {
+          if (!expression.mayHold(hook)) {
             return "filter[" + i + "]: the when expression is false";
           }
         } catch (ExpressionException e) {
