@@ -86,6 +86,7 @@ class OperatorRequestsTest extends OperatorApiFixture {
   @ParameterizedTest
   @CsvSource({
     "0, 1970-01-01T00:00:00Z",
+    "-62135596800, 0001-01-01T00:00:00Z",
     "1772445600, 2026-03-02T10:00:00Z",
     "1772445600500, 2026-03-02T10:00:00.500Z"
   })
@@ -95,7 +96,7 @@ class OperatorRequestsTest extends OperatorApiFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7", "-30", "2026"})
+  @ValueSource(strings = {"7", "-30", "2026", "0930", "%2B5"})
   void aSmallNumberInAQueryIsNoTime(String time) {
     assertThat(api.get("/api/v1/hooks?since=" + time).problem(400, "invalid_request"))
         .contains("since");

@@ -35,6 +35,8 @@ import tools.jackson.databind.module.SimpleModule;
  * caller expects them to have an effect.
  */
 public final class ApiSerializationSetup implements WebMvcConfigurer {
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
   private static final List<String> DISABLED_FORMATS = List.of("xml", "yaml", "cbor", "smile");
 
   @Override
@@ -85,12 +87,21 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
     registry.addInterceptor(new QueryParameterValidator()).addPathPatterns("/api/**");
   }
 
+  /** Of the numbers near zero, only 0, 1 and -1 are likely to mean the beginning of time. */
+  private static boolean isSmallNumber(String text, double limit) {
+    if (!NUMBER.matcher(text.strip()).matches()) {
+      return false;
+    }
+    double size = Math.abs(Double.parseDouble(text));
+    return size < limit && size != 0 && size != 1;
+  }
+
   /** In a query, the unescaped plus of an offset such as {@code +01:00} arrives as a space. */
   private static final class QueryInstantFormatter extends InstantFormatter {
     @Override
     public Instant parse(String text, Locale locale) throws ParseException {
       // An age, a year, a date without hyphens or Unix seconds would be milliseconds in 1970.
-      if (text.matches("(?!-?1$)-?[1-9]\\d{0,10}")) {
+      if (isSmallNumber(text, 1e11)) {
         throw new ParseException("not a time", 0);
       }
       Instant pasted = PastedTime.instant(text);
@@ -107,16 +118,11 @@ public final class ApiSerializationSetup implements WebMvcConfigurer {
 
   /** Reads the same times as a query does, besides Jackson's own forms. */
   private static final class BodyInstantDeserializer extends ValueDeserializer<Instant> {
-    /**
-     * Jackson reads these as no time, or as seconds around 1970. Only 0, 1 and -1 can mean that.
-     */
-    private static final Pattern SELECTS_EVERYTHING =
-        Pattern.compile("(?!-?[01](\\.0+)?$)([-+]?\\d{1,8}(\\.\\d*)?|-\\d+|\\.\\d*)?");
-
     @Override
     public Instant deserialize(JsonParser parser, DeserializationContext context) {
       String text = parser.currentToken().isScalarValue() ? parser.getString().strip() : null;
-      if (text != null && SELECTS_EVERYTHING.matcher(text).matches()) {
+      // Jackson would read these as no bound, or as seconds around 1970.
+      if (text != null && (text.isEmpty() || isSmallNumber(text, 1e8))) {
         return context.reportInputMismatch(Instant.class, "not a time");
       }
       if (text != null && text.matches("1\\d{12}")) {
