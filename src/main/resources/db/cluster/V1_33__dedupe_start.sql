@@ -1,5 +1,5 @@
--- A key that was claimed in the future shows that the clock has stepped back, and its window begins
--- again. Keys from before this column have none.
+-- A key that was claimed in the future shows that the clock has stepped back.
+-- Keys from before this column have no such time.
 ALTER TABLE hw_dedupe_key ADD COLUMN claimed_at bigint;
 ALTER TABLE hw_dedupe_key ALTER claimed_at SET DEFAULT hw_now();
 

@@ -39,7 +39,7 @@ final class DatabaseRetentionSweeper {
 
   private final Database database;
   private final RetentionProperties settings;
-  private final DedupeKeyExpiry keyExpiry = new DedupeKeyExpiry();
+  private final DedupeKeyExpiry keyExpiry = new DedupeKeyExpiry(System::nanoTime);
   private volatile boolean failed;
 
   DatabaseRetentionSweeper(Database database, RetentionProperties settings) {

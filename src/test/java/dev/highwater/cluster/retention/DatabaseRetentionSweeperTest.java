@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,15 +182,17 @@ class DatabaseRetentionSweeperTest {
     keys(1, "half an hour, after the step", 0, 30);
     String keys = "SELECT DISTINCT convert_from(key, 'UTF8') FROM hw_dedupe_key";
 
-    sweep();
-    assertThat(tables.number("SELECT count(*) FROM hw_dedupe_key")).isEqualTo(1_502);
+    var nanos = new AtomicLong();
+    var expiry = new DedupeKeyExpiry(nanos::get);
+    String ends = "SELECT sum(expires_at)::bigint FROM hw_dedupe_key";
+    long before = tables.number(ends);
 
-    tables.skewClock(Duration.ofMinutes(11));
-    try {
-      sweep();
-    } finally {
-      tables.skewClock(Duration.ZERO);
-    }
+    assertThat(database.transaction(expiry::expire)).isFalse();
+    assertThat(tables.number(ends)).as("a step that is undone costs no key").isEqualTo(before);
+
+    nanos.addAndGet(Duration.ofMinutes(11).toNanos());
+    assertThat(database.transaction(expiry::expire)).isTrue();
+    assertThat(database.transaction(expiry::expire)).isFalse();
     assertThat(tables.strings(keys))
         .containsExactlyInAnyOrder("a day, before the step", "half an hour, after the step");
   }
@@ -199,7 +202,7 @@ class DatabaseRetentionSweeperTest {
     hooks("early", 1, 10, "{x}");
     tables.execute("UPDATE hw_hook SET received_at = hw_now() + 3600000");
     tables.execute(
-        "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', hw_now() + 5400000, '')"
+        "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', hw_now() + 1800000, '')"
             .formatted(HookId.of(tables.number("SELECT hw_now() + 3600000"), 1, 1)));
     String end = "SELECT expires_at FROM hw_dedupe_key WHERE claimed_at <= hw_now()";
     long before = tables.number(end);
