@@ -15,7 +15,6 @@ public record LocalDeliveryGate(Supplier<ClockHistory> history) implements Deliv
     long arrived = hook.content().arrivedAt();
     ClockHistory steps = history.get();
     long stored = steps.timeOf(hook.at());
-    // After a step back, even one that was undone, a hook with a later date may have come earlier.
-    return arrived > steps.highestTime() && stored - arrived > MIN_LATE_MILLIS ? stored : arrived;
+    return !steps.wasRepeated(arrived) && stored - arrived > MIN_LATE_MILLIS ? stored : arrived;
   }
 }

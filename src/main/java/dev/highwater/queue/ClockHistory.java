@@ -11,11 +11,12 @@ import java.util.List;
  * two wherever an operator sees or names a time. Immutable; all times are milliseconds.
  *
  * @param highestTime the highest that the wall clock read before a step back, or 0
+ * @param lowestTime the lowest that it was set back to, by steps up to 30 days apart
  * @param steps oldest first, at most {@value #MAX_STEPS}
  */
-public record ClockHistory(long highestTime, List<Step> steps) {
+public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) {
   /** Timestamps are times, as in a cluster. */
-  public static final ClockHistory NONE = new ClockHistory(0, List.of());
+  public static final ClockHistory NONE = new ClockHistory(0, 0, List.of());
 
   /** A smaller change is no step, and timestamps follow it. */
   static final long TOLERANCE_MILLIS = 1_000;
@@ -24,6 +25,12 @@ public record ClockHistory(long highestTime, List<Step> steps) {
 
   /** A step that is reversed within this time was a mistake, and is forgotten. */
   private static final long UNDO_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** As long as a sink remembers the arrival of a key's last hook. */
+  private static final long REPEAT_MILLIS = Duration.ofDays(30).toMillis();
+
+  /** A step is noticed at the next reading, which may come after a hook was dated. */
+  private static final long UNNOTICED_MILLIS = Duration.ofMinutes(1).toMillis();
 
   /** From here on, a time stands for an open end. */
   private static final long END = Long.MAX_VALUE / 2;
@@ -77,6 +84,11 @@ public record ClockHistory(long highestTime, List<Step> steps) {
     return Math.max(highestTime, timeOf(stamp));
   }
 
+  /** Whether the wall clock may have shown that time twice, even by a step that was undone. */
+  public boolean wasRepeated(long time) {
+    return lowestTime - UNNOTICED_MILLIS <= time && time <= highestTime;
+  }
+
   /** The first timestamp whose {@linkplain #timeOf time} is not before this one. */
   public long firstStampFrom(long time) {
     long low = 0;
@@ -101,11 +113,15 @@ public record ClockHistory(long highestTime, List<Step> steps) {
   ClockHistory stepped(long at, long time) {
     long offset = at - time;
     long highest = offset > offset() ? Math.max(highestTime, at - offset()) : highestTime;
+    long lowest = lowestTime;
+    if (offset > offset()) {
+      lowest = time - highestTime > REPEAT_MILLIS ? time : Math.min(lowestTime, time);
+    }
     for (int step = steps.size() - 1;
         step >= 0 && at - steps.get(step).at() < UNDO_MILLIS;
         step--) {
       if (Math.abs(offset - offsetBefore(step)) <= TOLERANCE_MILLIS) {
-        return new ClockHistory(highest, List.copyOf(steps.subList(0, step)));
+        return new ClockHistory(highest, lowest, List.copyOf(steps.subList(0, step)));
       }
     }
     List<Step> all = new ArrayList<>(steps);
@@ -113,7 +129,7 @@ public record ClockHistory(long highestTime, List<Step> steps) {
       all.remove(smallestStep());
     }
     all.add(new Step(at, offset));
-    return new ClockHistory(highest, List.copyOf(all));
+    return new ClockHistory(highest, lowest, List.copyOf(all));
   }
 
   private int smallestStep() {

@@ -59,7 +59,7 @@ public final class Timekeeper {
         var hooks =
             new CorruptionTolerantHookCursor(handle, 0, Long.MAX_VALUE, Direction.BACKWARD)) {
       TimeValue stored = read(handle);
-      var history = new ClockHistory(stored.highestTime(), stored.steps());
+      var history = new ClockHistory(stored.highestTime(), stored.lowestTime(), stored.steps());
       var time = new Timekeeper(wall, new SteadyClock(wall, nanoTime, history, lastAt), stored);
       // An older release may have run since, and recorded nothing.
       HookHead newest = !stored.spans().isEmpty() && hooks.next() ? hooks.head() : null;
@@ -109,7 +109,8 @@ public final class Timekeeper {
     }
     arrivals = spans;
     ClockHistory history = steady.history();
-    var value = new TimeValue(history.highestTime(), history.steps(), spans.spans());
+    var value =
+        new TimeValue(history.highestTime(), history.lowestTime(), history.steps(), spans.spans());
     if (!value.equals(fenceCount == storedFenceCount ? stored : TimeValue.EMPTY)) {
       batch.put(RowKind.MARKER, MetadataKeyCodec.time(), value.encode());
       stored = value;

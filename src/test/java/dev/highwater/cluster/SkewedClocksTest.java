@@ -531,6 +531,25 @@ class SkewedClocksTest extends TwoNodeFixture {
     assertThat(HookId.parse(newest).unixMillis()).isLessThan(HookId.parse(old).unixMillis());
   }
 
+  @Test
+  @Order(17)
+  void aNodeThatRestartsWithoutTheDatabaseRemembersAStepBack() throws StoreException {
+    Duration ahead = Duration.ofDays(60);
+    stepDatabase(ahead, a, b);
+    String old = b.send("debounced", "old");
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", old);
+    stepDatabase(ahead.minus(HOUR), a, b);
+    await().until(() -> Math.abs(storedSkewOfB() + ahead.toMillis()) < FIRST_ERROR_MILLIS);
+    b.stop().proxy().cut();
+    b.start();
+    String newest = b.send("debounced", "new");
+
+    stepDatabase(ahead, a, b);
+
+    consumer.awaitDelivery(newest);
+    assertThat(HookId.parse(newest).unixMillis()).isLessThan(HookId.parse(old).unixMillis());
+  }
+
   private long storedSkewOfB() throws StoreException {
     try (StoreHandle handle = b.bean(Store.class).acquire()) {
       byte[] value = handle.get(ColumnFamily.DEFAULT, ClusterKeyCodec.clock());

@@ -281,7 +281,7 @@ class NewestStateTest extends KeyedOrderFixture {
   /** The rig's wall clock, after it was set back by that many seconds. */
   private static ClockHistory setBack(int seconds) {
     return new ClockHistory(
-        0, List.of(new TimeValue.Step(0, START - DispatchRig.WALL + 1_000L * seconds)));
+        0, 0, List.of(new TimeValue.Step(0, START - DispatchRig.WALL + 1_000L * seconds)));
   }
 
   private void advanceUntilNothingIsPending() {
@@ -342,7 +342,9 @@ class NewestStateTest extends KeyedOrderFixture {
   void hookIsNotSkippedBecauseAClockThatWasBehindHasBeenPutRight(String settings)
       throws StoreException {
     FakeSink sink =
-        startLate(settings, new ClockHistory(DispatchRig.WALL + 9_500, setBack(0).steps()));
+        startLate(
+            settings,
+            new ClockHistory(DispatchRig.WALL + 9_500, DispatchRig.WALL, setBack(0).steps()));
     sendDated(9);
     advanceUntilNothingIsPending();
 

@@ -83,7 +83,7 @@ class SinkHoldScannerTest extends KeyedOrderFixture {
     var scanner = scannerAt(now, history::get);
     scanner.scan();
     long twoDays = Duration.ofDays(2).toMillis();
-    history.set(new ClockHistory(now, List.of(new TimeValue.Step(now, twoDays))));
+    history.set(new ClockHistory(now, 0, List.of(new TimeValue.Step(now, twoDays))));
     scanner.scan();
 
     assertThat(scanner.holdOf(stats())).isInstanceOf(SinkHold.Blocked.class);
@@ -97,7 +97,9 @@ class SinkHoldScannerTest extends KeyedOrderFixture {
     long tenDays = Duration.ofDays(10).toMillis();
     var history =
         new ClockHistory(
-            0, List.of(new TimeValue.Step(0, offset), new TimeValue.Step(now, offset - tenDays)));
+            0,
+            0,
+            List.of(new TimeValue.Step(0, offset), new TimeValue.Step(now, offset - tenDays)));
     var scanner = scannerAt(now, () -> history);
     scanner.scan();
 

@@ -83,6 +83,17 @@ class SteadyClockTest {
   }
 
   @Test
+  void timesThatAnUndoneStepBackRepeatedStayKnown() {
+    var _ = stampAfter(10, -HOUR);
+    var _ = stampAfter(10, HOUR);
+
+    assertThat(clock.history().steps()).isEmpty();
+    assertThat(clock.history().wasRepeated(START - HOUR / 2)).isTrue();
+    assertThat(clock.history().wasRepeated(START - 2 * HOUR)).isFalse();
+    assertThat(clock.history().wasRepeated(wall)).isFalse();
+  }
+
+  @Test
   void stepBackPutsNothingInTheFuture() {
     long before = stampAfter(10, 0);
     long now = stampAfter(10, -HOUR);

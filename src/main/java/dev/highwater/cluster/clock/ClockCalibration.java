@@ -40,9 +40,6 @@ public final class ClockCalibration {
   /** A smaller correction is drift. */
   private static final long MIN_STEP_BACK_MILLIS = 50;
 
-  /** A hook that is dated less ahead may have arrived since the transaction began. */
-  private static final long MIN_LEAD_MILLIS = 1_000;
-
   private final DatabaseClock clock;
   private final DurableMarks marks;
   private final UnsyncedWriter writes;
@@ -56,6 +53,7 @@ public final class ClockCalibration {
   private OptionalLong applied = OptionalLong.empty();
   private volatile GuessedDates guessed;
   private volatile Correction correction;
+  private volatile Correction lastStepBack;
 
   private long measuredAt;
   private long lastSkew;
@@ -68,6 +66,10 @@ public final class ClockCalibration {
     this.writes = writes;
     this.correction = stored == null ? Correction.NONE : stored.correction();
 
+    this.lastStepBack = correction;
+    if (correction.millis() < 0) {
+      clock.hasShown(correction.unseenUntil() + DatabaseClock.MAX_SKEW.toMillis());
+    }
     this.lastSkew = stored == null ? 0 : stored.skew();
     this.measuredAt = clock.millis();
     this.guessedAfter = stored == null ? 0 : marks.read().appliedSeq();
@@ -110,6 +112,7 @@ public final class ClockCalibration {
       }
     }
     if (!first && moved <= -MIN_STEP_BACK_MILLIS) {
+      lastStepBack = new Correction(0, 0, moved, measuredAt - TOMBSTONE_DELAY_MILLIS, now - moved);
       // Peers go on with the old time until their next measurement.
       clock.hasShown(now - moved + DatabaseClock.MAX_SKEW.toMillis());
     }
@@ -155,13 +158,21 @@ public final class ClockCalibration {
 
   /** Finds a step back that this process has not seen, by the hooks that are dated ahead. */
   public void checkNewestHook(Transaction transaction) throws SQLException {
-    transaction
-        .first(
-            "SELECT received_at FROM (SELECT received_at FROM hw_hook ORDER BY id DESC LIMIT 1) newest"
-                + " WHERE received_at > hw_now() + ?",
-            row -> row.getLong(1),
-            MIN_LEAD_MILLIS)
-        .ifPresent(clock::hasShown);
+    NewestHookTime newest = NewestHookTime.read(transaction);
+    if (newest.isAhead()) {
+      clock.hasShown(newest.millis());
+    }
+  }
+
+  /**
+   * Whether the database's clock may have shown that time twice, around the last step back that
+   * this node saw. The member that accepted a hook may have missed that step, and left no mark.
+   */
+  public boolean wasRepeated(long databaseMillis) {
+    Correction step = lastStepBack;
+    return step.millis() < 0
+        && databaseMillis >= step.unseenFrom() + step.millis()
+        && databaseMillis <= step.unseenUntil();
   }
 
   /** Whether the local hook with that seq and id had arrived when the database read that time. */

@@ -131,7 +131,9 @@ public final class ClusterDeliveryGate implements DeliveryGate {
   @Override
   public long lateUntil(Hook hook) {
     long arrived = arrivedAt(hook);
-    return RepeatedTimeMark.isOn(hook.content()) ? arrived : hook.at() - times.lead();
+    return RepeatedTimeMark.isOn(hook.content()) || clock.wasRepeated(arrived)
+        ? arrived
+        : hook.at() - times.lead();
   }
 
   public Set<String> leases() {

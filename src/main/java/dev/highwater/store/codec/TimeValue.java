@@ -7,11 +7,12 @@ import java.util.List;
  * How a single node's timestamps relate to its wall clock. All times are milliseconds.
  *
  * @param highestTime the highest that the wall clock read before a step back, or 0
+ * @param lowestTime the lowest that recent steps set it back to
  * @param steps oldest first
  * @param spans oldest first
  */
-public record TimeValue(long highestTime, List<Step> steps, List<Span> spans) {
-  public static final TimeValue EMPTY = new TimeValue(0, List.of(), List.of());
+public record TimeValue(long highestTime, long lowestTime, List<Step> steps, List<Span> spans) {
+  public static final TimeValue EMPTY = new TimeValue(0, 0, List.of(), List.of());
 
   private static final int VERSION = 1;
 
@@ -27,13 +28,13 @@ public record TimeValue(long highestTime, List<Step> steps, List<Span> spans) {
   public record Span(long firstSeq, long firstAt, long minLag, long maxLag) {}
 
   public byte[] encode() {
-    var writer = new ByteWriter(17 + 16 * steps.size() + 32 * spans.size());
+    var writer = new ByteWriter(25 + 16 * steps.size() + 32 * spans.size());
     writer.u8(VERSION).i64(highestTime).u16(steps.size());
     steps.forEach(step -> writer.i64(step.at).i64(step.offset));
     writer.u16(spans.size());
     spans.forEach(
         span -> writer.i64(span.firstSeq).i64(span.firstAt).i64(span.minLag).i64(span.maxLag));
-    return writer.toBytesWithChecksum();
+    return writer.i64(lowestTime).toBytesWithChecksum();
   }
 
   public static TimeValue decode(byte[] value) {
@@ -47,6 +48,7 @@ public record TimeValue(long highestTime, List<Step> steps, List<Span> spans) {
     for (int left = reader.u16(); left > 0; left--) {
       spans.add(new Span(reader.i64(), reader.i64(), reader.i64(), reader.i64()));
     }
-    return new TimeValue(highestTime, List.copyOf(steps), List.copyOf(spans));
+    long lowestTime = reader.atEnd() ? 0 : reader.i64();
+    return new TimeValue(highestTime, lowestTime, List.copyOf(steps), List.copyOf(spans));
   }
 }
