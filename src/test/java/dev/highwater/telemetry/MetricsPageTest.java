@@ -44,6 +44,7 @@ class MetricsPageTest {
           Map.entry("erasure", "Erasure"),
           Map.entry("maintenance", "Background tasks"),
           Map.entry("reload", "Reload"),
+          Map.entry("problems", "Problems"),
           Map.entry("notifications", "Notifications"),
           Map.entry("recovery", "Recovery (if configured)"),
           Map.entry("backup", "Backups (if configured)"),
@@ -68,6 +69,7 @@ class MetricsPageTest {
     for (Metric metric : Metric.values()) {
       String prefix = metric.prometheusName().split("_", -1)[1];
       if (!prefix.equals(last)) {
+        assertThat(HEADINGS).containsKey(prefix);
         page.append("\n## ").append(HEADINGS.get(prefix)).append("\n\n");
         page.append("| Metric | Type | Labels | Description |\n|---|---|---|---|\n");
         last = prefix;
