@@ -140,7 +140,7 @@ final class ReplayCommand implements Callable<Integer> {
     if (skipped > 0) {
       out.println(
           skipped
-              + " skipped: still failing verification, a handshake, or not in a state to replay.");
+              + " skipped: behind an earlier hook of their key, which they follow; still failing verification; a handshake; or not in a state to replay.");
     }
     String note = replay.path("note").asString("");
     if (!note.isEmpty()) {

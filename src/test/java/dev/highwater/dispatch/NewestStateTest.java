@@ -377,6 +377,21 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
+  void replayEndsTheDelayOfTheHooksThatItSelectsAndKeepsTheirOrder() throws StoreException {
+    FakeSink sink = start("order-by=source;delay=1h");
+    send(1, 2, 3, 4);
+    awaitWaiting(1, 3_600_000);
+    HookId job = HookId.of(1, 1, 1);
+
+    assertThat(retry(3, job)).isEqualTo(DeliveryRequest.Result.BEHIND);
+    assertThat(retry(2, job)).isEqualTo(DeliveryRequest.Result.BEHIND);
+    assertThat(retry(1, job)).isEqualTo(DeliveryRequest.Result.DONE);
+
+    awaitWaiting(4, 3_600_000);
+    assertThat(sink.seqs()).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
   void retrySendsTheNewestHookPastAnOpenBreaker() throws StoreException {
     FakeSink sink = start(DEBOUNCE + ";retry.delays=10h;breaker.failures=1;breaker.wait=1h");
     sink.respondWith(failsOn(1L));

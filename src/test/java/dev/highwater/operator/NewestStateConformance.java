@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -174,6 +175,22 @@ public abstract class NewestStateConformance extends OperatorConformance {
     consumer.awaitDelivery(hooks.getLast());
     assertThat(consumer.attemptsOf(hooks.getFirst())).isEmpty();
     await().until(() -> a.get(job).json().path("state").asString(), "done"::equals);
+  }
+
+  @Test
+  protected void replayOfWaitingHooksEndsTheDelayOfAllOfAKey() {
+    defineSink(SourceRef.of(source), "'order-by':'body:k','delay':'1h'");
+    List<String> hooks = Stream.generate(() -> send(0, "{\"k\":1}")).limit(5).toList();
+    // Dispatch reaches this one after it has parked the others.
+    String last = send(0, "{\"k\":2}");
+    await().until(() -> delivery(last).has("waiting"));
+
+    var _ = replay("'kind':'stored','was':['waiting']");
+
+    hooks.forEach(consumer::awaitDelivery);
+    String later = send(0, "{\"k\":1}");
+    await().until(() -> delivery(later).has("waiting"));
+    assertThat(consumer.attemptsOf(later)).isEmpty();
   }
 
   private static boolean isDueLater(JsonNode delivery) {

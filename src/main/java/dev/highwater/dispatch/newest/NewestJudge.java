@@ -119,6 +119,7 @@ public final class NewestJudge {
       Burst burst = row.lane().keyOrder().burst(key);
       isRequested |= burst != null && burst.isRequested() && row.seq() <= burst.lastSeq();
     }
+    isRequested |= policy.delay() > 0 && row.lane().endedDelays().remove(row.seq());
     long until = gate.arrivalOf(hook) + policy.delay();
     return policy.delay() > 0 && until > now && delivery.lastAttemptAt() == 0 && !isRequested
         ? new DeliveryStateChange.Waiting(until, DeliveryNote.Rule.DELAY)

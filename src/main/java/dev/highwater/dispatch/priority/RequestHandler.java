@@ -167,6 +167,13 @@ final class RequestHandler {
       return endBurst(lane, key, request, now);
     }
     Step refusal = isRetry ? refuseRetry(lane, sink, found, now) : null;
+    if (refusal instanceof Step.Answer(Result result)
+        && result != Result.UNAVAILABLE
+        && request.replay() != null
+        && sink.newest().delay() > 0
+        && delivery.lastAttemptAt() == 0) {
+      lane.endedDelays().add(request.seq());
+    }
     DueDelivery row = refusal == null ? found.row().claim(lane) : null;
     if (row == null) {
       return refusal == null ? new Step.Defer() : refusal;

@@ -3,6 +3,7 @@ package dev.highwater.dispatch.scheduling;
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.SinkStats;
+import dev.highwater.dispatch.newest.EndedDelays;
 import dev.highwater.dispatch.newest.NewestPolicy;
 import dev.highwater.dispatch.ordering.KeyOrderTracker;
 import dev.highwater.dispatch.ordering.OrderRule;
@@ -58,6 +59,7 @@ public final class DeliveryLane {
   private long floorSeq;
   private long abandoned;
   private final KeyOrderTracker keyOrder = new KeyOrderTracker();
+  private final EndedDelays endedDelays = new EndedDelays();
 
   /** When the first ready row of a serial lane may be retried; 0 if it is not waiting. */
   private long headUntil;
@@ -142,6 +144,10 @@ public final class DeliveryLane {
       clearReady();
     }
     keyOrder.rule(null, isIdle());
+  }
+
+  public EndedDelays endedDelays() {
+    return endedDelays;
   }
 
   public KeyOrderTracker keyOrder() {
