@@ -2,12 +2,16 @@ package dev.highwater.dispatch;
 
 import dev.highwater.dispatch.breaker.CircuitBreaker;
 import dev.highwater.dispatch.newest.NewestPolicy;
+import dev.highwater.dispatch.newest.VersionRule;
 import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.dispatch.retry.RetryPolicy;
 import dev.highwater.dispatch.transform.ExpressionSink;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
@@ -59,10 +63,12 @@ public final class SinkInstance {
       String type,
       SecretLocations secrets,
       List<List<String>> eventLists,
+      List<List<String>> keyPaths,
       SplitRule split,
       List<Object> inputs) {
     public static final SourceTraits UNKNOWN =
-        new SourceTraits("none", SecretLocations.NONE, List.of(), SplitRule.NONE, List.of());
+        new SourceTraits(
+            "none", SecretLocations.NONE, List.of(), List.of(), SplitRule.NONE, List.of());
 
     static SourceTraits of(Source source, SinkDefinition sink) {
       // The rows of a postgres sink have the event's id and type.
@@ -74,6 +80,7 @@ public final class SinkInstance {
           source.type(),
           source.secretLocations(),
           source.events().separateLists(),
+          source.events().keyPaths(),
           source.split(),
           inputs);
     }
@@ -129,6 +136,16 @@ public final class SinkInstance {
 
   public NewestPolicy newest() {
     return rules.newest();
+  }
+
+  /** Whether the key or version is read from a list, beside which the hook has further events. */
+  public boolean missesEventsOf(Hook hook) {
+    VersionRule version = newest().version();
+    boolean readsList =
+        (order() instanceof OrderRule.ByBody(var key) && Batch.isListPath(key.steps()))
+            || (version != null && Batch.isListPath(version.path().steps()));
+    return readsList
+        && SiblingLists.hideEvents(LazyDecodedBody.of(hook.content()), sourceTraits.keyPaths());
   }
 
   public List<List<String>> eventLists() {

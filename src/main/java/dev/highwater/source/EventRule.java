@@ -14,6 +14,7 @@ import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
+import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.hook.filter.BodyPath;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -264,6 +265,11 @@ public final class EventRule {
   /** Whether the dedupe key is read from a list. */
   public boolean hasKeyLists() {
     return !keyPaths.isEmpty();
+  }
+
+  /** The paths of the dedupe key that lead through a list; see {@link SiblingLists#hideEvents}. */
+  public List<List<String>> keyPaths() {
+    return keyPaths;
   }
 
   /** Whether a hook can have several event ids. */

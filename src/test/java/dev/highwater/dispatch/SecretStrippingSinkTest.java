@@ -24,6 +24,7 @@ class SecretStrippingSinkTest {
           "gitlab",
           new SecretLocations(Set.of("x-gitlab-token"), Set.of(), Set.of(), true),
           List.of(),
+          List.of(),
           SplitRule.NONE,
           List.of());
 

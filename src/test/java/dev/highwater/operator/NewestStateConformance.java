@@ -119,6 +119,30 @@ public abstract class NewestStateConformance extends OperatorConformance {
   }
 
   @Test
+  protected void eventsInASecondListOfTheDedupeKeyAreNeitherSkippedNorErasedUnasked() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED
+            + ",'event-id':{'body':'opens.0.id'},'dedupe':{'join':[{'body':'opens.0.id'},{'body':'clicks.0.id'}]}",
+        "{'name':'out','type':'http','url':'%s','order-by':'body:opens.0.k','version':'body:opens.0.v'}"
+            .formatted(consumer.url(source)));
+    List<String> progress = new ArrayList<>();
+
+    for (String lists :
+        List.of("'a','v':9}]", "'b','v':2}],'clicks':[{'id':'c'}]", "'d','v':3}],'clicks':[]")) {
+      String id = send(0, "{'opens':[{'k':1,'id':%s}".formatted(lists).replace('\'', '"'));
+      await().until(() -> delivery(id).path("state").asString(), "delivered"::equals);
+      progress.add(delivery(id).path("progress").asString());
+    }
+
+    assertThat(progress).containsExactly("delivered", "delivered", "superseded");
+    String erase = "/api/v1/hooks?tenant=default&source=" + source + "&event-id=";
+    a.delete(erase + "b").is(409);
+    assertThat(a.delete(erase + "d").is(200).json().path("hooks").asInt()).isOne();
+    assertThat(a.delete(erase + "b&whole-batch=true").is(200).json().path("hooks").asInt()).isOne();
+  }
+
+  @Test
   protected void erasingAHookOrItsTenantForgetsTheVersion() {
     var ref = new SourceRef("t" + UUID.randomUUID(), source);
     defineSink(ref, VERSIONED);

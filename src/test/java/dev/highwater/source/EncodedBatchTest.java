@@ -9,6 +9,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.hook.filter.HookFilter;
@@ -24,6 +25,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -154,6 +156,18 @@ class EncodedBatchTest {
       assertThat(filter.matches(new ExpressionInput(source, declared))).isTrue();
       assertThat(filter.matches(new ExpressionInput(source, text))).isFalse();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "e[0][id]=1&f[0][id]=2, true",
+    "e[0][id]=1&tags[0]=x, false",
+    "e[0][id]=1&e[1][id]=2, false"
+  })
+  void aSimilarListOfAFormHidesEvents(String form, boolean hides) {
+    EventRule rule = sourceWith("dedupe: {body: e.0.id}").events();
+
+    assertThat(SiblingLists.hideEvents(FormRequests.view(form), rule.keyPaths())).isEqualTo(hides);
   }
 
   private List<String> idsOf(Hook.Content hook) {

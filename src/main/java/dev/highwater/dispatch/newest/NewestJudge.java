@@ -304,7 +304,8 @@ public final class NewestJudge {
   /** Newer state of one key does not replace a batch's events of other keys. */
   private static boolean maySkip(SinkInstance sink, Hook hook) {
     return !(sink.order() instanceof OrderRule.Keyed order
-        && order.hasOtherKeys(hook.content(), sink.eventLists()));
+            && order.hasOtherKeys(hook.content(), sink.eventLists()))
+        && !sink.missesEventsOf(hook);
   }
 
   private static DeliveryStateChange superseded(Hook hook, DeliveryNote.Rule rule, HookId by) {

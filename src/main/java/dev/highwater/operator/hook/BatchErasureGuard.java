@@ -10,6 +10,7 @@ import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
@@ -139,9 +140,10 @@ final class BatchErasureGuard {
     Hook.Content hook = found.hook().content();
     ReadBudget.requireToParse(hook);
     var events = new AtomicInteger();
-    return rule.batchOf(hook.headers(), LazyDecodedBody.of(hook))
-            .find(_ -> events.incrementAndGet() > 1)
-        != Batch.End.ALL_VISITED;
+    var body = LazyDecodedBody.of(hook);
+    return rule.batchOf(hook.headers(), body).find(_ -> events.incrementAndGet() > 1)
+            != Batch.End.ALL_VISITED
+        || SiblingLists.hideEvents(body, rule.keyPaths());
   }
 
   /** Whether one of the source's newest hooks was split from a request. */
@@ -188,8 +190,15 @@ final class BatchErasureGuard {
     if (found == null) {
       return null;
     }
-    EventRule.Events events = HookEventsController.eventsOf(found.hook().content(), sources);
-    return isErased.test(found.hook().content(), events.all().getFirst()) ? events : null;
+    Hook.Content content = found.hook().content();
+    EventRule.Events events = HookEventsController.eventsOf(content, sources);
+    if (!isErased.test(content, events.all().getFirst())) {
+      return null;
+    }
+    return SiblingLists.hideEvents(
+            LazyDecodedBody.of(content), sources.eventRuleOf(hook.source()).keyPaths())
+        ? new EventRule.Events(events.all(), false)
+        : events;
   }
 
   private static void check(HookSummary hook, EventRule.Events events, String eventId) {

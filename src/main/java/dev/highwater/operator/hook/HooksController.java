@@ -123,7 +123,9 @@ final class HooksController {
   static HookWithDeliveries orNotFound(HookId id, @Nullable HookWithDeliveries found) {
     if (found == null) {
       throw ApiException.notFound(
-          "There is no hook " + id + "; delivered hooks are deleted after the retention period.");
+          "There is no hook "
+              + id
+              + "; delivered hooks are deleted after the retention period. For a provider's id, search by event-id.");
     }
     return found;
   }
