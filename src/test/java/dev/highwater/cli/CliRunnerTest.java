@@ -4,28 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.highwater.source.certificate.FakeProviderServer;
 import dev.highwater.source.certificate.TestPki;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,43 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the commands against a fake node. */
-class CliRunnerTest {
-  private static final String HOOK = "019c13e5-0000-7000-8000-000000000000";
-
-  private final Map<String, String> responses = new ConcurrentHashMap<>();
-  private final List<String> requests = new CopyOnWriteArrayList<>();
-  private final List<String> queries = new CopyOnWriteArrayList<>();
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-  private volatile int errorStatus = 404;
-  private HttpServer node;
-
-  @BeforeEach
-  void start() throws IOException {
-    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          String call = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
-          requests.add(call + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-          queries.add(String.valueOf(exchange.getRequestURI().getQuery()));
-          String response = responses.get(call);
-          byte[] body =
-              (response == null ? "{\"detail\":\"There is no such thing.\"}" : response)
-                  .getBytes(UTF_8);
-          exchange.sendResponseHeaders(response == null ? errorStatus : 200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    node.start();
-  }
-
-  @AfterEach
-  void stop() {
-    node.stop(0);
-  }
-
+/** What all commands share, and the small commands. */
+class CliRunnerTest extends FakeNodeFixture {
   @Test
   void tryTakesASinkAsStatusPrintsIt() {
     responses.put("POST /api/v1/sinks/acme/shop/out/try", "{\"pending\":1}");
@@ -96,20 +51,6 @@ class CliRunnerTest {
     assertThat(err.toString()).contains("--token-file").doesNotContain("canary");
   }
 
-  private int run(String... command) {
-    return runAt("http://localhost:" + node.getAddress().getPort(), command);
-  }
-
-  private int runAt(String node, String... command) {
-    var clock = Clock.fixed(Instant.parse("2026-01-31T12:00:00Z"), ZoneOffset.UTC);
-    String url = "--url=" + node;
-    return new CliRunner(clock)
-        .run(
-            Stream.concat(Stream.of(command), Stream.of(url)).toArray(String[]::new),
-            new PrintWriter(out, true),
-            new PrintWriter(err, true));
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {"--event-id -hAb1", "--event-id=-hAb1", "--event-id -VAb1", "--event-id -x"})
@@ -131,55 +72,6 @@ class CliRunnerTest {
     assertThat(run("erase", "shop", "--event-id", "--whole-batch")).isEqualTo(2);
   }
 
-  private void queueIs(boolean accepting) {
-    responses.put("GET /api/v1/node", "{}");
-    responses.put(
-        "GET /api/v1/queue",
-        """
-        {"accepting":%s,"fenced":false,"durableSeq":8,"appliedSeq":9,"waitingRecords":1}\
-        """
-            .formatted(accepting));
-    responses.put(
-        "GET /api/v1/sinks",
-        """
-        {"items":[{"tenant":"default","source":"shop","name":"orders","paused":false,
-          "breaker":{"state":"open"},"pending":12,"oldestDue":"2026-01-31T09:30:00Z",
-          "deadLetters":3,"lastFailure":{"at":"2026-01-31T11:58:00Z","why":"answered 500"}}]}\
-        """);
-  }
-
-  private static final String PROBLEM =
-      """
-      {"id":"backup","kind":"backup","severity":"warning","since":"2026-01-31T11:55:00Z",
-       "summary":"Backups are failing","cause":"HTTP 403\\u001b.","action":"Fix it."}\
-      """;
-
-  @Test
-  void statusShowsProblemsWithoutChangingItsExitStatus() {
-    queueIs(true);
-    responses.put("GET /api/v1/problems", "{\"partial\":true,\"items\":[" + PROBLEM + "]}");
-
-    assertThat(run("status")).isZero();
-    assertThat(out.toString())
-        .contains("Backups are failing (began 5m ago)", "HTTP 403\\u001b.", "may be incomplete");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"stalled", "failing", "not_pulled", "behind"})
-  void statusShowsASinksProblemAsItsState(String kind) {
-    queueIs(true);
-    String sink = "\"tenant\":\"default\",\"source\":\"shop\",";
-    responses.put(
-        "GET /api/v1/sinks",
-        "{\"items\":[{" + sink + "\"name\":\"out\",\"pending\":3,\"deadLetters\":0}]}");
-    String problem =
-        PROBLEM.replace("\"kind\":\"backup\"", sink + "\"sink\":\"out\",\"kind\":\"" + kind + "\"");
-    responses.put("GET /api/v1/problems", "{\"items\":[" + problem + "]}");
-
-    assertThat(run("status")).isZero();
-    assertThat(out.toString()).containsPattern("default/shop/out +" + kind + " +3 ");
-  }
-
   @ParameterizedTest
   @CsvSource({"retrying, progress=retrying, state=", "dead, state=dead, progress="})
   void aProgressMayBeGivenAsTheState(String typed, String sent, String notSent) {
@@ -189,72 +81,10 @@ class CliRunnerTest {
     assertThat(queries.getFirst()).contains(sent).doesNotContain(notSent);
   }
 
-  @ParameterizedTest
-  @CsvSource({"--since, ''", "--until, ' '", "--sink, ','", "--was, ','"})
-  void aReplayWithAnUnsetVariableIsNotStarted(String option, String value) {
-    assertThat(run("replay", "shop", "--kind", "stored", option, value)).isEqualTo(2);
-    assertThat(err.toString()).contains("must not be empty");
-    assertThat(requests).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"14.30", "-30", "1.5", "20260302"})
-  void aReplayIsNotStartedFromANumberThatAnOlderNodeWouldReadAs1970(String time) {
-    assertThat(run("replay", "shop", "--since=" + time)).isEqualTo(1);
-    assertThat(err.toString()).contains(time + " is not a time");
-    assertThat(requests).isEmpty();
-  }
-
   @Test
   void aSourceAndSinkWithASlashBetweenThemAreExplained() {
     assertThat(run("pause", "shop/out")).isEqualTo(2);
     assertThat(err.toString()).contains("shop/out is read as TENANT/SOURCE");
-  }
-
-  @Test
-  void statusSaysSoIfTheProblemsCannotBeFetched() {
-    queueIs(true);
-    errorStatus = 503;
-
-    assertThat(run("status")).isZero();
-    assertThat(out.toString()).contains("The list of problems may be incomplete.");
-  }
-
-  @Test
-  void problemsListsMutesAndUnmutes() {
-    queueIs(true);
-    responses.put("GET /api/v1/problems", "{\"items\":[" + PROBLEM + "]}");
-    responses.put("PUT /api/v1/problems/backup/mute", "{\"mutedUntil\":\"then\"}");
-    responses.put("DELETE /api/v1/problems/backup/mute", "{}");
-
-    assertThat(run("problems")).isZero();
-    assertThat(run("problems", "mute", "backup", "--for", "4h")).isZero();
-    assertThat(run("problems", "unmute", "backup")).isZero();
-    assertThat(run("problems", "mute")).isEqualTo(2);
-    assertThat(run("problems", "mute", "../drain")).isEqualTo(2);
-    assertThat(out.toString()).contains("Action: Fix it.", "Muted backup until then.");
-    assertThat(requests)
-        .contains(
-            "PUT /api/v1/problems/backup/mute {\"for\":\"4h\"}",
-            "DELETE /api/v1/problems/backup/mute ");
-  }
-
-  @Test
-  void anOlderNodeHasAStatusButNoProblems() {
-    queueIs(true);
-
-    assertThat(run("status")).isZero();
-    assertThat(run("problems")).isEqualTo(1);
-    assertThat(err.toString()).contains("no list of problems");
-  }
-
-  @Test
-  void statusCountsTheBacklogOfRemovedSinks() {
-    queueIs(true);
-    responses.put("GET /api/v1/drain", "{\"kept\":3}");
-
-    assertThat(run("status")).isZero();
-    assertThat(out.toString()).contains("for removed sinks: 3.");
   }
 
   @ParameterizedTest
@@ -297,62 +127,6 @@ class CliRunnerTest {
   }
 
   @Test
-  void statusShowsEachSinksBacklogAndAge() {
-    queueIs(true);
-
-    assertThat(run("status")).isZero();
-    assertThat(out.toString().lines())
-        .contains("Accepting hooks.", "Hooks being received or written: 1")
-        .anyMatch(
-            line -> line.matches("default/shop/orders +down +12 +2h30m +3 +answered 500, 2m ago"))
-        .as("replay hint for the dead letters")
-        .contains("  java -jar highwater.jar replay default/shop");
-  }
-
-  @Test
-  void statusExitsWith1WhenNotAccepting() {
-    queueIs(false);
-
-    assertThat(run("status")).isEqualTo(1);
-  }
-
-  @Test
-  void replayCreatesAJobAndWaitsForIt() {
-    responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"running\"}");
-    responses.put(
-        "GET /api/v1/replays/7",
-        "{\"id\":\"7\",\"state\":\"done\",\"share\":1.0,\"due\":2,\"delivered\":2,\"dead\":0}");
-
-    assertThat(run("replay", "acme/shop", "--sink", "orders", "--rate", "7")).isZero();
-    assertThat(requests.getFirst())
-        .contains("\"tenant\":\"acme\"", "\"source\":\"shop\"", "\"rate\":7", "[\"orders\"]");
-    assertThat(out.toString()).contains("2 delivered, 0 dead-lettered");
-  }
-
-  @Test
-  void replayFromTheArchiveShowsWhatItWaitsForAndThatItsCountIsABound() {
-    responses.put(
-        "POST /api/v1/replays",
-        """
-        {"id":"7","kind":"archived","state":"running","left":9,"rate":100,
-         "note":"waiting for the archive: no route"}""");
-    responses.put("GET /api/v1/replays/7", "{\"id\":\"7\",\"state\":\"done\"}");
-
-    assertThat(run("replay", "shop", "--kind", "archived")).isZero();
-
-    assertThat(out.toString()).contains("at most 9 remaining", "dead-lettered, 0 remaining");
-    assertThat(err.toString()).contains("The replay is waiting for the archive: no route.");
-  }
-
-  @Test
-  void replayTakesListsWithCommas() {
-    responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
-
-    assertThat(run("replay", "shop", "--sink", "a,b", "--was", "dead, waiting")).isZero();
-    assertThat(requests.getFirst()).contains("[\"a\",\"b\"]", "[\"dead\",\"waiting\"]");
-  }
-
-  @Test
   void searchTakesSeveralEventTypes() {
     List<String> queries = new CopyOnWriteArrayList<>();
     node.createContext(
@@ -374,14 +148,6 @@ class CliRunnerTest {
 
     assertThat(run("erase", "shop", "--event-id", "evt_1,evt_2")).isEqualTo(1);
     assertThat(err.toString()).contains("one exact id");
-  }
-
-  @Test
-  void replayReportsSkippedEntries() {
-    responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\",\"skipped\":3}");
-
-    assertThat(run("replay", "shop", "--kind", "quarantine")).isZero();
-    assertThat(out.toString()).contains("3 skipped");
   }
 
   @Test
@@ -415,14 +181,6 @@ class CliRunnerTest {
     }
 
     assertThat(exit.join()).isZero();
-  }
-
-  @Test
-  void replayCanSelectPendingDeliveries() {
-    responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
-
-    assertThat(run("replay", "shop", "--kind", "stored", "--was", "waiting")).isZero();
-    assertThat(requests.getFirst()).contains("\"was\":[\"waiting\"]");
   }
 
   @Test
