@@ -180,6 +180,9 @@ class DatabaseRetentionSweeperTest {
     keys(1_500, "ten minutes, before the step", 60, 10);
     keys(1, "a day, before the step", 60, 24 * 60);
     keys(1, "half an hour, after the step", 0, 30);
+    tables.execute(
+        "INSERT INTO hw_dedupe_key VALUES (gen_random_uuid(), '%s', hw_now() + 1800000, 'half an hour, uploaded after the step')"
+            .formatted(HookId.of(tables.number("SELECT hw_now() + 3600000"), 1, 1)));
     String keys = "SELECT DISTINCT convert_from(key, 'UTF8') FROM hw_dedupe_key";
 
     var nanos = new AtomicLong();
@@ -194,7 +197,10 @@ class DatabaseRetentionSweeperTest {
     assertThat(database.transaction(expiry::expire)).isTrue();
     assertThat(database.transaction(expiry::expire)).isFalse();
     assertThat(tables.strings(keys))
-        .containsExactlyInAnyOrder("a day, before the step", "half an hour, after the step");
+        .containsExactlyInAnyOrder(
+            "a day, before the step",
+            "half an hour, after the step",
+            "half an hour, uploaded after the step");
   }
 
   @Test
