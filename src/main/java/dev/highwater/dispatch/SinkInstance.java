@@ -11,12 +11,12 @@ import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.SinkRateLimit;
 import dev.highwater.sink.pull.PullSinkSettings;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SplitRule;
@@ -24,6 +24,7 @@ import dev.highwater.store.codec.BreakerValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,7 @@ public final class SinkInstance {
    * @param type the source type
    * @param secrets what is withheld from the sink
    * @param eventLists where its provider has several events in one request
+   * @param events only for a sink that skips outdated hooks, so that others outlive its change
    * @param split where the source splits its requests
    * @param inputs what the sink takes from the source's verifier or event rule; only for comparing
    */
@@ -63,12 +65,12 @@ public final class SinkInstance {
       String type,
       SecretLocations secrets,
       List<List<String>> eventLists,
-      List<List<String>> keyPaths,
+      EventRule events,
       SplitRule split,
       List<Object> inputs) {
     public static final SourceTraits UNKNOWN =
         new SourceTraits(
-            "none", SecretLocations.NONE, List.of(), List.of(), SplitRule.NONE, List.of());
+            "none", SecretLocations.NONE, List.of(), EventRule.NONE, SplitRule.NONE, List.of());
 
     static SourceTraits of(Source source, SinkDefinition sink) {
       // The rows of a postgres sink have the event's id and type.
@@ -76,11 +78,12 @@ public final class SinkInstance {
           sink.type().equals("postgres")
               ? List.of(source.events())
               : ProviderSignatures.traits(source, sink);
+      boolean mayBeSkipped = sink.common().version() != null || sink.common().debounce() != null;
       return new SourceTraits(
           source.type(),
           source.secretLocations(),
           source.events().separateLists(),
-          source.events().keyPaths(),
+          mayBeSkipped ? source.events() : EventRule.NONE,
           source.split(),
           inputs);
     }
@@ -141,11 +144,16 @@ public final class SinkInstance {
   /** Whether the key or version is read from a list, beside which the hook has further events. */
   public boolean missesEventsOf(Hook hook) {
     VersionRule version = newest().version();
-    boolean readsList =
-        (order() instanceof OrderRule.ByBody(var key) && Batch.isListPath(key.steps()))
-            || (version != null && Batch.isListPath(version.path().steps()));
-    return readsList
-        && SiblingLists.hideEvents(LazyDecodedBody.of(hook.content()), sourceTraits.keyPaths());
+    List<List<String>> listPaths =
+        Stream.of(
+                order() instanceof OrderRule.ByBody(var key) ? key.steps() : List.<String>of(),
+                version == null ? List.<String>of() : version.path().steps())
+            .filter(Batch::isListPath)
+            .toList();
+    return !listPaths.isEmpty()
+        && sourceTraits
+            .events()
+            .hidesEvents(hook.content().headers(), LazyDecodedBody.of(hook.content()), listPaths);
   }
 
   public List<List<String>> eventLists() {

@@ -267,9 +267,16 @@ public final class EventRule {
     return !keyPaths.isEmpty();
   }
 
-  /** The paths of the dedupe key that lead through a list; see {@link SiblingLists#hideEvents}. */
-  public List<List<String>> keyPaths() {
-    return keyPaths;
+  /**
+   * Whether the body has events that a visit leaves out: in a second list, or in a list of a form
+   * that is like the dedupe key's.
+   *
+   * @param sinkPaths those along which a sink reads the events
+   */
+  public boolean hidesEvents(Headers headers, LazyDecodedBody body, List<List<String>> sinkPaths) {
+    return readsBatches()
+        && (batchOf(headers, body).hasListsSideBySide(sinkPaths)
+            || (hasKeyLists() && SiblingLists.hashesIn(body, keyPaths).length > 0));
   }
 
   /** Whether a hook can have several event ids. */

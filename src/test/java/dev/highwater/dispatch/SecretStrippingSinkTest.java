@@ -8,6 +8,7 @@ import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.TestAttempts;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.SplitRule;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ class SecretStrippingSinkTest {
           "gitlab",
           new SecretLocations(Set.of("x-gitlab-token"), Set.of(), Set.of(), true),
           List.of(),
-          List.of(),
+          EventRule.NONE,
           SplitRule.NONE,
           List.of());
 

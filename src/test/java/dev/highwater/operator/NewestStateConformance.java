@@ -118,12 +118,16 @@ public abstract class NewestStateConformance extends OperatorConformance {
     assertThat(progress).containsExactly("delivered", "delivered", "superseded");
   }
 
-  @Test
-  protected void eventsInASecondListOfTheDedupeKeyAreNeitherSkippedNorErasedUnasked() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'join':[{'body':'opens.0.id'},{'body':'clicks.0.id'}]}",
+        "{'body':'clicks.0.id'}"
+      })
+  protected void eventsInASecondListAreNeitherSkippedNorErasedUnasked(String dedupe) {
     store(
         SourceRef.of(source),
-        UNSIGNED
-            + ",'event-id':{'body':'opens.0.id'},'dedupe':{'join':[{'body':'opens.0.id'},{'body':'clicks.0.id'}]}",
+        UNSIGNED + ",'event-id':{'body':'opens.0.id'},'dedupe':" + dedupe,
         "{'name':'out','type':'http','url':'%s','order-by':'body:opens.0.k','version':'body:opens.0.v'}"
             .formatted(consumer.url(source)));
     List<String> progress = new ArrayList<>();

@@ -9,7 +9,6 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.hook.filter.HookFilter;
@@ -167,7 +166,28 @@ class EncodedBatchTest {
   void aSimilarListOfAFormHidesEvents(String form, boolean hides) {
     EventRule rule = sourceWith("dedupe: {body: e.0.id}").events();
 
-    assertThat(SiblingLists.hideEvents(FormRequests.view(form), rule.keyPaths())).isEqualTo(hides);
+    assertThat(rule.hidesEvents(Headers.of(), FormRequests.view(form), List.of())).isEqualTo(hides);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          dedupe: {body: f.0.id}     |           | {"e":[{"id":1}],"f":[{"id":2}]}     | true
+          dedupe: {body: f.0.id}     |           | {"e":[{"id":1}],"f":[]}             | false
+          dedupe: {body: e.0.id}     | f.0.k     | {"e":[{"id":1}],"f":[{"k":2}]}      | true
+          dedupe: {body: e.0.id}     | e.0.k     | {"e":[{"id":1}],"f":[{"k":2}]}      | false
+          dedupe: {body: e.0.id}     | e.0.k.0   | {"e":[{"id":1,"k":[2]}]}            | false
+          """)
+  void aListBesideThatOfTheEventIdHidesEvents(
+      String dedupe, String sinkPath, String json, boolean hides) {
+    EventRule rule = sourceWith("event-id: {body: e.0.id}, " + dedupe).events();
+    List<List<String>> sinkPaths =
+        sinkPath == null ? List.of() : List.of(List.of(sinkPath.split("\\.")));
+    var body = new LazyDecodedBody(Headers.of(), json.getBytes(UTF_8));
+
+    assertThat(rule.hidesEvents(Headers.of(), body, sinkPaths)).isEqualTo(hides);
   }
 
   private List<String> idsOf(Hook.Content hook) {

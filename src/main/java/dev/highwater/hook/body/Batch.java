@@ -162,6 +162,31 @@ public final class Batch {
         .toList();
   }
 
+  /**
+   * Whether one of the lists has items, and so has another beside it that a visit may leave out.
+   *
+   * @param otherPaths their lists count too, but not against each other
+   */
+  public boolean hasListsSideBySide(List<List<String>> otherPaths) {
+    List<List<String>> own = withItems(lists);
+    List<List<String>> others = withItems(new Batch(body, _ -> {}, otherPaths).lists);
+    for (List<String> one : own) {
+      if (Stream.concat(own.stream(), others.stream())
+          .filter(other -> !startsWith(one, other) && !startsWith(other, one))
+          .anyMatch(other -> !isDeclared(one) || !isDeclared(other))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<List<String>> withItems(List<List<String>> firsts) {
+    return firsts.stream()
+        .filter(first -> !contextLists.contains(first))
+        .filter(first -> body.lists().hasItems(first.subList(0, first.size() - 1)))
+        .toList();
+  }
+
   /** If false, the body is one event. */
   public boolean hasLists() {
     return !lists.isEmpty() || hasLines();

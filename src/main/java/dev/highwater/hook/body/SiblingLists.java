@@ -43,29 +43,6 @@ public final class SiblingLists {
     return hashes.toByteArray();
   }
 
-  /**
-   * Whether the body has events in two of the key's lists side by side, or in a list of a form that
-   * is like one. A {@link Batch} visits only the first of them.
-   */
-  public static boolean hideEvents(LazyDecodedBody body, List<List<String>> paths) {
-    if (paths.isEmpty()) {
-      return false;
-    }
-    List<List<String>> filled =
-        paths.stream()
-            .map(path -> path.subList(0, path.lastIndexOf(Batch.FIRST)))
-            .distinct()
-            .filter(body.lists()::hasItems)
-            .toList();
-    for (List<String> one : filled) {
-      if (filled.stream()
-          .anyMatch(other -> !Batch.startsWith(one, other) && !Batch.startsWith(other, one))) {
-        return true;
-      }
-    }
-    return hashesIn(body, paths).length > 0;
-  }
-
   private static List<String> listOf(List<String> path) {
     return path.subList(0, path.indexOf(Batch.FIRST));
   }

@@ -10,7 +10,6 @@ import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.body.SiblingLists;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
@@ -143,7 +142,7 @@ final class BatchErasureGuard {
     var body = LazyDecodedBody.of(hook);
     return rule.batchOf(hook.headers(), body).find(_ -> events.incrementAndGet() > 1)
             != Batch.End.ALL_VISITED
-        || SiblingLists.hideEvents(body, rule.keyPaths());
+        || rule.hidesEvents(hook.headers(), body, List.of());
   }
 
   /** Whether one of the source's newest hooks was split from a request. */
@@ -195,8 +194,9 @@ final class BatchErasureGuard {
     if (!isErased.test(content, events.all().getFirst())) {
       return null;
     }
-    return SiblingLists.hideEvents(
-            LazyDecodedBody.of(content), sources.eventRuleOf(hook.source()).keyPaths())
+    return sources
+            .eventRuleOf(hook.source())
+            .hidesEvents(content.headers(), LazyDecodedBody.of(content), List.of())
         ? new EventRule.Events(events.all(), false)
         : events;
   }
@@ -224,7 +224,9 @@ final class BatchErasureGuard {
                         + (event.type() == null ? "" : " (" + event.type() + ")"))
             .collect(Collectors.joining(", "));
     if (!isComplete) {
-      return named + (named.isEmpty() ? "" : " and ") + "more than can be read";
+      return named
+          + (named.isEmpty() ? "" : " and ")
+          + "events in a second list, or more than can be read";
     }
     return events.size() > MAX_NAMED
         ? named + " and " + (events.size() - MAX_NAMED) + " more"
