@@ -6,21 +6,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Hides known credentials in a consumer's text: whole or in part, in Base64, and under up to two
- * layers of JSON, URL or HTML escaping on either side of that. Takes time linear in the text.
+ * Hides known credentials in a consumer's text: whole or in part, in Base64 or hex, and under up to
+ * two layers of JSON, URL or HTML escaping on either side of that. Takes time linear in the text.
  * Immutable.
  */
 public final class CredentialMasker {
 
   public static final String HIDDEN = RequestSecrets.HIDDEN;
 
-  /** Any run of this many characters of a credential is hidden. */
+  /** Any run of this many characters of a credential is hidden, in either case. */
   private static final int FRAGMENT = 12;
 
   /** Such a value cannot be told from ordinary text, and protects nothing. */
@@ -58,13 +60,15 @@ public final class CredentialMasker {
       }
       byte[] bytes = credential.getBytes(UTF_8);
       spellings.add(credential);
+      spellings.add(HexFormat.of().formatHex(bytes));
+      spellings.add(HexFormat.of().withUpperCase().formatHex(bytes));
       spellings.add(new String(bytes, ISO_8859_1));
       // As in a form; its percent signs are an escape layer.
       spellings.add(new String(bytes, ISO_8859_1).replace(' ', '+'));
     }
     for (String spelling : spellings) {
       for (int at = 0; at + FRAGMENT <= spelling.length(); at++) {
-        fragments.add(spelling.substring(at, at + FRAGMENT));
+        fragments.add(lowerCase(spelling.substring(at, at + FRAGMENT)));
       }
     }
   }
@@ -112,7 +116,7 @@ public final class CredentialMasker {
     String text = layer.text();
     for (int at = 0; at < text.length(); at++) {
       String run = text.substring(at, Math.min(at + FRAGMENT, text.length()));
-      if (fragments.contains(run)
+      if (fragments.contains(lowerCase(run))
           || (layer.isCut() && run.length() < FRAGMENT && startsCredential(run))) {
         hidden.set(layer.starts()[at], layer.ends()[at + run.length() - 1]);
       }
@@ -128,6 +132,10 @@ public final class CredentialMasker {
         }
       }
     }
+  }
+
+  private static String lowerCase(String text) {
+    return text.toLowerCase(Locale.ROOT);
   }
 
   /** The letter of an escape such as {@code \n} does not count. */

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,19 @@ class ResponseExcerptsTest {
             .as(echo)
             .matches("refused: \\[\\(hidden\\)(=|%3d)*]");
       }
+    }
+  }
+
+  @Test
+  void hidesACredentialInHexOrInAnotherCase() {
+    byte[] bytes = TOKEN.getBytes(UTF_8);
+    for (String echo :
+        List.of(
+            HexFormat.of().formatHex(bytes),
+            HexFormat.of().withUpperCase().formatHex(bytes),
+            TOKEN.toLowerCase(Locale.ROOT),
+            TOKEN.toUpperCase(Locale.ROOT))) {
+      assertThat(MASKER.mask("refused: [" + echo + "]", false)).isEqualTo("refused: [(hidden)]");
     }
   }
 
