@@ -5,16 +5,18 @@ import dev.highwater.notification.Moment;
 import dev.highwater.notification.Trouble;
 import dev.highwater.notification.TroubleDetector;
 import dev.highwater.notification.TroubleKind;
-import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -27,9 +29,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Detects that a port's own certificate has expired or soon will. A sender then fails in the TLS
- * handshake, which no count of requests shows. Spring's file watcher replaces the certificates of
- * reloaded bundles, and the notification thread reads them.
+ * Detects that a port's own certificate is unusable, has expired or soon will. A sender then fails
+ * in the TLS handshake, which no count of requests shows. Spring's file watcher replaces the
+ * certificates of reloaded bundles, and the notification thread reads them.
  */
 public final class PortCertificateDetector implements TroubleDetector {
   private static final Logger log = LoggerFactory.getLogger(PortCertificateDetector.class);
@@ -38,8 +40,14 @@ public final class PortCertificateDetector implements TroubleDetector {
   /** ACME clients renew with a third of the lifetime left, so they are late by then. */
   private static final int NOTICES_IN_LIFETIME = 6;
 
+  /** An issuer's clock may be a little ahead of this one. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+  private static final String RESTART =
+      "Then restart the node, unless the port has an SSL bundle with reload-on-update.";
+
   private final InstantSource wallClock;
-  private final Map<String, X509Certificate> served = new ConcurrentSkipListMap<>();
+  private final Map<String, ServedCertificate> served = new ConcurrentSkipListMap<>();
 
   PortCertificateDetector(Environment environment, SslBundles bundles, InstantSource wallClock) {
     this.wallClock = wallClock;
@@ -62,19 +70,11 @@ public final class PortCertificateDetector implements TroubleDetector {
     read(port, bundles.getBundle(bundle));
   }
 
-  /** Without an alias, Tomcat serves the first key. */
   private void read(String port, SslBundle bundle) {
-    KeyStore keys = bundle.getStores().getKeyStore();
-    if (keys == null) {
-      return;
-    }
-    String chosen = bundle.getKey().getAlias();
     try {
-      for (String alias : chosen != null ? List.of(chosen) : Collections.list(keys.aliases())) {
-        if (keys.isKeyEntry(alias) && keys.getCertificate(alias) instanceof X509Certificate own) {
-          served.put(port, own);
-          return;
-        }
+      ServedCertificate certificate = ServedCertificate.of(bundle);
+      if (certificate != null) {
+        served.put(port, certificate);
       }
     } catch (KeyStoreException e) {
       throw new IllegalStateException("cannot read the certificate of the " + port, e);
@@ -104,21 +104,69 @@ public final class PortCertificateDetector implements TroubleDetector {
         .toList();
   }
 
-  private List<Trouble> describe(String port, X509Certificate certificate) {
+  private List<Trouble> describe(String port, ServedCertificate certificate) {
     Instant now = wallClock.instant();
-    Instant end = certificate.getNotAfter().toInstant();
-    Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
-    Duration notice = Collections.min(List.of(MAX_NOTICE, lifetime.dividedBy(NOTICES_IN_LIFETIME)));
-    if (now.isBefore(end.minus(notice))) {
+    List<Trouble> troubles = new ArrayList<>(describeExpiry(port, certificate, now));
+    Instant start = certificate.own().getNotBefore().toInstant();
+    if (certificate.hasWrongKey()) {
+      troubles.add(
+          unusable(port, "does not match its private key", "Install the key that belongs to it."));
+    } else if (now.plus(CLOCK_TOLERANCE).isBefore(start)) {
+      troubles.add(
+          unusable(
+              port,
+              "is not valid before " + start,
+              "Correct this node's clock, or install a certificate that is valid now."));
+    }
+    return troubles;
+  }
+
+  private static List<Trouble> describeExpiry(String port, ServedCertificate served, Instant now) {
+    // Clients often know another path from the second issuer on, as with a cross-signed root.
+    List<X509Certificate> needed =
+        Stream.concat(Stream.of(served.own()), served.issuers().stream().limit(1)).toList();
+    X509Certificate due =
+        Stream.concat(Stream.of(served.own()), served.issuers().stream())
+            .filter(certificate -> isDue(certificate, now))
+            .min(
+                Comparator.comparing((X509Certificate one) -> !needed.contains(one))
+                    .thenComparing(X509Certificate::getNotAfter))
+            .orElse(null);
+    if (due == null) {
       return List.of();
     }
-    Trouble expiring = trouble(TroubleKind.EXPIRING_CERTIFICATE, port, "is due for renewal", end);
-    if (!now.isAfter(end)) {
+    Instant end = due.getNotAfter().toInstant();
+    String which =
+        due.equals(served.own())
+            ? ""
+            : "has an issuer in its chain, " + due.getSubjectX500Principal() + ", that ";
+    Trouble expiring =
+        trouble(TroubleKind.EXPIRING_CERTIFICATE, port, which + "is due for renewal", end);
+    if (!now.isAfter(end) || !needed.contains(due)) {
       return List.of(expiring);
     }
     // The first stays open at its receivers until the renewal.
     return List.of(
-        expiring.listed(null), trouble(TroubleKind.EXPIRED_CERTIFICATE, port, "has expired", end));
+        expiring.listed(null),
+        trouble(TroubleKind.EXPIRED_CERTIFICATE, port, which + "has expired", end));
+  }
+
+  private static boolean isDue(X509Certificate certificate, Instant now) {
+    Instant end = certificate.getNotAfter().toInstant();
+    Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
+    Duration notice = Collections.min(List.of(MAX_NOTICE, lifetime.dividedBy(NOTICES_IN_LIFETIME)));
+    return !now.isBefore(end.minus(notice));
+  }
+
+  private static Trouble unusable(String port, String state, String action) {
+    String subject = "The certificate of the " + port + " ";
+    String cause = "TLS handshakes fail, and their requests leave no trace here.";
+    return Trouble.ofNode(
+            TroubleKind.UNUSABLE_CERTIFICATE,
+            subject + state + ". " + cause,
+            subject + "can be used again.")
+        .about(port.replace(' ', '-'))
+        .listed(Diagnosis.of(subject + state, cause, action + " " + RESTART));
   }
 
   private static Trouble trouble(TroubleKind kind, String port, String state, Instant end) {
@@ -126,11 +174,6 @@ public final class PortCertificateDetector implements TroubleDetector {
     String cause = "Clients refuse it after " + end + ", and their requests leave no trace here.";
     return Trouble.ofNode(kind, subject + state + ". " + cause, subject + "has been renewed.")
         .about(port.replace(' ', '-'))
-        .listed(
-            Diagnosis.of(
-                subject + state,
-                cause,
-                "Renew it and restart the node. Only an SSL bundle with reload-on-update takes"
-                    + " renewed files without a restart."));
+        .listed(Diagnosis.of(subject + state, cause, "Renew it. " + RESTART));
   }
 }

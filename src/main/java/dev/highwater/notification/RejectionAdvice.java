@@ -123,7 +123,9 @@ final class RejectionAdvice {
     }
     boolean isOnlyCause =
         sinks.stream().allMatch(sink -> sink.isDelaying() && !sink.isPaused() && !sink.isFailing());
-    return (isOnlyCause ? "Raise the backlog limit, or shorten the wait for future hooks." : deliver)
+    return (isOnlyCause
+            ? "Raise the backlog limit, or shorten the wait for future hooks."
+            : deliver)
         + " Hooks that wait for delay or debounce (sinks: %s) count towards the limit. To send them now, use `replay %s --kind stored --was waiting`."
             .formatted(String.join(", ", delaying), sinks.getFirst().source());
   }

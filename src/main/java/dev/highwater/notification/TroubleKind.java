@@ -27,6 +27,8 @@ public enum TroubleKind {
   EXPIRING_CERTIFICATE(
       "certificate_expiring", WARNING, "certificate.expiring", "certificate.renewed"),
   EXPIRED_CERTIFICATE("certificate_expired", CRITICAL, "certificate.expired", null),
+  UNUSABLE_CERTIFICATE(
+      "certificate_unusable", CRITICAL, "certificate.unusable", "certificate.usable"),
   RECOVERY("recovery", WARNING, "recovery.failed", "recovery.resumed"),
   ABANDONED_HOOKS("recovery_abandoned", WARNING, "recovery.abandoned", null),
   RELOAD("reload", WARNING, "reload.failed", "reload.recovered"),
@@ -111,7 +113,7 @@ public enum TroubleKind {
     return switch (this) {
       case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS -> true;
       case BACKUP, ARCHIVE, ERASURE, MAINTENANCE -> true;
-      case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE -> true;
+      case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE, UNUSABLE_CERTIFICATE -> true;
       default -> false;
     };
   }

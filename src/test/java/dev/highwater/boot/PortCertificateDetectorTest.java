@@ -2,18 +2,23 @@ package dev.highwater.boot;
 
 import static dev.highwater.notification.TroubleKind.EXPIRED_CERTIFICATE;
 import static dev.highwater.notification.TroubleKind.EXPIRING_CERTIFICATE;
+import static dev.highwater.notification.TroubleKind.UNUSABLE_CERTIFICATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.notification.Trouble;
+import dev.highwater.source.certificate.TestPki;
 import dev.highwater.source.signature.TestCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
+import org.springframework.boot.ssl.pem.PemSslStore;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.mock.env.MockEnvironment;
 
 class PortCertificateDetectorTest {
@@ -22,6 +27,11 @@ class PortCertificateDetectorTest {
           .authority("ca")
           .issue("ca", "day", "CN=hooks", "-validity", "1")
           .issue("ca", "year", "CN=hooks", "-validity", "365");
+
+  private static final TestPki.Identity ROOT = TestPki.authority("Root");
+  private static final TestPki.Identity LEAF = TestPki.issue(ROOT, "hooks");
+  private static final Instant TODAY = Instant.parse("2030-01-01T00:00:00Z");
+  private static final Duration YEAR = Duration.ofDays(365);
 
   private final DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry();
   private Instant now = Instant.EPOCH;
@@ -65,6 +75,58 @@ class PortCertificateDetectorTest {
 
     bundles.updateBundle("own", bundleOf(CERTIFICATES.keys("year")));
     assertThat(detector.troubles()).isEmpty();
+  }
+
+  @Test
+  void reportsAKeyOfAnotherCertificateUntilItIsReplaced() {
+    var detector = detectorOf(pem(LEAF, LEAF));
+    assertThat(detector.troubles()).isEmpty();
+
+    bundles.updateBundle("own", pem(ROOT, LEAF));
+    assertThat(detector.troubles()).extracting(Trouble::kind).containsExactly(UNUSABLE_CERTIFICATE);
+    assertThat(detector.warnings()).singleElement().asString().contains("its private key");
+
+    bundles.updateBundle("own", pem(LEAF, LEAF));
+    assertThat(detector.troubles()).isEmpty();
+  }
+
+  @Test
+  void reportsACertificateThatIsNotValidYet() {
+    var early = TestPki.issue(ROOT, "hooks", TODAY.plusSeconds(3600), TODAY.plus(YEAR));
+    var detector = detectorOf(pem(early, early));
+    assertThat(detector.troubles()).extracting(Trouble::kind).containsExactly(UNUSABLE_CERTIFICATE);
+
+    now = TODAY.plusSeconds(3590);
+    assertThat(detector.troubles()).isEmpty();
+  }
+
+  @Test
+  void anExpiredIssuerIsCriticalAndOneFurtherUpIsAWarning() {
+    var expired = TestPki.authority("Old", ROOT, TODAY.minusSeconds(1));
+    var direct = TestPki.issue(expired, "hooks");
+    var detector = detectorOf(pem(direct, direct, expired, ROOT));
+    assertThat(detector.troubles()).extracting(Trouble::kind).contains(EXPIRED_CERTIFICATE);
+    assertThat(detector.warnings()).singleElement().asString().contains("CN=Old", "has expired");
+
+    var issuer = TestPki.authority("New", expired);
+    var indirect = TestPki.issue(issuer, "hooks");
+    bundles.updateBundle("own", pem(indirect, indirect, issuer, expired));
+    assertThat(detector.troubles()).extracting(Trouble::kind).containsExactly(EXPIRING_CERTIFICATE);
+  }
+
+  private PortCertificateDetector detectorOf(SslBundle bundle) {
+    now = TODAY;
+    bundles.registerBundle("own", bundle);
+    var environment = new MockEnvironment().withProperty("server.ssl.bundle", "own");
+    return new PortCertificateDetector(environment, bundles, () -> now);
+  }
+
+  private static SslBundle pem(TestPki.Identity keyOwner, TestPki.Identity... chain) {
+    var store =
+        PemSslStore.of(
+            Stream.of(chain).map(TestPki.Identity::certificate).toList(),
+            keyOwner.keys().getPrivate());
+    return SslBundle.of(new PemSslStoreBundle(store, null));
   }
 
   private static Instant endOf(String alias) {

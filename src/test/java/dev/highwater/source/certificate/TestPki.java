@@ -65,6 +65,10 @@ public final class TestPki {
     return create(name, List.of(), issuer, true, 2048, year(2020), year(2040));
   }
 
+  public static Identity authority(String name, Identity issuer, Instant to) {
+    return create(name, List.of(), issuer, true, 2048, year(2020), to);
+  }
+
   /** A certificate with a common name and optional DNS names. */
   public static Identity issue(Identity issuer, String name, String... alternatives) {
     return create(name, List.of(alternatives), issuer, false, 2048, year(2020), year(2040));

@@ -1,0 +1,85 @@
+package dev.highwater.boot;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.SignatureException;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
+
+/**
+ * What a port presents in a TLS handshake.
+ *
+ * @param issuers the rest of the chain, without a root, of which clients have their own copy
+ * @param hasWrongKey whether the private key is known to belong to another certificate
+ */
+record ServedCertificate(X509Certificate own, List<X509Certificate> issuers, boolean hasWrongKey) {
+  private static final Map<String, String> SIGNATURE_BY_KEY_TYPE =
+      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
+
+  /** Without an alias, Tomcat serves the first key. Returns null if there is none. */
+  static @Nullable ServedCertificate of(SslBundle bundle) throws KeyStoreException {
+    KeyStore keys = bundle.getStores().getKeyStore();
+    if (keys == null) {
+      return null;
+    }
+    String chosen = bundle.getKey().getAlias();
+    String password =
+        requireNonNullElse(
+            bundle.getKey().getPassword(),
+            requireNonNullElse(bundle.getStores().getKeyStorePassword(), ""));
+    for (String alias : chosen != null ? List.of(chosen) : Collections.list(keys.aliases())) {
+      if (keys.isKeyEntry(alias) && keys.getCertificate(alias) instanceof X509Certificate own) {
+        List<X509Certificate> issuers =
+            Stream.of(keys.getCertificateChain(alias))
+                .skip(1)
+                .map(X509Certificate.class::cast)
+                .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
+                .toList();
+        return new ServedCertificate(own, issuers, hasWrongKey(keys, alias, password, own));
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasWrongKey(
+      KeyStore keys, String alias, String password, X509Certificate certificate) {
+    try {
+      if (!(keys.getKey(alias, password.toCharArray()) instanceof PrivateKey key)) {
+        return false;
+      }
+      String algorithm = SIGNATURE_BY_KEY_TYPE.get(key.getAlgorithm());
+      if (algorithm == null) {
+        return false;
+      }
+      Signature signer = Signature.getInstance(algorithm);
+      signer.initSign(key);
+      signer.update((byte) 1);
+      return !verifies(Signature.getInstance(algorithm), signer.sign(), certificate);
+    } catch (GeneralSecurityException _) {
+      // A key that cannot sign here, as in a hardware module, may still serve.
+      return false;
+    }
+  }
+
+  private static boolean verifies(Signature verifier, byte[] signed, X509Certificate certificate) {
+    try {
+      verifier.initVerify(certificate.getPublicKey());
+      verifier.update((byte) 1);
+      return verifier.verify(signed);
+    } catch (InvalidKeyException | SignatureException _) {
+      // The keys differ in type or length.
+      return false;
+    }
+  }
+}
