@@ -136,12 +136,19 @@ public final class MaskedSecretMerger {
       return current;
     }
     if (submitted instanceof Map<?, ?> map) {
-      Map<String, Object> merged = new LinkedHashMap<>();
-      if (keepsOtherEntries(map)
-          && SourceSecretMasker.HIDDEN.equals(stored.shown())
-          && current instanceof Map<?, ?> others) {
-        return merge(key, withOtherEntries(map, others), stored);
+      if (current != null && SourceSecretMasker.HIDDEN.equals(stored.shown())) {
+        if (keepsOtherEntries(map) && map.size() == 1) {
+          return current;
+        }
+        if (current instanceof List<?> list
+            && OtherSpellings.asMap(key, list) instanceof Map<?, ?> entries) {
+          return merge(key, map, new Stored(entries, stored.shown()));
+        }
+        if (keepsOtherEntries(map) && current instanceof Map<?, ?> others) {
+          return merge(key, withOtherEntries(map, others), stored);
+        }
       }
+      Map<String, Object> merged = new LinkedHashMap<>();
       for (var entry : map.entrySet()) {
         String name = entry.getKey().toString();
         merged.put(
@@ -157,11 +164,14 @@ public final class MaskedSecretMerger {
       for (int i = 0; i < list.size(); i++) {
         String itemKey = key + "[" + i + "]";
         Stored indexed = indexedItem(itemKey, list.get(i), items);
-        merged.add(
-            merge(
-                itemKey,
-                withoutIndex(list.get(i)),
-                indexed != null ? indexed : storedItem(key, list, i, items)));
+        Object item = withoutIndex(list.get(i));
+        Object result =
+            merge(itemKey, item, indexed != null ? indexed : storedItem(key, list, i, items));
+        if (current instanceof String text && result.equals(text) && !item.equals(text)) {
+          merged.addAll(OtherSpellings.asList(key, text));
+        } else {
+          merged.add(result);
+        }
       }
       return merged;
     }

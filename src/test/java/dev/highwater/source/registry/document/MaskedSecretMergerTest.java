@@ -231,6 +231,28 @@ class MaskedSecretMergerTest {
         .isEqualTo(sink("'headers':{'X-A':'a','x-b':'new'}"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'secrets':'new,old'                      | 'secrets':[*]                         | 'secrets':['new','old']
+          'secrets':'a, b'                         | 'secrets':['n',{'stored-index':0}]    | 'secrets':['n','a','b']
+          'secrets':''                             | 'secrets':[*]                         | 'secrets':[]
+          'secrets':['a,b']                        | 'secrets':['n',*]                     | 'secrets':['n','a,b']
+          'secrets':'a,b'                          | 'secrets':['a,b']                     | 'secrets':['a,b']
+          'filter':[{'body':'t','in':'x, y'}]      | 'filter':[{'body':'t','in':[*,'z']}]  | 'filter':[{'body':'t','in':['x','y','z']}]
+          'headers':['X-A: 1']                     | 'headers':{*:*}                       | 'headers':['X-A: 1']
+          'headers':['X-A: 1','X-B=2']             | 'headers':{*:*,'x-b':'3'}             | 'headers':{'X-A':'1','x-b':'3'}
+          'headers':[{'name':'X-A','value':'1'}]   | 'headers':{'X-A':*,'X-B':'2'}         | 'headers':{'X-A':'1','X-B':'2'}
+          'oauth2':{'parameters':['resource=api']} | 'oauth2':{'parameters':{*:*,'a':'b'}} | 'oauth2':{'parameters':{'resource':'api','a':'b'}}
+          """)
+  void aMaskKeepsTheMeaningOfAValueThatWasWrittenInAnotherForm(
+      String stored, String submitted, String merged) throws Exception {
+    assertThat(MaskedSecretMerger.apply(sink(submitted), sink(stored))).isEqualTo(sink(merged));
+  }
+
   @Test
   void neitherAnIndexNorAMaskedNameTakesCredentialsToAnotherHost() throws Exception {
     var stored = sink("'url':'https://a.example','secrets':['s'],'headers':{'X-A':'a'}");
