@@ -147,6 +147,12 @@ class NotificationConfiguration {
   }
 
   @Bean
+  TroubleDetector clientCertificateDetector(
+      SslBundles bundles, PortCertificateDetector ports, InstantSource wallClock) {
+    return new ClientCertificateDetector(bundles, ports.bundleNames(), wallClock);
+  }
+
+  @Bean
   TroubleDetector pausedReplayDetector(ReplayService replays) {
     return new PausedReplayDetector(replays::selfPaused);
   }

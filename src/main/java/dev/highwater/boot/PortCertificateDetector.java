@@ -6,17 +6,15 @@ import dev.highwater.notification.Trouble;
 import dev.highwater.notification.TroubleDetector;
 import dev.highwater.notification.TroubleKind;
 import java.security.KeyStoreException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -35,10 +33,6 @@ import org.springframework.util.StringUtils;
  */
 public final class PortCertificateDetector implements TroubleDetector {
   private static final Logger log = LoggerFactory.getLogger(PortCertificateDetector.class);
-  private static final Duration MAX_NOTICE = Duration.ofDays(14);
-
-  /** ACME clients renew with a third of the lifetime left, so they are late by then. */
-  private static final int NOTICES_IN_LIFETIME = 6;
 
   /** An issuer's clock may be a little ahead of this one. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -47,7 +41,8 @@ public final class PortCertificateDetector implements TroubleDetector {
       "Then restart the node, unless the port has an SSL bundle with reload-on-update.";
 
   private final InstantSource wallClock;
-  private final Map<String, ServedCertificate> served = new ConcurrentSkipListMap<>();
+  private final Set<String> bundleNames = new HashSet<>();
+  private final Map<String, PresentedCertificate> served = new ConcurrentSkipListMap<>();
 
   PortCertificateDetector(Environment environment, SslBundles bundles, InstantSource wallClock) {
     this.wallClock = wallClock;
@@ -65,14 +60,19 @@ public final class PortCertificateDetector implements TroubleDetector {
     }
   }
 
+  Set<String> bundleNames() {
+    return Set.copyOf(bundleNames);
+  }
+
   private void watch(String port, String bundle, SslBundles bundles) {
+    bundleNames.add(bundle);
     bundles.addBundleUpdateHandler(bundle, updated -> read(port, updated));
     read(port, bundles.getBundle(bundle));
   }
 
   private void read(String port, SslBundle bundle) {
     try {
-      ServedCertificate certificate = ServedCertificate.of(bundle);
+      PresentedCertificate certificate = PresentedCertificate.of(bundle);
       if (certificate != null) {
         served.put(port, certificate);
       }
@@ -104,7 +104,7 @@ public final class PortCertificateDetector implements TroubleDetector {
         .toList();
   }
 
-  private List<Trouble> describe(String port, ServedCertificate certificate) {
+  private List<Trouble> describe(String port, PresentedCertificate certificate) {
     Instant now = wallClock.instant();
     List<Trouble> troubles = new ArrayList<>(describeExpiry(port, certificate, now));
     Instant start = certificate.own().getNotBefore().toInstant();
@@ -121,41 +121,22 @@ public final class PortCertificateDetector implements TroubleDetector {
     return troubles;
   }
 
-  private static List<Trouble> describeExpiry(String port, ServedCertificate served, Instant now) {
-    // Clients often know another path from the second issuer on, as with a cross-signed root.
-    List<X509Certificate> needed =
-        Stream.concat(Stream.of(served.own()), served.issuers().stream().limit(1)).toList();
-    X509Certificate due =
-        Stream.concat(Stream.of(served.own()), served.issuers().stream())
-            .filter(certificate -> isDue(certificate, now))
-            .min(
-                Comparator.comparing((X509Certificate one) -> !needed.contains(one))
-                    .thenComparing(X509Certificate::getNotAfter))
-            .orElse(null);
+  private static List<Trouble> describeExpiry(
+      String port, PresentedCertificate served, Instant now) {
+    PresentedCertificate.Due due = served.dueAt(now);
     if (due == null) {
       return List.of();
     }
-    Instant end = due.getNotAfter().toInstant();
-    String which =
-        due.equals(served.own())
-            ? ""
-            : "has an issuer in its chain, " + due.getSubjectX500Principal() + ", that ";
     Trouble expiring =
-        trouble(TroubleKind.EXPIRING_CERTIFICATE, port, which + "is due for renewal", end);
-    if (!now.isAfter(end) || !needed.contains(due)) {
+        trouble(
+            TroubleKind.EXPIRING_CERTIFICATE, port, due.issuer() + "is due for renewal", due.end());
+    if (!now.isAfter(due.end()) || !due.isNeeded()) {
       return List.of(expiring);
     }
     // The first stays open at its receivers until the renewal.
     return List.of(
         expiring.listed(null),
-        trouble(TroubleKind.EXPIRED_CERTIFICATE, port, which + "has expired", end));
-  }
-
-  private static boolean isDue(X509Certificate certificate, Instant now) {
-    Instant end = certificate.getNotAfter().toInstant();
-    Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
-    Duration notice = Collections.min(List.of(MAX_NOTICE, lifetime.dividedBy(NOTICES_IN_LIFETIME)));
-    return !now.isBefore(end.minus(notice));
+        trouble(TroubleKind.EXPIRED_CERTIFICATE, port, due.issuer() + "has expired", due.end()));
   }
 
   private static Trouble unusable(String port, String state, String action) {

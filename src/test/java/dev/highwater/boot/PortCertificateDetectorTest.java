@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 import org.springframework.boot.ssl.pem.PemSslStore;
@@ -112,6 +113,24 @@ class PortCertificateDetectorTest {
     var indirect = TestPki.issue(issuer, "hooks");
     bundles.updateBundle("own", pem(indirect, indirect, issuer, expired));
     assertThat(detector.troubles()).extracting(Trouble::kind).containsExactly(EXPIRING_CERTIFICATE);
+  }
+
+  @Test
+  void theCertificateOfABundleThatNoPortServesIsOnlyAWarning() {
+    var expired = TestPki.issue(ROOT, "client", TODAY.minus(YEAR), TODAY.minusSeconds(1));
+    var ports = detectorOf(pem(expired, expired));
+    bundles.registerBundle("billing", pem(expired, expired));
+    bundles.registerBundle("trust", SslBundle.of(SslStoreBundle.NONE));
+    var clients = new ClientCertificateDetector(bundles, ports.bundleNames(), () -> now);
+
+    assertThat(clients.troubles()).extracting(Trouble::kind).containsExactly(EXPIRING_CERTIFICATE);
+    assertThat(clients.troubles().getFirst().message()).contains("bundle billing has expired");
+
+    bundles.updateBundle("billing", pem(ROOT, LEAF));
+    assertThat(clients.troubles().getFirst().message()).contains("its private key");
+
+    bundles.updateBundle("billing", pem(LEAF, LEAF));
+    assertThat(clients.troubles()).isEmpty();
   }
 
   private PortCertificateDetector detectorOf(SslBundle bundle) {

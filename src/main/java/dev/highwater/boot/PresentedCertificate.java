@@ -10,7 +10,10 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,17 +21,31 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * What a port presents in a TLS handshake.
+ * What the node presents in a TLS handshake.
  *
  * @param issuers the rest of the chain, without a root, of which clients have their own copy
  * @param hasWrongKey whether the private key is known to belong to another certificate
  */
-record ServedCertificate(X509Certificate own, List<X509Certificate> issuers, boolean hasWrongKey) {
+record PresentedCertificate(
+    X509Certificate own, List<X509Certificate> issuers, boolean hasWrongKey) {
   private static final Map<String, String> SIGNATURE_BY_KEY_TYPE =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
 
+  private static final Duration MAX_NOTICE = Duration.ofDays(14);
+
+  /** ACME clients renew with a third of the lifetime left, so they are late by then. */
+  private static final int NOTICES_IN_LIFETIME = 6;
+
+  /**
+   * A certificate of the chain that is due for renewal.
+   *
+   * @param issuer the words that name it after the subject of a sentence; empty for the first
+   * @param isNeeded false from the second issuer on, where peers often know another path
+   */
+  record Due(String issuer, Instant end, boolean isNeeded) {}
+
   /** Without an alias, Tomcat serves the first key. Returns null if there is none. */
-  static @Nullable ServedCertificate of(SslBundle bundle) throws KeyStoreException {
+  static @Nullable PresentedCertificate of(SslBundle bundle) throws KeyStoreException {
     KeyStore keys = bundle.getStores().getKeyStore();
     if (keys == null) {
       return null;
@@ -46,10 +63,35 @@ record ServedCertificate(X509Certificate own, List<X509Certificate> issuers, boo
                 .map(X509Certificate.class::cast)
                 .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
                 .toList();
-        return new ServedCertificate(own, issuers, hasWrongKey(keys, alias, password, own));
+        return new PresentedCertificate(own, issuers, hasWrongKey(keys, alias, password, own));
       }
     }
     return null;
+  }
+
+  /** Returns the most urgent, or null. */
+  @Nullable Due dueAt(Instant now) {
+    return Stream.concat(Stream.of(own), issuers.stream())
+        .filter(certificate -> isDue(certificate, now))
+        .map(
+            certificate ->
+                new Due(
+                    certificate.equals(own)
+                        ? ""
+                        : "has an issuer in its chain, "
+                            + certificate.getSubjectX500Principal()
+                            + ", that ",
+                    certificate.getNotAfter().toInstant(),
+                    issuers.indexOf(certificate) < 1))
+        .min(Comparator.comparing((Due due) -> !due.isNeeded()).thenComparing(Due::end))
+        .orElse(null);
+  }
+
+  private static boolean isDue(X509Certificate certificate, Instant now) {
+    Instant end = certificate.getNotAfter().toInstant();
+    Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
+    Duration notice = Collections.min(List.of(MAX_NOTICE, lifetime.dividedBy(NOTICES_IN_LIFETIME)));
+    return !now.isBefore(end.minus(notice));
   }
 
   private static boolean hasWrongKey(
