@@ -9,8 +9,8 @@ public enum MessageClass {
   MEDIUM,
   LARGE,
 
-  /** Of any size, but the destination is known to take long over it. */
-  SLOW;
+  /** Of any size, but the destination takes long over it, or may close the connection. */
+  ISOLATED;
 
   /** On a slow link a larger message takes seconds. */
   public static final int MAX_SMALL_BYTES = 256 << 10;

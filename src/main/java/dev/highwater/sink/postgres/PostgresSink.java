@@ -46,7 +46,7 @@ final class PostgresSink implements Sink {
     try {
       DeliveryOutcome outcome = write(row, MessageClass.ofSize(row.size()), deadline);
       return outcome.equals(BatchWriter.TOO_SLOW)
-          ? write(row, MessageClass.SLOW, deadline)
+          ? write(row, MessageClass.ISOLATED, deadline)
           : outcome;
     } catch (TimeoutException e) {
       return new DeliveryOutcome.Transient(ConnectionErrors.timedOut(allowed), null);
@@ -63,7 +63,8 @@ final class PostgresSink implements Sink {
     // A connection often ends unnoticed while it is idle, which should not cost an attempt.
     for (boolean mayReconnect = true; ; mayReconnect = false) {
       try (var loan = endpoint.borrow(rows, Duration.ofNanos(deadline - System.nanoTime()))) {
-        var result = loan.connection().submit(row, timeout, deadline, rows == MessageClass.SLOW);
+        var result =
+            loan.connection().submit(row, timeout, deadline, rows == MessageClass.ISOLATED);
         try {
           return result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

@@ -97,6 +97,25 @@ class Http2Test {
   }
 
   @Test
+  void aRequestWithLargeHeadersDoesNotShareTheConnectionOfOthers() throws Exception {
+    ScriptedHttp2Server peer =
+        peer(
+            wire -> {
+              wire.settings();
+              while (true) {
+                wire.respond(wire.awaitRequest());
+              }
+            });
+    Sink sink = sink(peer);
+
+    for (int length : new int[] {10, 4_000, 12_000}) {
+      var headers = Headers.of("x-note", "n".repeat(length));
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[1], headers))).isEqualTo(DELIVERED);
+      assertThat(peer.accepted()).isEqualTo(length < 12_000 ? 1 : 2);
+    }
+  }
+
+  @Test
   void limitsConcurrentStreams() throws Exception {
     var maxStreams = new AtomicReference<>(0);
     ScriptedHttp2Server peer =

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ final class Http2Transport implements HttpTransport {
    * excess. Sent again, they wait for a stream.
    */
   private static final int MAX_DECLINED_STREAMS = 3;
+
+  /** Servers allow 8 KiB by default, and nginx answers more by closing the whole connection. */
+  private static final int MAX_SAFE_HEAD_BYTES = 6 << 10;
 
   static final SharedConnections.Connector<Dialer, Connection> CONNECTOR =
       new SharedConnections.Connector<>() {
@@ -86,7 +90,7 @@ final class Http2Transport implements HttpTransport {
       int fruitless = 0;
       int declined = 0;
       while (System.nanoTime() - http1Until >= 0) {
-        try (var loan = borrow(MessageClass.ofSize(body == null ? 0 : body.length), deadline)) {
+        try (var loan = borrow(classOf(request, body), deadline)) {
           if (!(loan.connection() instanceof Http2Connection connection)) {
             http1Until = System.nanoTime() + FALLBACK_DURATION.toNanos();
             loan.discard();
@@ -122,6 +126,16 @@ final class Http2Transport implements HttpTransport {
     } finally {
       permits.release();
     }
+  }
+
+  private static MessageClass classOf(HttpRequest request, byte @Nullable [] body) {
+    long headBytes = request.getRequestUri().length();
+    for (Header header : request.getHeaders()) {
+      headBytes += header.getName().length() + header.getValue().length();
+    }
+    return headBytes > MAX_SAFE_HEAD_BYTES
+        ? MessageClass.ISOLATED
+        : MessageClass.ofSize(body == null ? 0 : body.length);
   }
 
   private SharedConnections<Dialer, Connection>.Loan borrow(
