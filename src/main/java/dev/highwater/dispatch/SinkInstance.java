@@ -78,12 +78,11 @@ public final class SinkInstance {
           sink.type().equals("postgres")
               ? List.of(source.events())
               : ProviderSignatures.traits(source, sink);
-      boolean mayBeSkipped = sink.common().version() != null || sink.common().debounce() != null;
       return new SourceTraits(
           source.type(),
           source.secretLocations(),
           source.events().separateLists(),
-          mayBeSkipped ? source.events() : EventRule.NONE,
+          sink.remembersVersions() ? source.events() : EventRule.NONE,
           source.split(),
           inputs);
     }

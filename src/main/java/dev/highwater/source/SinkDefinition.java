@@ -54,6 +54,10 @@ public record SinkDefinition(
     return common.orderBy() != null || common.rateLimit() != null;
   }
 
+  public boolean remembersVersions() {
+    return common.version() != null || common.debounce() != null;
+  }
+
   /** Whether one of the type's settings, or any below it, is present in any spelling. */
   public boolean has(String setting) {
     return settings.keySet().stream()

@@ -10,6 +10,9 @@ import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.queue.rows.VersionRows;
+import dev.highwater.store.Store;
+import dev.highwater.store.StoreException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -230,6 +233,34 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
 
     awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", old);
     assertThat(consumer.attemptsOf(old)).isEmpty();
+  }
+
+  @Test
+  void versionsOutliveBothTheirHolderAndTheDatabase() {
+    String newest = a.send("versioned", "{\"k\":2,\"v\":5}");
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", newest);
+    String holder =
+        database
+            .strings(
+                "SELECT name FROM hw_delivery JOIN hw_member ON number = owner WHERE hook_id = ?::uuid",
+                newest)
+            .getFirst();
+    TestNode peer = peerOf(cluster.node(holder));
+    await().until(() -> remembersVersionOf(peer, newest));
+
+    disconnect(a);
+    disconnect(b);
+    database.empty();
+    reconnect(peer);
+
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", newest);
+    reconnect(cluster.node(holder));
+  }
+
+  private static boolean remembersVersionOf(TestNode node, String hook) throws StoreException {
+    try (var view = node.bean(Store.class).acquire()) {
+      return !VersionRows.setBy(view, HookId.parse(hook)).isEmpty();
+    }
   }
 
   @Test

@@ -113,8 +113,12 @@ class OwnershipConfiguration {
       IdleDetector idle,
       OwnershipCoordinator coordinator,
       VersionDownloader versions,
+      InstalledSinks sinks,
+      ErasureFilter erasures,
       Database database,
       ClusterDeliveryGate gate) {
+    var follower = new VersionFollower(database, sinks, gate, erasures, versions);
+    IdleDetector.Pace followerPace = idle.newPace();
     var probeTurns = new ProbeTurnExchange(database, gate.probeTurns());
     IdleDetector.Pace pace = idle.newPace();
     return idle.waking(
@@ -128,6 +132,8 @@ class OwnershipConfiguration {
               boolean more = pace.run(coordinator::step);
               more |= versions.step();
               probeTurns.step();
+              // Its backlog does not hurry the task.
+              var _ = followerPace.run(follower::step);
               return more;
             }));
   }

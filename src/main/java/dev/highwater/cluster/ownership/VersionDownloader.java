@@ -92,7 +92,7 @@ final class VersionDownloader {
         database.transaction(
             transaction -> VersionTable.changedAfter(transaction, sink, download.change));
     if (!page.isEmpty()) {
-      merge(sinkIds.idOf(SinkPath.sourceOf(sink), SinkPath.nameOf(sink)), page);
+      merge(sink, page);
       download.change = page.getLast().change();
     }
     if (page.size() < VersionTable.PAGE_ROWS && !download.isComplete) {
@@ -103,7 +103,8 @@ final class VersionDownloader {
     return page.size() == VersionTable.PAGE_ROWS;
   }
 
-  private void merge(int sinkId, List<VersionTable.Row> page) throws StoreException {
+  void merge(String sink, List<VersionTable.Row> page) throws StoreException {
+    int sinkId = sinkIds.idOf(SinkPath.sourceOf(sink), SinkPath.nameOf(sink));
     long now = local.times().stamp().getAsLong();
     long lead = local.times().lead();
     var batch = new StoreBatch();

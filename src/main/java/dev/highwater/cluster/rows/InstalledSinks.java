@@ -4,6 +4,7 @@ import dev.highwater.retention.UnarchivedHookGuard;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
+import java.util.List;
 import java.util.Optional;
 
 /** Says which {@link SinkPath}s this node can serve. Thread-safe. */
@@ -19,9 +20,17 @@ public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archiv
 
   public boolean isVersioned(String path) {
     return !path.equals(SinkPath.ARCHIVE)
-        && find(path)
-            .filter(sink -> sink.common().version() != null || sink.common().debounce() != null)
-            .isPresent();
+        && find(path).filter(SinkDefinition::remembersVersions).isPresent();
+  }
+
+  public List<String> versioned() {
+    return sources.all().stream()
+        .flatMap(
+            source ->
+                source.sinks().stream()
+                    .filter(SinkDefinition::remembersVersions)
+                    .map(sink -> SinkPath.of(source.ref(), sink.name())))
+        .toList();
   }
 
   public boolean hasArchive() {

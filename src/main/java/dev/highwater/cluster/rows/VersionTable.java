@@ -10,7 +10,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes {@code hw_version}. */
@@ -110,6 +112,19 @@ public final class VersionTable {
         sink,
         change,
         PAGE_ROWS);
+  }
+
+  /** Returns the sinks that have a later change than the one given for them. */
+  public static List<String> changedSinks(Transaction transaction, Map<String, Long> changes)
+      throws SQLException {
+    String[] sinks = changes.keySet().toArray(String[]::new);
+    return transaction.query(
+        """
+        SELECT n.sink FROM unnest(?::text[], ?::bigint[]) AS n (sink, change)
+        WHERE (SELECT max(v.change) FROM hw_version v WHERE v.sink = n.sink) > n.change""",
+        row -> row.getString(1),
+        sinks,
+        Stream.of(sinks).mapToLong(sink -> changes.getOrDefault(sink, 0L)).toArray());
   }
 
   /** Returns a page of all versions, from the start if there is no previous row. */
