@@ -257,6 +257,26 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     reconnect(cluster.node(holder));
   }
 
+  @Test
+  void anErasedVersionThatWasStillBeingDownloadedIsNotKept() throws Exception {
+    String erased = a.send("versioned", "{\"k\":3,\"v\":5}");
+    await().until(() -> remembersVersionOf(a, erased) && remembersVersionOf(b, erased));
+    database.execute("CREATE TABLE read_before AS SELECT * FROM hw_version");
+    a.api().delete("/api/v1/hooks/" + erased).is(200);
+    await().until(() -> !remembersVersionOf(a, erased) && !remembersVersionOf(b, erased));
+
+    database.execute(
+        """
+        INSERT INTO hw_version (sink, order_key, rule, is_time, value, hook_id, expires_at)
+        SELECT sink, order_key, rule, is_time, value, hook_id, expires_at FROM read_before
+        ON CONFLICT DO NOTHING;
+        DROP TABLE read_before""");
+    String later = a.send("versioned", "{\"k\":4,\"v\":5}");
+
+    await().until(() -> remembersVersionOf(a, later) && remembersVersionOf(b, later));
+    assertThat(remembersVersionOf(a, erased) || remembersVersionOf(b, erased)).isFalse();
+  }
+
   private static boolean remembersVersionOf(TestNode node, String hook) throws StoreException {
     try (var view = node.bean(Store.class).acquire()) {
       return !VersionRows.setBy(view, HookId.parse(hook)).isEmpty();

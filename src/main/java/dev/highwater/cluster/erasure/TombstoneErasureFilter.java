@@ -63,6 +63,12 @@ final class TombstoneErasureFilter implements ErasureFilter {
   }
 
   @Override
+  public boolean isErased(StoreHandle view, VersionTable.Row version) throws StoreException {
+    return view.get(RowKind.TOMBSTONE, TombstoneCodec.key(new ErasedHook(version.hook()))) != null
+        || version.setAt() <= local.latest(tenantOf(version));
+  }
+
+  @Override
   public void requireErasuresKept(Transaction transaction) throws SQLException, StoreException {
     if (!TombstoneTable.hasAnchor(transaction, local.position())) {
       throw new StoreUnavailableException(

@@ -114,10 +114,9 @@ class OwnershipConfiguration {
       OwnershipCoordinator coordinator,
       VersionDownloader versions,
       InstalledSinks sinks,
-      ErasureFilter erasures,
       Database database,
       ClusterDeliveryGate gate) {
-    var follower = new VersionFollower(database, sinks, gate, erasures, versions);
+    var follower = new VersionFollower(database, sinks, gate, versions);
     IdleDetector.Pace followerPace = idle.newPace();
     var probeTurns = new ProbeTurnExchange(database, gate.probeTurns());
     IdleDetector.Pace pace = idle.newPace();

@@ -112,7 +112,10 @@ final class VersionDownloader {
     try {
       try (StoreHandle handle = store.acquire()) {
         for (VersionTable.Row row : page) {
-          VersionRows.merge(handle, batch, row.toLocal(sinkId, lead), now);
+          // An erasure may have been applied since the page was read.
+          if (!local.tombstones().isErased(handle, row)) {
+            VersionRows.merge(handle, batch, row.toLocal(sinkId, lead), now);
+          }
         }
       }
       if (!batch.isEmpty()) {

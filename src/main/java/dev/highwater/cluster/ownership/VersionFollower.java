@@ -2,7 +2,6 @@ package dev.highwater.cluster.ownership;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.ClusterDeliveryGate;
-import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.InstalledSinks;
 import dev.highwater.cluster.rows.VersionTable;
 import dev.highwater.store.StoreException;
@@ -27,7 +26,6 @@ final class VersionFollower {
   private final Database database;
   private final InstalledSinks sinks;
   private final ClusterDeliveryGate gate;
-  private final ErasureFilter erasures;
   private final VersionDownloader downloader;
 
   /** Both have at most one entry for each installed sink. */
@@ -37,18 +35,14 @@ final class VersionFollower {
   private long epoch = -1;
   private long nextLookAt = System.nanoTime();
 
-  private record Page(List<VersionTable.Row> read, List<VersionTable.Row> kept) {}
-
   VersionFollower(
       Database database,
       InstalledSinks sinks,
       ClusterDeliveryGate gate,
-      ErasureFilter erasures,
       VersionDownloader downloader) {
     this.database = database;
     this.sinks = sinks;
     this.gate = gate;
-    this.erasures = erasures;
     this.downloader = downloader;
   }
 
@@ -90,19 +84,15 @@ final class VersionFollower {
 
   private int copyPage(String sink) throws StoreException {
     long after = lastChanges.getOrDefault(sink, 0L);
-    Page page =
-        database.transaction(
-            transaction -> {
-              List<VersionTable.Row> read = VersionTable.changedAfter(transaction, sink, after);
-              return new Page(read, erasures.withoutErased(transaction, read));
-            });
-    if (!page.read().isEmpty()) {
-      downloader.merge(sink, page.kept());
-      lastChanges.put(sink, page.read().getLast().change());
+    List<VersionTable.Row> page =
+        database.transaction(transaction -> VersionTable.changedAfter(transaction, sink, after));
+    if (!page.isEmpty()) {
+      downloader.merge(sink, page);
+      lastChanges.put(sink, page.getLast().change());
     }
-    if (page.read().size() == VersionTable.PAGE_ROWS) {
+    if (page.size() == VersionTable.PAGE_ROWS) {
       changed.add(sink);
     }
-    return page.read().size();
+    return page.size();
   }
 }

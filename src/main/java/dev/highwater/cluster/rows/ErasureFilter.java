@@ -14,6 +14,9 @@ public interface ErasureFilter {
   /** Whether this node has a tombstone for the hook. Runs on the writer thread for each import. */
   boolean isErased(StoreHandle view, Hook.Content hook) throws StoreException;
 
+  /** Whether this node has a tombstone for the hook that set the version, or for its tenant. */
+  boolean isErased(StoreHandle view, VersionTable.Row version) throws StoreException;
+
   /**
    * Precedes a read of content. A restored database holds erased hooks again, until this node has
    * uploaded its tombstones.
