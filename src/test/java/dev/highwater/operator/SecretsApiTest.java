@@ -120,6 +120,18 @@ class SecretsApiTest extends OperatorApiFixture {
   }
 
   @Test
+  void aMaskedTextIsNotShownAsTheEntriesOfAList() {
+    String masked = "'type': 'gitlab', 'secrets': 1";
+    String rule = "'filter': [{'header': '%s', 'not-in': %s}]";
+    create(
+        "'type': 'gitlab', 'secrets': ['s3cret']", rule.formatted("x-gitlab-token", "'old,older'"));
+
+    assertThat(put(masked, rule.formatted("x-other", "['(hidden)']")).is(400).body())
+        .contains("would show the masked value");
+    assertThat(api.get(path).body()).doesNotContain("older");
+  }
+
+  @Test
   void aSinksFilterCannotBeUsedToGuessOrShowASecret() {
     String masked = "'type': 'gitlab', 'secrets': 1";
     String given = "'type': 'gitlab', 'secrets': ['s3cret']";

@@ -97,8 +97,8 @@ public record KeptSecretGuard(
 
   /** Whether a value is masked can depend on its neighbours, such as a filter rule's header. */
   private void checkMasksStay() throws InvalidDocumentException {
-    Set<Object> hidden = new HashSet<>(current.flat().values());
-    hidden.removeAll(new HashSet<>(shown(current).values()));
+    Set<Object> hidden = withListEntries(current.flat());
+    hidden.removeAll(withListEntries(shown(current)));
     hidden.remove(SourceSecretMasker.HIDDEN);
     Map<String, Object> given = submitted.flat();
     Map<String, Object> values = merged.flat();
@@ -110,6 +110,13 @@ public record KeptSecretGuard(
             setting.getKey(), "must be given again: this change would show the masked value");
       }
     }
+  }
+
+  /** A mask in a list can turn a text into its entries. */
+  private static Set<Object> withListEntries(Map<String, Object> settings) {
+    Set<Object> values = new HashSet<>(settings.values());
+    settings.forEach((key, value) -> values.addAll(OtherSpellings.asList(key, value.toString())));
+    return values;
   }
 
   private static Map<String, Object> shown(SourceDocument document) {

@@ -161,18 +161,26 @@ public final class MaskedSecretMerger {
       List<Stored> items =
           current != null && SecretMaskDetector.isMask(key, current) ? List.of() : stored.items();
       List<Object> merged = new ArrayList<>();
+      List<Object> further = new ArrayList<>();
       for (int i = 0; i < list.size(); i++) {
         String itemKey = key + "[" + i + "]";
         Stored indexed = indexedItem(itemKey, list.get(i), items);
         Object item = withoutIndex(list.get(i));
         Object result =
             merge(itemKey, item, indexed != null ? indexed : storedItem(key, list, i, items));
-        if (current instanceof String text && result.equals(text) && !item.equals(text)) {
-          merged.addAll(OtherSpellings.asList(key, text));
+        if (current instanceof String text
+            && stored.isMasked()
+            && result.equals(text)
+            && !item.equals(text)) {
+          List<String> entries = OtherSpellings.asList(key, text);
+          entries.stream().limit(1).forEach(merged::add);
+          entries.stream().skip(1).forEach(further::add);
         } else {
           merged.add(result);
         }
       }
+      // Last, because the guards compare each submitted entry with the one at its index.
+      merged.addAll(further);
       return merged;
     }
     if (SecretMaskDetector.isPlaceholder(key, submitted)) {

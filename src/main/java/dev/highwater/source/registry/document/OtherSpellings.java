@@ -1,9 +1,12 @@
 package dev.highwater.source.registry.document;
 
+import dev.highwater.config.SettingDescription;
 import dev.highwater.sink.SinkMapReader;
+import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +14,9 @@ import java.util.stream.Stream;
  * was written as text, or a map as a list.
  */
 final class OtherSpellings {
+  /** An item that was not understood keeps its index as its name. */
+  private static final Pattern UNFIT_NAME = Pattern.compile("^\\d{1,3}(\\.|$)|[\\[\\]]");
+
   private OtherSpellings() {}
 
   /** The entries of a list that is written as one text, as the binders read it. */
@@ -20,8 +26,12 @@ final class OtherSpellings {
         : Stream.of(text.split(",", -1)).map(String::strip).toList();
   }
 
-  /** Returns the list itself unless it is one that a sink reads as a map. */
-  static Object asMap(String key, List<?> list) {
+  /**
+   * Returns the list itself unless it is one that a sink reads as a map.
+   *
+   * @throws InvalidDocumentException if a map cannot say the same
+   */
+  static Object asMap(String key, List<?> list) throws InvalidDocumentException {
     Map<String, String> bound = new LinkedHashMap<>();
     for (int i = 0; i < list.size(); i++) {
       String index = Integer.toString(i);
@@ -31,10 +41,21 @@ final class OtherSpellings {
         bound.put(index, list.get(i).toString());
       }
     }
-    return switch (DocumentSettings.pathOf(key)) {
-      case "sinks.headers" -> SinkMapReader.headers(bound, false);
-      case "sinks.oauth2.parameters" -> SinkMapReader.parameters(bound);
-      default -> list;
-    };
+    Map<String, String> entries =
+        switch (DocumentSettings.pathOf(key)) {
+          case "sinks.headers" -> SinkMapReader.headers(bound, false);
+          case "sinks.oauth2.parameters" -> SinkMapReader.parameters(bound);
+          default -> null;
+        };
+    if (entries == null) {
+      return list;
+    }
+    if (entries.keySet().stream().anyMatch(UNFIT_NAME.asPredicate())
+        || entries.keySet().stream().map(SettingDescription::uniform).distinct().count()
+            < entries.size()) {
+      throw new InvalidDocumentException(
+          key, "is stored as a list that a map cannot hold; write the whole value");
+    }
+    return entries;
   }
 }

@@ -242,7 +242,7 @@ class MaskedSecretMergerTest {
           'secrets':''                             | 'secrets':[*]                         | 'secrets':[]
           'secrets':['a,b']                        | 'secrets':['n',*]                     | 'secrets':['n','a,b']
           'secrets':'a,b'                          | 'secrets':['a,b']                     | 'secrets':['a,b']
-          'filter':[{'body':'t','in':'x, y'}]      | 'filter':[{'body':'t','in':[*,'z']}]  | 'filter':[{'body':'t','in':['x','y','z']}]
+          'filter':[{'body':'t','in':'x, y'}]      | 'filter':[{'body':'t','in':[*,'z']}]  | 'filter':[{'body':'t','in':['x','z','y']}]
           'headers':['X-A: 1']                     | 'headers':{*:*}                       | 'headers':['X-A: 1']
           'headers':['X-A: 1','X-B=2']             | 'headers':{*:*,'x-b':'3'}             | 'headers':{'X-A':'1','x-b':'3'}
           'headers':[{'name':'X-A','value':'1'}]   | 'headers':{'X-A':*,'X-B':'2'}         | 'headers':{'X-A':'1','X-B':'2'}
@@ -251,6 +251,16 @@ class MaskedSecretMergerTest {
   void aMaskKeepsTheMeaningOfAValueThatWasWrittenInAnotherForm(
       String stored, String submitted, String merged) throws Exception {
     assertThat(MaskedSecretMerger.apply(sink(submitted), sink(stored))).isEqualTo(sink(merged));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'X-A: 1','bare'", "'X-Key: 1','X_Key: 2'"})
+  void aListThatAMapCannotHoldMustBeWrittenAgain(String stored) {
+    assertThatThrownBy(
+            () ->
+                MaskedSecretMerger.apply(
+                    sink("'headers':{*:*,'a':'b'}"), sink("'headers':[" + stored + "]")))
+        .hasMessageEndingWith("a list that a map cannot hold; write the whole value");
   }
 
   @Test
