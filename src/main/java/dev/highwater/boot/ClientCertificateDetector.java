@@ -24,7 +24,7 @@ import org.springframework.boot.ssl.SslBundles;
  */
 final class ClientCertificateDetector implements TroubleDetector {
   private final InstantSource wallClock;
-  private final Map<String, PresentedCertificate> byBundle = new ConcurrentSkipListMap<>();
+  private final Map<String, List<PresentedCertificate>> byBundle = new ConcurrentSkipListMap<>();
 
   ClientCertificateDetector(SslBundles bundles, Set<String> ofPorts, InstantSource wallClock) {
     this.wallClock = wallClock;
@@ -38,11 +38,9 @@ final class ClientCertificateDetector implements TroubleDetector {
 
   private void read(String name, SslBundle bundle) {
     try {
-      PresentedCertificate certificate = PresentedCertificate.of(bundle);
-      byBundle.compute(name, (_, _) -> certificate);
+      byBundle.put(name, PresentedCertificate.offeredFrom(bundle));
     } catch (KeyStoreException | RuntimeException _) {
-      // A sink that uses the bundle reports that it does not load.
-      byBundle.remove(name);
+      // That is no renewal. A sink that uses the bundle reports that it does not load.
     }
   }
 
@@ -53,7 +51,9 @@ final class ClientCertificateDetector implements TroubleDetector {
 
   List<Trouble> troubles() {
     return byBundle.entrySet().stream()
-        .flatMap(entry -> describe(entry.getKey(), entry.getValue()))
+        .flatMap(
+            entry ->
+                entry.getValue().stream().flatMap(one -> describe(entry.getKey(), one)).limit(1))
         .toList();
   }
 

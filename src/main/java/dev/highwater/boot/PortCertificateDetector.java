@@ -72,7 +72,7 @@ public final class PortCertificateDetector implements TroubleDetector {
 
   private void read(String port, SslBundle bundle) {
     try {
-      PresentedCertificate certificate = PresentedCertificate.of(bundle);
+      PresentedCertificate certificate = PresentedCertificate.servedFrom(bundle);
       if (certificate != null) {
         served.put(port, certificate);
       }

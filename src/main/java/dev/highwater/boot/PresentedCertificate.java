@@ -12,6 +12,7 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -45,12 +46,23 @@ record PresentedCertificate(
   record Due(String issuer, Instant end, boolean isNeeded) {}
 
   /** Without an alias, Tomcat serves the first key. Returns null if there is none. */
-  static @Nullable PresentedCertificate of(SslBundle bundle) throws KeyStoreException {
+  static @Nullable PresentedCertificate servedFrom(SslBundle bundle) throws KeyStoreException {
+    List<PresentedCertificate> all = allIn(bundle, bundle.getKey().getAlias());
+    return all.isEmpty() ? null : all.getFirst();
+  }
+
+  /** A client ignores the alias, and presents any key whose issuer the server accepts. */
+  static List<PresentedCertificate> offeredFrom(SslBundle bundle) throws KeyStoreException {
+    return allIn(bundle, null);
+  }
+
+  private static List<PresentedCertificate> allIn(SslBundle bundle, @Nullable String chosen)
+      throws KeyStoreException {
+    List<PresentedCertificate> all = new ArrayList<>();
     KeyStore keys = bundle.getStores().getKeyStore();
     if (keys == null) {
-      return null;
+      return all;
     }
-    String chosen = bundle.getKey().getAlias();
     String password =
         requireNonNullElse(
             bundle.getKey().getPassword(),
@@ -63,10 +75,10 @@ record PresentedCertificate(
                 .map(X509Certificate.class::cast)
                 .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
                 .toList();
-        return new PresentedCertificate(own, issuers, hasWrongKey(keys, alias, password, own));
+        all.add(new PresentedCertificate(own, issuers, hasWrongKey(keys, alias, password, own)));
       }
     }
-    return null;
+    return all;
   }
 
   /** Returns the most urgent, or null. */

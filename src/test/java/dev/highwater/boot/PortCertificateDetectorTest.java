@@ -20,6 +20,7 @@ import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 import org.springframework.boot.ssl.pem.PemSslStore;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.mock.env.MockEnvironment;
 
 class PortCertificateDetectorTest {
@@ -125,6 +126,10 @@ class PortCertificateDetectorTest {
 
     assertThat(clients.troubles()).extracting(Trouble::kind).containsExactly(EXPIRING_CERTIFICATE);
     assertThat(clients.troubles().getFirst().message()).contains("bundle billing has expired");
+
+    var unreadable = PemSslStoreDetails.forCertificate("classpath:missing.pem");
+    bundles.updateBundle("billing", SslBundle.of(new PemSslStoreBundle(unreadable, null)));
+    assertThat(clients.troubles()).hasSize(1);
 
     bundles.updateBundle("billing", pem(ROOT, LEAF));
     assertThat(clients.troubles().getFirst().message()).contains("its private key");
