@@ -108,10 +108,10 @@ class Http2Test {
             });
     Sink sink = sink(peer);
 
-    for (int length : new int[] {10, 4_000, 12_000}) {
-      var headers = Headers.of("x-note", "n".repeat(length));
+    for (String value : List.of("n", "n".repeat(3_000), "\u00d0".repeat(2_000))) {
+      var headers = Headers.of("x-note", value);
       assertThat(sink.deliver(TestAttempts.of(1, new byte[1], headers))).isEqualTo(DELIVERED);
-      assertThat(peer.accepted()).isEqualTo(length < 12_000 ? 1 : 2);
+      assertThat(peer.accepted()).isEqualTo(value.startsWith("n") ? 1 : 2);
     }
   }
 

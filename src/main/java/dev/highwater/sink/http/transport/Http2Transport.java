@@ -36,8 +36,8 @@ final class Http2Transport implements HttpTransport {
    */
   private static final int MAX_DECLINED_STREAMS = 3;
 
-  /** Servers allow 8 KiB by default, and nginx answers more by closing the whole connection. */
-  private static final int MAX_SAFE_HEAD_BYTES = 6 << 10;
+  /** nginx allows 8 KiB, or 4 before 1.19.7, and answers more by closing the connection. */
+  private static final int MAX_SAFE_HEAD_BYTES = 4 << 10;
 
   static final SharedConnections.Connector<Dialer, Connection> CONNECTOR =
       new SharedConnections.Connector<>() {
@@ -131,11 +131,16 @@ final class Http2Transport implements HttpTransport {
   private static MessageClass classOf(HttpRequest request, byte @Nullable [] body) {
     long headBytes = request.getRequestUri().length();
     for (Header header : request.getHeaders()) {
-      headBytes += header.getName().length() + header.getValue().length();
+      headBytes += header.getName().length() + encodedSize(header.getValue());
     }
     return headBytes > MAX_SAFE_HEAD_BYTES
         ? MessageClass.ISOLATED
         : MessageClass.ofSize(body == null ? 0 : body.length);
+  }
+
+  /** An estimate. HPACK's Huffman code takes up to 30 bits for a byte that is not ASCII. */
+  private static int encodedSize(String value) {
+    return value.chars().map(c -> c < 0x7F ? 1 : 4).sum();
   }
 
   private SharedConnections<Dialer, Connection>.Loan borrow(
