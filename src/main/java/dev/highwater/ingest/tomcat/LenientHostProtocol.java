@@ -1,8 +1,10 @@
 package dev.highwater.ingest.tomcat;
 
 import org.apache.coyote.Processor;
+import org.apache.coyote.UpgradeProtocol;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
+import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.buf.MessageBytes;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,13 @@ public class LenientHostProtocol extends Http11NioProtocol {
 
   LenientHostProtocol(NioEndpoint endpoint) {
     super(endpoint);
+  }
+
+  /** Spring Boot adds HTTP/2 before it applies any setting to it. */
+  @Override
+  public void addUpgradeProtocol(UpgradeProtocol upgrade) {
+    super.addUpgradeProtocol(
+        upgrade instanceof Http2Protocol ? new BodilessUpgradeHttp2Protocol() : upgrade);
   }
 
   @Override

@@ -8,11 +8,16 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.ingest.PublicPortFixture;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,6 +83,24 @@ class Http2RequestsTest extends PublicPortFixture {
     assertThat(post(HeaderCharsetConverter.fromText("/webhooks/open?city=São"), List.of(), huffman))
         .containsEntry(":status", "201");
     assertThat(queue.only().target()).isEqualTo("/webhooks/open?city=S%C3%A3o");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLargeHookThatOffersAnUpgradeIsAccepted(boolean chunked) throws Exception {
+    byte[] body = new byte[20_000];
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/webhooks/open"))
+            .POST(
+                chunked
+                    ? HttpRequest.BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body))
+                    : HttpRequest.BodyPublishers.ofByteArray(body));
+
+    try (var client = HttpClient.newHttpClient()) {
+      assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+          .isEqualTo(201);
+    }
+    assertThat(queue.only().body()).isEqualTo(body);
   }
 
   @Test
