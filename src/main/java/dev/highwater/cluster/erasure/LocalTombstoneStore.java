@@ -36,9 +36,13 @@ final class LocalTombstoneStore {
   /** The time of the subject's latest tombstone here, or -1. */
   long latest(TombstoneCodec.Subject subject) throws StoreException {
     try (StoreHandle handle = store.acquire()) {
-      byte[] value = handle.get(RowKind.TOMBSTONE, TombstoneCodec.key(subject));
-      return value == null ? -1 : HookKeyCodec.numberOf(value);
+      return latest(handle, subject);
     }
+  }
+
+  static long latest(StoreHandle view, TombstoneCodec.Subject subject) throws StoreException {
+    byte[] value = view.get(RowKind.TOMBSTONE, TombstoneCodec.key(subject));
+    return value == null ? -1 : HookKeyCodec.numberOf(value);
   }
 
   /** Durably stores the position together with tombstones, keeping the latest of each subject. */

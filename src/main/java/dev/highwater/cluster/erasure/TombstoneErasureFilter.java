@@ -64,8 +64,8 @@ final class TombstoneErasureFilter implements ErasureFilter {
 
   @Override
   public boolean isErased(StoreHandle view, VersionTable.Row version) throws StoreException {
-    return view.get(RowKind.TOMBSTONE, TombstoneCodec.key(new ErasedHook(version.hook()))) != null
-        || version.setAt() <= local.latest(tenantOf(version));
+    return LocalTombstoneStore.latest(view, new ErasedHook(version.hook())) >= 0
+        || version.setAt() <= LocalTombstoneStore.latest(view, tenantOf(version));
   }
 
   @Override
