@@ -47,6 +47,7 @@ public final class PublicPortCustomizer
   /** Lower than for HTTP/1.1, because {@link HeaderMemoryBudget} does not count streams. */
   private static final int MAX_HTTP2_HEADERS = 256;
 
+  private static final int SMALL_DATA_FRAME_BYTES = 21;
   private static final int MAX_CHUNK_EXTENSION_BYTES = 1024;
   private static final int MAX_TRAILER_BYTES = 4096;
 
@@ -90,6 +91,9 @@ public final class PublicPortCustomizer
       if (upgrade instanceof Http2Protocol http2) {
         http.endpoint().paceStreams();
         http2.setMaxHeaderCount(MAX_HTTP2_HEADERS);
+        // Tomcat would close the connection over a few short writes. Each DATA frame earns 20, and
+        // costs this threshold divided by its size, so only nearly empty ones now add up.
+        http2.setOverheadDataThreshold(SMALL_DATA_FRAME_BYTES);
         http2.setStreamReadTimeout(
             Math.max(http2.getStreamReadTimeout(), http.getConnectionUploadTimeout()));
         // The bytes of streams that wait for a thread would fill the connection's window, and the

@@ -58,11 +58,13 @@ import org.springframework.test.context.TestPropertySource;
       "highwater.intake.read-timeout=5m"
     })
 class Http2RequestsTest extends PublicPortFixture {
+  private static final int DATA = 0;
   private static final int HEADERS = 1;
   private static final int RST_STREAM = 3;
   private static final int SETTINGS = 4;
   private static final int GOAWAY = 7;
   private static final byte CANCEL = 8;
+  private static final int END_STREAM = 1;
   private static final int END_HEADERS = 4;
   private static final int END_STREAM_AND_HEADERS = 5;
   private static final int TABLE_SIZE = 4096;
@@ -128,6 +130,28 @@ class Http2RequestsTest extends PublicPortFixture {
       }
 
       eventually(() -> assertThat(queue.openPermits).hasValue(30));
+    }
+  }
+
+  @Test
+  void aBodyMayArriveInManyShortWrites() throws Exception {
+    List<Header> headers = new ArrayList<>();
+    Map.of(":method", "POST", ":scheme", "http", ":authority", "h", ":path", "/webhooks/open")
+        .forEach((name, value) -> headers.add(new BasicHeader(name, value)));
+    var block = new ByteArrayBuffer(1024);
+    new HPackEncoder(TABLE_SIZE, ISO_8859_1).encodeHeaders(block, headers, true);
+
+    try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      var out = new DataOutputStream(socket.getOutputStream());
+      out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(ISO_8859_1));
+      writeFrame(out, SETTINGS, 0, 0, new byte[0]);
+      writeFrame(out, HEADERS, END_HEADERS, 1, block.toByteArray());
+      for (int i = 0; i < 500; i++) {
+        writeFrame(out, DATA, 0, 1, "{}".getBytes(ISO_8859_1));
+      }
+      writeFrame(out, DATA, END_STREAM, 1, new byte[0]);
+
+      eventually(() -> assertThat(queue.only().body()).hasSize(1000));
     }
   }
 
