@@ -18,9 +18,13 @@ final class TryCommand implements Runnable {
   public void run() {
     JsonNode before = node.post(sink.route("try"));
     out.json(before);
+    boolean isOpen = before.at("/breaker/state").asString().matches("open|half.open");
     out.println(
         before.path("pending").asLong() == 0
             ? "No delivery is waiting."
+                + (isOpen
+                    ? " The next one tests the consumer, so send a hook or start a replay."
+                    : "")
             : "Trying one delivery; `status` shows the result.");
   }
 }

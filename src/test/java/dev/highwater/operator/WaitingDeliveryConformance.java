@@ -7,6 +7,7 @@ import dev.highwater.cluster.TestConsumer;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +120,27 @@ public abstract class WaitingDeliveryConformance {
   }
 
   @Test
+  protected void aReplayProbesABreakerThatHasNoDeliveryLeftToProbeWith() {
+    define("'breaker':{'failures':1,'wait':'1h'}");
+    consumer.respondWith(source, 503);
+    String failed = sendAndAwaitFailure("failed");
+    String sinks = "/api/v1/sinks?tenant=default&source=" + source;
+    Callable<String> breakerAndPending =
+        () -> {
+          JsonNode sink = api.get(sinks).json().at("/items/0");
+          return sink.at("/breaker/state").asString() + " " + sink.path("pending").asInt();
+        };
+    await().until(breakerAndPending, "open 1"::equals);
+    act(failed, "give-up").is(202);
+    await().until(breakerAndPending, "open 0"::equals);
+    consumer.respondWith(source, 204);
+
+    assertThat(replay("'kind':'dead-letters'").path("due").asInt()).isOne();
+
+    awaitState(failed, "delivered");
+  }
+
+  @Test
   protected void anOpenBreakerHoldsNeitherARedeliveryNorAReplay() {
     define("'breaker':{'failures':1,'wait':'1h'}");
     consumer.respondWith(source, 503);
@@ -222,7 +244,11 @@ public abstract class WaitingDeliveryConformance {
   }
 
   private JsonNode replayWaiting() {
-    String request = "{\"kind\":\"stored\",\"was\":[\"waiting\"],\"source\":\"" + source + "\"}";
+    return replay("'kind':'stored','was':['waiting']");
+  }
+
+  private JsonNode replay(String fields) {
+    String request = "{%s,'source':'%s'}".formatted(fields, source).replace('\'', '"');
     String job = api.post("/api/v1/replays", request).is(201).json().path("id").asString();
     return await()
         .until(

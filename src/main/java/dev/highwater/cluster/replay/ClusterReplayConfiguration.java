@@ -15,6 +15,7 @@ import dev.highwater.dispatch.OutcomeObserver;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.HookId;
+import dev.highwater.operator.peers.ProbeBroadcaster;
 import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
@@ -87,6 +88,7 @@ class ClusterReplayConfiguration {
       ArchiveReader archive,
       WriteQueueStatusReader queue,
       Dispatcher dispatcher,
+      ProbeBroadcaster probes,
       RemoteSinkBacklogs remote) {
     return new ClusterReplayRunner(
             idle,
@@ -94,7 +96,7 @@ class ClusterReplayConfiguration {
             session,
             replays,
             new ClusterReplayStorage(
-                database, replays, hooks, erasures, quarantine, remote, dispatcher.limits()),
+                database, replays, hooks, erasures, quarantine, remote, dispatcher, probes),
             new QuarantineReplayScanner(quarantine, queue),
             archive,
             dispatcher.stats())

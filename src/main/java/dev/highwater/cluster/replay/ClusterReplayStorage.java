@@ -10,6 +10,7 @@ import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.DeliveryRequest;
 import dev.highwater.dispatch.DispatchProperties;
+import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.OutcomeObserver;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkBacklog;
@@ -17,6 +18,8 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.operator.peers.ProbeBroadcaster;
 import dev.highwater.quarantine.QuarantineReleaseOutcome;
 import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
 import dev.highwater.replay.ReplayStatus;
@@ -57,7 +60,8 @@ final class ClusterReplayStorage implements ReplayStorage {
   private final ClusterQuarantineService quarantine;
   private final ClusterReplayScanner scanner;
   private final RemoteSinkBacklogs remote;
-  private final DispatchProperties limits;
+  private final Dispatcher dispatcher;
+  private final ProbeBroadcaster probes;
 
   ClusterReplayStorage(
       Database database,
@@ -66,7 +70,8 @@ final class ClusterReplayStorage implements ReplayStorage {
       ErasureFilter erasures,
       ClusterQuarantineService quarantine,
       RemoteSinkBacklogs remote,
-      DispatchProperties limits) {
+      Dispatcher dispatcher,
+      ProbeBroadcaster probes) {
     this.database = database;
     this.owners = new DeliveryRequestSender(database, OutcomeObserver.NONE);
     this.replays = replays;
@@ -76,7 +81,8 @@ final class ClusterReplayStorage implements ReplayStorage {
     this.quarantine = quarantine;
     this.scanner = new ClusterReplayScanner(hooks);
     this.remote = remote;
-    this.limits = limits;
+    this.dispatcher = dispatcher;
+    this.probes = probes;
   }
 
   @Override
@@ -85,8 +91,14 @@ final class ClusterReplayStorage implements ReplayStorage {
   }
 
   @Override
+  public void requestProbe(SourceRef source, String sink) throws StoreException {
+    dispatcher.probeNow(source, sink);
+    probes.broadcast(source, sink);
+  }
+
+  @Override
   public DispatchProperties limits() {
-    return limits;
+    return dispatcher.limits();
   }
 
   /** Counts pending deliveries at all nodes, only as far as the limits need. */

@@ -173,11 +173,13 @@ public final class CircuitBreaker {
 
   /**
    * Gives up the wanted probe, because no delivery is suitable. A breaker that holds keeps wanting
-   * one, so that the next hook is its probe.
+   * one, so that the next hook is its probe. That includes one that an operator has asked for.
    */
   void nothingToProbe(long pending, long now) {
     if (isHolding()) {
-      wanted = now >= schedule.at() ? AttemptReason.PROBE : null;
+      if (wanted != AttemptReason.TRY || pending > 0) {
+        wanted = now >= schedule.at() ? AttemptReason.PROBE : null;
+      }
       return;
     }
     wanted = null;

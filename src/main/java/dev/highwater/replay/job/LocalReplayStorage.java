@@ -8,6 +8,7 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.queue.NewlyDueCount;
@@ -46,6 +47,11 @@ public record LocalReplayStorage(
   @Override
   public SinkBacklog state(SinkStats sink) {
     return SinkBacklog.of(sink);
+  }
+
+  @Override
+  public void requestProbe(SourceRef source, String sink) {
+    dispatcher.probeNow(source, sink);
   }
 
   @Override

@@ -101,6 +101,12 @@ public final class ReplayAdvancer {
     var positions = new SinkPositions(job, sinks);
     List<ReplayThrottle.Target> unfinished =
         positions.unfinished().stream().map(targets::get).toList();
+    for (String sink : throttle.sinksToProbe(unfinished)) {
+      storage.requestProbe(job.source(), sink);
+    }
+    if (throttle.awaitsProbeRequest(unfinished, now)) {
+      return Turn.HELD;
+    }
     String refusing =
         throttle.newlyRefusing(
             job, unfinished, view.tally().dead() == 0 ? Map.of() : storage.deadInARow(job, sinks));

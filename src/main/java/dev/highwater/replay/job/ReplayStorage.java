@@ -6,6 +6,7 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -25,6 +26,9 @@ public interface ReplayStorage {
 
   /** The state of the sink, over all nodes. */
   SinkBacklog state(SinkStats sink);
+
+  /** Asks every node's breaker of the sink for a probe. */
+  void requestProbe(SourceRef source, String sink) throws StoreException;
 
   DispatchProperties limits();
 

@@ -1,5 +1,7 @@
 package dev.highwater.replay.job;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchStats;
@@ -61,6 +63,9 @@ public final class ReplayThrottle {
   /** How long a job for waiting deliveries may pass an open breaker without any success. */
   private static final Duration TRIAL = Duration.ofSeconds(2);
 
+  /** In a cluster, the request and the breaker's new state each wait for a poll. */
+  private static final Duration PROBE_REQUEST_WAIT = Duration.ofSeconds(10);
+
   private final long startedAt;
   private final long movedAtStart;
   private final long deliveredAtStart;
@@ -80,6 +85,7 @@ public final class ReplayThrottle {
   private final Set<String> nearLimit = new HashSet<>();
 
   private int lastServed = -1;
+  private @Nullable List<String> probed;
 
   /**
    * The number of pending deliveries at one sink.
@@ -111,6 +117,14 @@ public final class ReplayThrottle {
                   known.getOrDefault(
                       sink.name(), new Target(sink.name(), false, 0, SinkBacklog.EMPTY)))
           .toList();
+    }
+
+    /** Whether its breaker waits for a later probe, and has no delivery to make it with. */
+    boolean isHeldIdle() {
+      return !isPaused
+          && state.pending() == 0
+          && state.breaker().state() == BreakerStatus.State.OPEN
+          && state.breaker().holdsDeliveries();
     }
 
     boolean isStalled() {
@@ -165,6 +179,25 @@ public final class ReplayThrottle {
   /** The pause reason of a job that cannot go on without a refusing sink. */
   static String deadAgainReason(String sink, int sinks) {
     return sinks == 1 ? DEAD_AGAIN : deadAgainAt(sink);
+  }
+
+  /**
+   * Returns the sinks whose breakers must be asked to take the job's first delivery as their probe.
+   * Only the first call returns any, so a consumer that is still down gets one probe.
+   */
+  List<String> sinksToProbe(List<Target> unfinished) {
+    if (probed != null) {
+      return List.of();
+    }
+    probed = unfinished.stream().filter(Target::isHeldIdle).map(Target::name).toList();
+    return probed;
+  }
+
+  /** Whether such a breaker has yet to show that it was asked. */
+  boolean awaitsProbeRequest(List<Target> unfinished, long now) {
+    List<String> asked = requireNonNullElse(probed, List.of());
+    return now - startedAt < PROBE_REQUEST_WAIT.toNanos()
+        && unfinished.stream().anyMatch(sink -> sink.isHeldIdle() && asked.contains(sink.name()));
   }
 
   /** Returns why the job must pause, or null if it can go on at some sink. */
