@@ -141,6 +141,7 @@ public final class MaskedSecretMerger {
           return current;
         }
         if (current instanceof List<?> list
+            && !SecretMaskDetector.find(key, withPlainMasks(map)).isEmpty()
             && OtherSpellings.asMap(key, list) instanceof Map<?, ?> entries) {
           return merge(key, map, new Stored(entries, stored.shown()));
         }
@@ -168,10 +169,7 @@ public final class MaskedSecretMerger {
         Object item = withoutIndex(list.get(i));
         Object result =
             merge(itemKey, item, indexed != null ? indexed : storedItem(key, list, i, items));
-        if (current instanceof String text
-            && stored.isMasked()
-            && result.equals(text)
-            && !item.equals(text)) {
+        if (current instanceof String text && result.equals(text) && !item.equals(text)) {
           List<String> entries = OtherSpellings.asList(key, text);
           entries.stream().limit(1).forEach(merged::add);
           entries.stream().skip(1).forEach(further::add);

@@ -243,6 +243,8 @@ class MaskedSecretMergerTest {
           'secrets':['a,b']                        | 'secrets':['n',*]                     | 'secrets':['n','a,b']
           'secrets':'a,b'                          | 'secrets':['a,b']                     | 'secrets':['a,b']
           'filter':[{'body':'t','in':'x, y'}]      | 'filter':[{'body':'t','in':[*,'z']}]  | 'filter':[{'body':'t','in':['x','z','y']}]
+          'filter':[{'not-in':'x,y'}]              | 'filter':[{'not-in':[{'stored-index':0},'z'],'stored-index':0}] | 'filter':[{'not-in':['x','z','y']}]
+          'headers':['X-A: 1','bare']              | 'headers':{'X-B':'2'}                 | 'headers':{'X-B':'2'}
           'headers':['X-A: 1']                     | 'headers':{*:*}                       | 'headers':['X-A: 1']
           'headers':['X-A: 1','X-B=2']             | 'headers':{*:*,'x-b':'3'}             | 'headers':{'X-A':'1','x-b':'3'}
           'headers':[{'name':'X-A','value':'1'}]   | 'headers':{'X-A':*,'X-B':'2'}         | 'headers':{'X-A':'1','X-B':'2'}
