@@ -132,7 +132,7 @@ public abstract class WaitingDeliveryConformance {
         };
     await().until(breakerAndPending, "open 1"::equals);
     act(failed, "give-up").is(202);
-    await().until(breakerAndPending, "open 0"::equals);
+    awaitState(failed, "dead");
     consumer.respondWith(source, 204);
 
     assertThat(replay("'kind':'dead-letters'").path("due").asInt()).isOne();

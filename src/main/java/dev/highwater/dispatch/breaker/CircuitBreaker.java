@@ -177,7 +177,7 @@ public final class CircuitBreaker {
    */
   void nothingToProbe(long pending, long now) {
     if (isHolding()) {
-      if (wanted != AttemptReason.TRY || pending > 0) {
+      if (wanted != AttemptReason.TRY) {
         wanted = now >= schedule.at() ? AttemptReason.PROBE : null;
       }
       return;

@@ -90,6 +90,7 @@ public final class ReplayAdvancer {
   /** Takes one step of a running job at that monotonic time, or pauses it. */
   public Turn advance(ReplayStatus view, long now) throws StoreException {
     ReplayJob job = view.job();
+    boolean isFirstTurn = !throttles.containsKey(job.id());
     ReplayThrottle throttle =
         throttles.computeIfAbsent(job.id(), id -> new ReplayThrottle(view, now));
     List<SinkDefinition> sinks = replays.sinksOf(job);
@@ -101,8 +102,16 @@ public final class ReplayAdvancer {
     var positions = new SinkPositions(job, sinks);
     List<ReplayThrottle.Target> unfinished =
         positions.unfinished().stream().map(targets::get).toList();
-    for (String sink : throttle.sinksToProbe(unfinished)) {
-      storage.requestProbe(job.source(), sink);
+    if (isFirstTurn && unfinished.stream().anyMatch(ReplayThrottle.Target::isHeld)) {
+      // Counted afresh, because the reports of other nodes may predate a give-up.
+      List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
+      for (int i : positions.unfinished()) {
+        // With nothing to probe with, the breaker would stop the job although the consumer is back.
+        if (targets.get(i).isHeld() && backlogs.get(i).own() + backlogs.get(i).others() == 0) {
+          storage.requestProbe(job.source(), sinks.get(i).name());
+          throttle.probeRequested(sinks.get(i).name());
+        }
+      }
     }
     if (throttle.awaitsProbeRequest(unfinished, now)) {
       return Turn.HELD;

@@ -1,7 +1,5 @@
 package dev.highwater.replay.job;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchStats;
@@ -85,7 +83,7 @@ public final class ReplayThrottle {
   private final Set<String> nearLimit = new HashSet<>();
 
   private int lastServed = -1;
-  private @Nullable List<String> probed;
+  private final Set<String> askedToProbe = new HashSet<>();
 
   /**
    * The number of pending deliveries at one sink.
@@ -119,10 +117,9 @@ public final class ReplayThrottle {
           .toList();
     }
 
-    /** Whether its breaker waits for a later probe, and has no delivery to make it with. */
-    boolean isHeldIdle() {
+    /** Whether its breaker holds deliveries until a later probe. */
+    boolean isHeld() {
       return !isPaused
-          && state.pending() == 0
           && state.breaker().state() == BreakerStatus.State.OPEN
           && state.breaker().holdsDeliveries();
     }
@@ -181,23 +178,15 @@ public final class ReplayThrottle {
     return sinks == 1 ? DEAD_AGAIN : deadAgainAt(sink);
   }
 
-  /**
-   * Returns the sinks whose breakers must be asked to take the job's first delivery as their probe.
-   * Only the first call returns any, so a consumer that is still down gets one probe.
-   */
-  List<String> sinksToProbe(List<Target> unfinished) {
-    if (probed != null) {
-      return List.of();
-    }
-    probed = unfinished.stream().filter(Target::isHeldIdle).map(Target::name).toList();
-    return probed;
+  /** Notes that the sink's breaker was asked to take the job's first delivery as its probe. */
+  void probeRequested(String sink) {
+    askedToProbe.add(sink);
   }
 
   /** Whether such a breaker has yet to show that it was asked. */
-  boolean awaitsProbeRequest(List<Target> unfinished, long now) {
-    List<String> asked = requireNonNullElse(probed, List.of());
-    return now - startedAt < PROBE_REQUEST_WAIT.toNanos()
-        && unfinished.stream().anyMatch(sink -> sink.isHeldIdle() && asked.contains(sink.name()));
+  boolean awaitsProbeRequest(List<Target> sinks, long now) {
+    askedToProbe.retainAll(sinks.stream().filter(Target::isHeld).map(Target::name).toList());
+    return !askedToProbe.isEmpty() && now - startedAt < PROBE_REQUEST_WAIT.toNanos();
   }
 
   /** Returns why the job must pause, or null if it can go on at some sink. */
