@@ -3,9 +3,11 @@ package dev.highwater.sink;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A retired connection closes only after its last user releases it, so a short timeout in one
  * sink does not fail another's attempt. At most one connection exists per running attempt, plus one
- * per endpoint and class.
+ * per endpoint and class. Beyond a limit that follows the heap, the longest unused one is retired.
  *
  * <p>Thread-safe. Connecting and closing run on their own virtual threads. One more evicts idle
  * connections, and runs only while a connection exists.
@@ -36,7 +38,13 @@ import org.slf4j.LoggerFactory;
 public final class SharedConnections<K, C> {
   private static final Logger log = LoggerFactory.getLogger(SharedConnections.class);
 
+  /** Measured for SQS, whose clients are among the largest. */
+  private static final int BYTES_PER_CONNECTION = 150 << 10;
+
+  private static final int HEAP_DIVISOR = 16;
+
   private final String name;
+  private final int maxUnused;
   private final Duration idleTimeout;
   private final Connector<K, C> connector;
 
@@ -47,6 +55,9 @@ public final class SharedConnections<K, C> {
 
   /** Guarded by the lock, like everything in the endpoints and their links. */
   private final Map<EndpointId<K>, Endpoint> endpoints = new HashMap<>();
+
+  /** Guarded by the lock. The open connections without a user, the longest unused first. */
+  private final SequencedSet<Link> unused = new LinkedHashSet<>();
 
   /** Guarded by the lock. */
   private boolean evictorRunning;
@@ -75,6 +86,18 @@ public final class SharedConnections<K, C> {
    * @param idleTimeout how long an unused connection stays open
    */
   public SharedConnections(String name, Duration idleTimeout, Connector<K, C> connector) {
+    this(
+        name,
+        idleTimeout,
+        Math.clamp(
+            Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / BYTES_PER_CONNECTION,
+            1,
+            Integer.MAX_VALUE),
+        connector);
+  }
+
+  SharedConnections(String name, Duration idleTimeout, int maxUnused, Connector<K, C> connector) {
+    this.maxUnused = maxUnused;
     this.name = name;
     this.idleTimeout = idleTimeout;
     this.connector = connector;
@@ -173,7 +196,7 @@ public final class SharedConnections<K, C> {
         for (Endpoint endpoint : List.copyOf(joined.values()).reversed()) {
           Link link = endpoint.current;
           if (link != null && link.future.isDone() && !link.isBroken()) {
-            link.users++;
+            link.addUser();
             return link;
           }
         }
@@ -242,6 +265,12 @@ public final class SharedConnections<K, C> {
       link.users--;
       link.unusedSince = System.nanoTime();
       link.closeIfUnused();
+      if (link.users == 0 && !link.retired) {
+        unused.add(link);
+        if (unused.size() > maxUnused) {
+          unused.getFirst().retire();
+        }
+      }
     } finally {
       lock.unlock();
     }
@@ -301,8 +330,14 @@ public final class SharedConnections<K, C> {
           && (future.isCompletedExceptionally() || !connector.isOpen(future.resultNow()));
     }
 
+    void addUser() {
+      users++;
+      unused.remove(this);
+    }
+
     void retire() {
       retired = true;
+      unused.remove(this);
       if (endpoint.current == this) {
         endpoint.current = null;
         connectionRetired.signalAll();
@@ -347,7 +382,7 @@ public final class SharedConnections<K, C> {
         current = link;
         startEvictor();
       }
-      link.users++;
+      link.addUser();
       return link;
     }
 

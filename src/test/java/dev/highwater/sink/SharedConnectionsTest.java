@@ -91,6 +91,24 @@ class SharedConnectionsTest {
   }
 
   @Test
+  void beyondTheLimitTheLongestUnusedConnectionIsClosedAndNoneInUse() throws Exception {
+    var bounded = new SharedConnections<>("test-bounded", NEVER, 2, connector);
+    try (var busy = bounded.join("busy");
+        var a = bounded.join("a");
+        var b = bounded.join("b");
+        var c = bounded.join("c");
+        var _ = busy.borrow(LONG_TIMEOUT)) {
+      for (var sink : List.of(a, b, a, c)) {
+        sink.borrow(LONG_TIMEOUT).close();
+      }
+
+      await().until(() -> connector.connections.stream().anyMatch(one -> !one.open));
+      assertThat(connector.connections.stream().filter(one -> one.open).map(one -> one.key))
+          .containsExactly("busy", "a", "c");
+    }
+  }
+
+  @Test
   void joiningConnectsToNothingAndStartsNoThread() {
     Map<String, String> before = RunningThreads.snapshot();
     try (SharedConnections<String, FakeConnection>.Membership sink = shared.join("a")) {
