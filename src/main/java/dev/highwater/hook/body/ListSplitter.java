@@ -230,13 +230,28 @@ public final class ListSplitter {
     }
   }
 
-  /** A path through the index 0 means every item, and only the first one's list would be split. */
+  /**
+   * A path through the index 0 means every item, and only the first one's list would be split. An
+   * item with another list of objects would be delivered if it came alone, so it counts too.
+   */
   private void checkLaterItem(JsonParser json, int depth) {
     SplitText item = text.slice(startOf(json), endOfValue(json));
     Result own = new ListSplitter(item, charset, path.subList(depth, path.size())).read(false);
     if (!(own instanceof Whole(var reason))
-        || (reason != UnsplitReason.NO_LIST && reason != UnsplitReason.EMPTY_LIST)) {
+        || (reason != UnsplitReason.NO_LIST && reason != UnsplitReason.EMPTY_LIST)
+        || hasListOfObjects(item)) {
       failure = UnsplitReason.SEVERAL_LISTS;
+    }
+  }
+
+  private static boolean hasListOfObjects(SplitText value) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), value.reader())) {
+      for (JsonToken before = null; json.nextToken() != null; before = json.currentToken()) {
+        if (before == JsonToken.START_ARRAY && json.isExpectedStartObjectToken()) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

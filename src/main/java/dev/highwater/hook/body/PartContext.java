@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * of enclosing fields all work. Confined to the thread of its body.
  */
 final class PartContext {
+  private static final String LAST = "-1";
+
   private final HookPart part;
   private @Nullable LazyDecodedBody envelope;
 
@@ -72,12 +74,12 @@ final class PartContext {
     return rest == null ? BodyPathResult.ABSENT : inElement.apply(rest);
   }
 
-  /** The rest of a path that leads through the list's first element, or null. */
+  /** The rest of a path that leads through the list's first or last element, or null. */
   private @Nullable List<String> withinElement(List<String> path) {
     int steps = part.list().size();
     return path.size() > steps
             && path.subList(0, steps).equals(part.list())
-            && path.get(steps).equals(Batch.FIRST)
+            && (path.get(steps).equals(Batch.FIRST) || path.get(steps).equals(LAST))
         ? path.subList(steps + 1, path.size())
         : null;
   }

@@ -213,6 +213,8 @@ class RequestSplitterTest {
     assertThat(split(source, json("{'entry':[{'messaging':[1,2]},{'messaging':[3]}]}")))
         .isEqualTo(whole);
     assertThat(split(source, json("{'entry':[{},'x',{'messaging':[3]}]}"))).isEqualTo(whole);
+    assertThat(split(source, json("{'entry':[{'messaging':[1]},{'standby':[{'id':3}]}]}")))
+        .isEqualTo(whole);
     assertThat(parts(source, json("{'entry':[{'messaging':[1,2]},7,{'messaging':[]}]}")))
         .hasSize(2);
   }
@@ -612,7 +614,7 @@ class RequestSplitterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kind", "items.0.kind"})
+  @ValueSource(strings = {"kind", "items.0.kind", "items[-1].kind"})
   void pathsReadTheElementAndThenTheRequestWithOnlyThatElement(String path) {
     Source source =
         source(
