@@ -6,6 +6,7 @@ import dev.highwater.dispatch.ordering.KeyOrderTracker;
 import dev.highwater.dispatch.priority.PendingRequest;
 import dev.highwater.dispatch.scheduling.DeliveryLane;
 import dev.highwater.dispatch.scheduling.DeliveryScheduler;
+import dev.highwater.dispatch.scheduling.LaneMailbox;
 import dev.highwater.dispatch.scheduling.PendingLaneUpdate;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.expression.EnvelopeSource;
@@ -379,7 +380,13 @@ public final class Dispatcher implements DurableMarkListener {
    * lengthen the breaker's wait. Thread-safe; does not wait for the probe.
    */
   public void probeNow(SourceRef source, String sink) {
-    lanes.requestProbe(source, sink);
+    lanes.post(source, sink, LaneMailbox::requestProbe);
+    wake();
+  }
+
+  /** Closes the sink's breaker if no delivery is left that could probe it. Thread-safe. */
+  public void peerDelivered(SourceRef source, String sink) {
+    lanes.post(source, sink, LaneMailbox::peerDelivered);
     wake();
   }
 

@@ -2,6 +2,7 @@ package dev.highwater.dispatch;
 
 import dev.highwater.dispatch.priority.PendingRequest;
 import dev.highwater.dispatch.scheduling.DeliveryLane;
+import dev.highwater.dispatch.scheduling.LaneMailbox;
 import dev.highwater.dispatch.scheduling.PendingLaneUpdate;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.NewlyDueCount;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -213,10 +215,10 @@ final class LaneRegistry {
     }
   }
 
-  synchronized void requestProbe(SourceRef source, String sink) {
+  synchronized void post(SourceRef source, String sink, Consumer<LaneMailbox> message) {
     for (DeliveryLane lane : configured.getOrDefault(source, List.of())) {
       if (lane.name().equals(sink)) {
-        lane.mailbox().requestProbe();
+        message.accept(lane.mailbox());
         signal(lane);
       }
     }

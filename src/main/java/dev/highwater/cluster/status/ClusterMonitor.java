@@ -11,6 +11,7 @@ import dev.highwater.cluster.ownership.OwnershipCoordinator;
 import dev.highwater.cluster.ownership.ReplicationBacklog;
 import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.operator.peers.ClusterInspector;
@@ -77,7 +78,7 @@ public final class ClusterMonitor implements ClusterInspector {
       Heartbeat heartbeat,
       OwnershipCoordinator ownership,
       WriteQueueStatusReader queue,
-      DispatchStats stats,
+      Dispatcher dispatcher,
       UnownedDeliveryCounter unowned,
       SettingsExchange settings,
       MissingMemberDetector missing,
@@ -94,11 +95,11 @@ public final class ClusterMonitor implements ClusterInspector {
     this.heartbeat = heartbeat;
     this.ownership = ownership;
     this.queue = queue;
-    this.stats = stats;
+    this.stats = dispatcher.stats();
     this.clock = clock;
     this.reportTable = new MemberReportTable<>(database, "node", NodeReport.class);
     this.unowned = unowned;
-    this.remoteBacklogs = new ClusterSinkBacklogs(database, session, stats, times);
+    this.remoteBacklogs = new ClusterSinkBacklogs(database, session, dispatcher, times);
     this.missingSinkDetector = new MissingSinkDetector(database, node, stats);
   }
 

@@ -4,7 +4,9 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.RemovedSink;
 import dev.highwater.dispatch.SinkBacklog;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -30,16 +33,27 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
   private final DispatchStats stats;
   private final DeliveryTimes times;
   private final MemberReportTable<Report> reports;
+  private final IdleBreakerCloser idleBreakers;
   private volatile Map<String, SinkBacklog> bySink = Map.of();
   private volatile Set<String> configured = Set.of();
 
-  /** A member's sinks that have a backlog or an open breaker, by path. Stored as JSON. */
-  record Report(Map<String, SinkBacklog> sinks) {}
+  /**
+   * Stored as JSON.
+   *
+   * @param sinks a member's sinks that have a backlog or an open breaker, by path
+   * @param delivered its counts for the sinks whose breaker is open on a peer; 1.0.0 has none
+   */
+  record Report(Map<String, SinkBacklog> sinks, Map<String, Long> delivered) {
+    Report {
+      delivered = Objects.requireNonNullElse(delivered, Map.of());
+    }
+  }
 
   ClusterSinkBacklogs(
-      Database database, MemberSession session, DispatchStats stats, DeliveryTimes times) {
+      Database database, MemberSession session, Dispatcher dispatcher, DeliveryTimes times) {
     this.session = session;
-    this.stats = stats;
+    this.stats = dispatcher.stats();
+    this.idleBreakers = new IdleBreakerCloser(dispatcher);
     this.times = times;
     this.reports = new MemberReportTable<>(database, "backlog", Report.class);
   }
@@ -87,11 +101,13 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
   void refresh(int self, Map<String, SinkBacklog> unowned, Set<String> paths)
       throws StoreException {
     Map<String, SinkBacklog> sums = new HashMap<>(unowned);
+    Map<Integer, Map<String, Long>> delivered = new HashMap<>();
     reports
         .exchange(self, localReport())
         .forEach(
             (member, report) -> {
               if (member != self) {
+                delivered.put(member, report.delivered());
                 report
                     .sinks()
                     .forEach((path, backlog) -> sums.merge(path, backlog, SinkBacklog::plus));
@@ -99,6 +115,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
             });
     configured = paths;
     bySink = sums;
+    idleBreakers.update(delivered);
   }
 
   private Report localReport() {
@@ -113,6 +130,15 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
             .collect(
                 Collectors.toMap(
                     entry -> SinkPath.of(entry.getKey().source(), entry.getKey().sink()),
-                    entry -> entry.getValue().withShortReason().earlierBy(lead))));
+                    entry -> entry.getValue().withShortReason().earlierBy(lead))),
+        idleBreakers.deliveredTo(openOnPeers()));
+  }
+
+  private Set<String> openOnPeers() {
+    return bySink.entrySet().stream()
+        .filter(entry -> entry.getValue().breaker().state() != BreakerStatus.State.CLOSED)
+        .map(Map.Entry::getKey)
+        .limit(MAX_REPORTED_SINKS)
+        .collect(Collectors.toSet());
   }
 }

@@ -72,7 +72,7 @@ class ClusterStatusConfiguration {
         heartbeat,
         ownership,
         queue,
-        dispatcher.stats(),
+        dispatcher,
         unowned,
         settings,
         missing,

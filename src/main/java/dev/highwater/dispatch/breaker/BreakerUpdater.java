@@ -146,6 +146,23 @@ public final class BreakerUpdater {
     lane.publishBreaker();
   }
 
+  /** A lane with deliveries finds out by its own probes, since its route may be the broken one. */
+  public void peerDelivered(DeliveryLane lane) {
+    SinkInstance sinkInstance = lane.sinkInstance();
+    if (sinkInstance == null
+        || sinkInstance.breaker().isClosed()
+        || lane.probeCandidates() > 0
+        || lane.inFlight() > 0) {
+      return;
+    }
+    long now = stamp.getAsLong();
+    sinkInstance.breaker().closeIdle(now);
+    write(lane, sinkInstance.breaker());
+    lane.stats().keepsFailing(false, now);
+    lane.publishBreaker();
+    log.info("Circuit breaker of sink {} closed because another node has delivered to it", lane);
+  }
+
   /** Probes now, whatever the breaker's state, even with a delivery that is not yet due. */
   public void requestProbe(DeliveryLane lane) {
     SinkInstance sinkInstance = lane.sinkInstance();

@@ -201,12 +201,17 @@ public final class CircuitBreaker {
     if (isClosed() || policy.isStrict() || run.hasEnoughFailures()) {
       return false;
     }
+    closeIdle(now);
+    return true;
+  }
+
+  /** Closes an open breaker whose sink has no delivery, so that nothing needs a catch-up. */
+  void closeIdle(long now) {
     mode = Mode.CLOSED;
     since = now;
     wanted = null;
     run.clear();
     schedule.cancel();
-    return true;
   }
 
   /** Records that a probe of held deliveries has started, so that a restart keeps its distance. */

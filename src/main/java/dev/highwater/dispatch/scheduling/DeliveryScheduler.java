@@ -167,6 +167,9 @@ public final class DeliveryScheduler {
     if (lane.mailbox().takeFoundRetries()) {
       breakers.inheritRetries(lane);
     }
+    if (lane.mailbox().takePeerDelivered()) {
+      breakers.peerDelivered(lane);
+    }
     if (lane.mailbox().takeProbeRequest()) {
       breakers.requestProbe(lane);
     }

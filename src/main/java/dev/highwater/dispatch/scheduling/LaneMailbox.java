@@ -18,6 +18,7 @@ public final class LaneMailbox {
   private final AtomicLong wokenAt = new AtomicLong(DeliveryLane.END);
   private final AtomicBoolean foundOrder = new AtomicBoolean();
   private final AtomicBoolean probeRequested = new AtomicBoolean();
+  private final AtomicBoolean peerDelivered = new AtomicBoolean();
   private final ConcurrentLinkedQueue<ErasedDelivery> erased = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean foundRetries = new AtomicBoolean();
   private final LinkedBlockingQueue<PendingRequest> requests =
@@ -94,6 +95,15 @@ public final class LaneMailbox {
 
   boolean takeProbeRequest() {
     return probeRequested.getAndSet(false);
+  }
+
+  /** Reports that another member has reached the consumer since this node last failed to. */
+  public void peerDelivered() {
+    peerDelivered.set(true);
+  }
+
+  boolean takePeerDelivered() {
+    return peerDelivered.getAndSet(false);
   }
 
   /** Reports that a pending delivery's hook was erased. */

@@ -57,6 +57,38 @@ class ClusterStatusTest {
   }
 
   @Test
+  void aBreakerWithNothingToProbeClosesOnceAPeerDelivers() {
+    var cluster = TestCluster.shared();
+    TestNode a = cluster.a();
+    cluster.consumer().respondWith("status-idle", 503);
+    a.api()
+        .post(
+            "/api/v1/tenants/default/sources/status-idle",
+            """
+        {"type":"none","sinks":[{"name":"out","type":"http","url":"%s",
+          "retry":{"attempts":1},"breaker":{"failures":1,"wait":"1h"}}]}"""
+                .formatted(cluster.consumer().url("status-idle")))
+        .is(201);
+    a.send("status-idle", "{}");
+    eventually(() -> assertThat(breakerOf(cluster.b(), "status-idle")).isEqualTo("open"));
+    cluster.consumer().respondWith("status-idle", 204);
+
+    eventually(
+        () -> {
+          cluster.b().send("status-idle", "{}");
+          assertThat(breakerOf(a, "status-idle")).isEqualTo("closed");
+        });
+  }
+
+  private static String breakerOf(TestNode node, String source) {
+    return node.api()
+        .get("/api/v1/sinks?source=" + source)
+        .json()
+        .at("/items/0/breaker/state")
+        .asString("");
+  }
+
+  @Test
   void eventsOfOneNodeAreStreamedAtTheOther() throws Exception {
     var cluster = TestCluster.shared();
     var events =
