@@ -214,6 +214,10 @@ class SettingsAsTypedTest {
         .singleElement()
         .asString()
         .endsWith("the name shop.eu must not contain a dot, use shop-eu");
+    assertThat(unknown(yaml("highwater.notifications.targets: {ops.team: {url: 'http://a'}}")))
+        .singleElement()
+        .asString()
+        .endsWith("the name ops.team must not contain a dot, use ops-team");
   }
 
   @Test
