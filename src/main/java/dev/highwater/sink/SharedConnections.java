@@ -3,15 +3,14 @@ package dev.highwater.sink;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A retired connection closes only after its last user releases it, so a short timeout in one
  * sink does not fail another's attempt. At most one connection exists per running attempt, plus one
- * per endpoint and class. Beyond a limit that follows the heap, the longest unused one is retired.
+ * per endpoint and class. Unused ones share a part of the heap; see {@link UnusedConnections}.
  *
  * <p>Thread-safe. Connecting and closing run on their own virtual threads. One more evicts idle
  * connections, and runs only while a connection exists.
@@ -38,13 +37,9 @@ import org.slf4j.LoggerFactory;
 public final class SharedConnections<K, C> {
   private static final Logger log = LoggerFactory.getLogger(SharedConnections.class);
 
-  /** Measured for SQS, whose clients are among the largest. */
-  private static final int BYTES_PER_CONNECTION = 150 << 10;
-
   private static final int HEAP_DIVISOR = 16;
 
   private final String name;
-  private final int maxUnused;
   private final Duration idleTimeout;
   private final Connector<K, C> connector;
 
@@ -56,8 +51,8 @@ public final class SharedConnections<K, C> {
   /** Guarded by the lock, like everything in the endpoints and their links. */
   private final Map<EndpointId<K>, Endpoint> endpoints = new HashMap<>();
 
-  /** Guarded by the lock. The open connections without a user, the longest unused first. */
-  private final SequencedSet<Link> unused = new LinkedHashSet<>();
+  /** Guarded by the lock. */
+  private final UnusedConnections<Link> unused;
 
   /** Guarded by the lock. */
   private boolean evictorRunning;
@@ -86,18 +81,12 @@ public final class SharedConnections<K, C> {
    * @param idleTimeout how long an unused connection stays open
    */
   public SharedConnections(String name, Duration idleTimeout, Connector<K, C> connector) {
-    this(
-        name,
-        idleTimeout,
-        Math.clamp(
-            Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / BYTES_PER_CONNECTION,
-            1,
-            Integer.MAX_VALUE),
-        connector);
+    this(name, idleTimeout, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, connector);
   }
 
-  SharedConnections(String name, Duration idleTimeout, int maxUnused, Connector<K, C> connector) {
-    this.maxUnused = maxUnused;
+  SharedConnections(
+      String name, Duration idleTimeout, long maxUnusedBytes, Connector<K, C> connector) {
+    this.unused = new UnusedConnections<>(name, maxUnusedBytes);
     this.name = name;
     this.idleTimeout = idleTimeout;
     this.connector = connector;
@@ -226,6 +215,7 @@ public final class SharedConnections<K, C> {
     private final Link link;
     private final C connection;
     private boolean released;
+    private long bufferBytes;
 
     private Loan(Link link, C connection) {
       this.link = link;
@@ -234,6 +224,12 @@ public final class SharedConnections<K, C> {
 
     public C connection() {
       return connection;
+    }
+
+    /** Reports buffers that this user fills, and that the client keeps for later users. */
+    public void usesBuffers(long bytes) {
+      bufferBytes += bytes;
+      link.peakBufferBytes.accumulateAndGet(link.bufferBytes.addAndGet(bytes), Math::max);
     }
 
     /** Retires the connection. It closes when its last user releases it. */
@@ -245,6 +241,7 @@ public final class SharedConnections<K, C> {
     public void close() {
       if (!released) {
         released = true;
+        link.bufferBytes.addAndGet(-bufferBytes);
         release(link);
       }
     }
@@ -266,21 +263,20 @@ public final class SharedConnections<K, C> {
       link.unusedSince = System.nanoTime();
       link.closeIfUnused();
       if (link.users == 0 && !link.retired) {
-        unused.add(link);
-        if (unused.size() > maxUnused) {
-          unused.getFirst().retire();
-        }
+        unused.add(link, link.peakBufferBytes.get()).forEach(Link::retire);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /** A pending or open connection. Guarded by the lock, except for the future. */
+  /** A pending or open connection. Guarded by the lock, except for the future and the atomics. */
   private final class Link {
     private final Endpoint endpoint;
     private final CompletableFuture<C> future = new CompletableFuture<>();
     private final Thread connecting;
+    private final AtomicLong bufferBytes = new AtomicLong();
+    private final AtomicLong peakBufferBytes = new AtomicLong();
     private int users;
     private long unusedSince = System.nanoTime();
     private boolean retired;

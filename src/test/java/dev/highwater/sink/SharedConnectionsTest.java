@@ -91,8 +91,8 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void beyondTheLimitTheLongestUnusedConnectionIsClosedAndNoneInUse() throws Exception {
-    var bounded = new SharedConnections<>("test-bounded", NEVER, 2, connector);
+  void beyondTheLimitAnUnusedConnectionIsClosedAndNoneInUse() throws Exception {
+    var bounded = withRoomFor(2);
     try (var busy = bounded.join("busy");
         var a = bounded.join("a");
         var b = bounded.join("b");
@@ -102,10 +102,47 @@ class SharedConnectionsTest {
         sink.borrow(LONG_TIMEOUT).close();
       }
 
-      await().until(() -> connector.connections.stream().anyMatch(one -> !one.open));
-      assertThat(connector.connections.stream().filter(one -> one.open).map(one -> one.key))
-          .containsExactly("busy", "a", "c");
+      await().until(() -> openKeys().size() < 4);
+      assertThat(openKeys()).hasSize(3).contains("busy", "c");
     }
+  }
+
+  @Test
+  void sinksThatDeliverInTurnJustBeyondTheLimitKeepMostConnections() throws Exception {
+    var bounded = withRoomFor(18);
+    var sinks = IntStream.range(0, 20).mapToObj(i -> bounded.join("sink" + i)).toList();
+
+    for (int i = 0; i < 200; i++) {
+      sinks.get(i % sinks.size()).borrow(LONG_TIMEOUT).close();
+    }
+
+    assertThat(connector.connects.get()).isLessThan(100);
+    sinks.forEach(SharedConnections.Membership::close);
+  }
+
+  @Test
+  void buffersThatWereInUseTogetherCountTowardsTheLimit() throws Exception {
+    var bounded = withRoomFor(3);
+    try (var a = bounded.join("a");
+        var b = bounded.join("b")) {
+      try (var first = a.borrow(LONG_TIMEOUT);
+          var second = a.borrow(LONG_TIMEOUT)) {
+        first.usesBuffers(UnusedConnections.BYTES_PER_CONNECTION);
+        second.usesBuffers(UnusedConnections.BYTES_PER_CONNECTION);
+      }
+      b.borrow(LONG_TIMEOUT).close();
+
+      await().until(() -> openKeys().equals(List.of("b")));
+    }
+  }
+
+  private SharedConnections<String, FakeConnection> withRoomFor(long connections) {
+    return new SharedConnections<>(
+        "test-bounded", NEVER, connections * UnusedConnections.BYTES_PER_CONNECTION, connector);
+  }
+
+  private List<String> openKeys() {
+    return connector.connections.stream().filter(one -> one.open).map(one -> one.key).toList();
   }
 
   @Test

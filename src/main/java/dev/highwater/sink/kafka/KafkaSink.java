@@ -72,7 +72,7 @@ final class KafkaSink implements Sink {
         Objects.requireNonNull(routes.get(MessageClass.ofSize(KafkaRecordBuilder.size(record))));
     try (var loan = route.producers.borrow(prepareTimeout)) {
       try {
-        return send(record, route, loan.connection(), started);
+        return send(record, route, loan, started);
       } catch (InterruptException e) {
         throw interrupted();
       } catch (ExecutionException e) {
@@ -100,9 +100,10 @@ final class KafkaSink implements Sink {
   private DeliveryOutcome send(
       ProducerRecord<byte[], byte[]> record,
       Route route,
-      KafkaProducer<byte[], byte[]> producer,
+      SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Loan loan,
       long started)
       throws InterruptedException, ExecutionException {
+    KafkaProducer<byte[], byte[]> producer = loan.connection();
     long deadline = started + prepareTimeout.toNanos();
     // Fetch metadata first, so a missing topic uses no buffer and a slow lookup causes no late
     // send.
@@ -112,9 +113,8 @@ final class KafkaSink implements Sink {
     } catch (org.apache.kafka.common.errors.TimeoutException e) {
       return e.getCause() instanceof ApiException ? outcomes.of(e) : lookupTimedOut(started);
     }
-    Runnable release =
-        route.buffer.reserve(
-            KafkaRecordBuilder.size(record), partitions, deadline - System.nanoTime());
+    long size = KafkaRecordBuilder.size(record);
+    Runnable release = route.buffer.reserve(size, partitions, deadline - System.nanoTime());
     if (release == null) {
       return outcomes.bufferFull();
     }
@@ -122,6 +122,7 @@ final class KafkaSink implements Sink {
       release.run();
       return outcomes.notReady();
     }
+    loan.usesBuffers(route.buffer.pooledBytes(size, partitions));
     var finished = new ResponseLatch();
     Future<RecordMetadata> sent = submit(record, producer, release, finished);
     return finished.await(started + route.timeout.toNanos())

@@ -36,9 +36,7 @@ final class ProducerBufferShare {
    */
   @Nullable Runnable reserve(long recordBytes, int partitions, long timeoutNanos)
       throws InterruptedException {
-    // The client allocates whole batches. One may stay half empty, or hold a partition's only
-    // record.
-    long inBatch = partitions > FEW_PARTITIONS ? batchBytes : Math.min(2 * recordBytes, batchBytes);
+    long inBatch = bytesInBatch(recordBytes, partitions);
     int permits =
         Math.clamp(Math.ceilDiv(Math.max(recordBytes, inBatch), BYTES_PER_PERMIT), 1, share);
     if (!free.tryAcquire(permits, timeoutNanos, TimeUnit.NANOSECONDS)) {
@@ -50,5 +48,15 @@ final class ProducerBufferShare {
         free.release(permits);
       }
     };
+  }
+
+  /** What the producer keeps for reuse. A record that is larger than a batch leaves nothing. */
+  long pooledBytes(long recordBytes, int partitions) {
+    return recordBytes > batchBytes ? 0 : bytesInBatch(recordBytes, partitions);
+  }
+
+  /** A batch may stay half empty, or hold a partition's only record. */
+  private long bytesInBatch(long recordBytes, int partitions) {
+    return partitions > FEW_PARTITIONS ? batchBytes : Math.min(2 * recordBytes, batchBytes);
   }
 }
