@@ -141,6 +141,21 @@ public abstract class WaitingDeliveryConformance {
   }
 
   @Test
+  protected void tryNowProbesWithADelayedHookOnceThatIsDue() {
+    define("'delay':'1s','breaker':{'failures':1,'wait':'1h'}");
+    consumer.respondWith(source, 503);
+    String failed = sendAndAwaitFailure("failed");
+    act(failed, "give-up").is(202);
+    awaitState(failed, "dead");
+    consumer.respondWith(source, 204);
+    String delayed = send("delayed");
+
+    api.post("/api/v1/sinks/default/" + source + "/out/try", null).is(202);
+
+    awaitState(delayed, "delivered");
+  }
+
+  @Test
   protected void anOpenBreakerHoldsNeitherARedeliveryNorAReplay() {
     define("'breaker':{'failures':1,'wait':'1h'}");
     consumer.respondWith(source, 503);

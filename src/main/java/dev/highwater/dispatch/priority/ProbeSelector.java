@@ -103,7 +103,7 @@ final class ProbeSelector {
       breakers.nothingToProbe(lane, breaker, now);
       if (breaker.wantedProbe() != null && pending > 0) {
         // Whatever is in flight may be a candidate in a moment.
-        retryAfter(plan, lane.inFlight() > 0 ? TURN_POLL : RETRY, now);
+        retryAfter(plan, lane.inFlight() > 0 ? TURN_POLL : untilNextCandidate(lane, now), now);
       }
       return false;
     }
@@ -114,6 +114,14 @@ final class ProbeSelector {
       plan.recentlyProbed.removeFirst();
     }
     return true;
+  }
+
+  /** A delayed hook becomes a candidate when it is due. */
+  private Duration untilNextCandidate(DeliveryLane lane, long now) throws StoreException {
+    return reader.from(lane, PendingRowReader.keyAt(lane, now + 1)).rows().stream()
+        .findFirst()
+        .map(row -> Duration.ofMillis(Math.min(row.at() - now, RETRY.toMillis())))
+        .orElse(RETRY);
   }
 
   private static void retryAfter(LanePlan plan, Duration wait, long now) {

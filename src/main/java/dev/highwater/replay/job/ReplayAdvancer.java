@@ -1,5 +1,7 @@
 package dev.highwater.replay.job;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
@@ -92,7 +94,7 @@ public final class ReplayAdvancer {
     ReplayJob job = view.job();
     boolean isFirstTurn = !throttles.containsKey(job.id());
     ReplayThrottle throttle =
-        throttles.computeIfAbsent(job.id(), id -> new ReplayThrottle(view, now));
+        isFirstTurn ? new ReplayThrottle(view, now) : requireNonNull(throttles.get(job.id()));
     List<SinkDefinition> sinks = replays.sinksOf(job);
     Source source = replays.sourceOf(job);
     if (sinks == null || source == null) {
@@ -113,6 +115,8 @@ public final class ReplayAdvancer {
         }
       }
     }
+    // Only now, so that a turn in which the database failed is taken again.
+    throttles.put(job.id(), throttle);
     if (throttle.awaitsProbeRequest(unfinished, now)) {
       return Turn.HELD;
     }
