@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
@@ -76,6 +77,8 @@ public class Highwater {
    * by {@code StartFailureReporter} and exits with status 1, even if other threads are still alive.
    */
   public static void main(String[] args) {
+    // File names, SQL and headers are formatted, and some locales have digits of their own.
+    Locale.setDefault(Locale.US);
     List<String> arguments = List.of(args);
     if (isCommand(arguments)) {
       silenceLogging(arguments);

@@ -93,7 +93,13 @@ public final class HighwaterProcess implements AutoCloseable {
   /** Starts it and does not wait. */
   public static HighwaterProcess launch(
       Path home, Map<String, String> environment, String... arguments) throws IOException {
+    return launchBy(List.of(), home, environment, arguments);
+  }
 
+  /** The same through a command that changes the process and then becomes the node. */
+  static HighwaterProcess launchBy(
+      List<String> wrapper, Path home, Map<String, String> environment, String... arguments)
+      throws IOException {
     // Not *.log: injected faults use that suffix to target the write-ahead log.
     Path output = Files.createTempFile(home, "output", ".txt");
     var builder =
@@ -101,6 +107,7 @@ public final class HighwaterProcess implements AutoCloseable {
             .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
+    builder.command().addAll(0, wrapper);
     builder.command().addAll(List.of(arguments));
     builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
     builder.environment().putAll(environment);

@@ -15,6 +15,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.ingest.claim.ClaimUrlFactory;
 import dev.highwater.ingest.tomcat.PublicPortCustomizer;
+import dev.highwater.net.OpenFileLimit;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.operator.drain.DrainService;
 import dev.highwater.queue.FatalErrorHandler;
@@ -202,7 +203,7 @@ class DeliveryConfiguration {
     long heap = Runtime.getRuntime().maxMemory();
     var inflated = new BodyMemoryBudget(heap / 8);
     return new Dispatcher(
-        properties.cappedToHeap(heap),
+        properties.cappedTo(heap, OpenFileLimit.PROCESS.attempts()),
         store,
         new DispatchWritePathAccess(
             queue::marks, queue::stamp, writes, sinkIds, erasures, undelivered),

@@ -8,6 +8,7 @@ import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.RejectionLog;
+import dev.highwater.net.OpenFileLimit;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.notification.BackgroundTroubleDetector;
 import dev.highwater.notification.DeadLetterExpiryDetector;
@@ -17,6 +18,7 @@ import dev.highwater.notification.KeySetTroubleDetector;
 import dev.highwater.notification.Moment;
 import dev.highwater.notification.NotificationProperties;
 import dev.highwater.notification.NotificationService;
+import dev.highwater.notification.OpenFileDetector;
 import dev.highwater.notification.PausedReplayDetector;
 import dev.highwater.notification.ProblemMonitor;
 import dev.highwater.notification.ProblemMutes;
@@ -138,6 +140,11 @@ class NotificationConfiguration {
   @Bean
   TroubleDetector recoveryTroubleDetector(RecoveryService recovery) {
     return new RecoveryTroubleDetector(recovery::stats);
+  }
+
+  @Bean
+  TroubleDetector openFileDetector() {
+    return new OpenFileDetector(OpenFileLimit.PROCESS, OpenFileLimit::inUse);
   }
 
   @Bean

@@ -5,6 +5,7 @@
       "config",
       "config::reload",
       "hook",
+      "net",
       "hook::*",
       "store",
       "task",

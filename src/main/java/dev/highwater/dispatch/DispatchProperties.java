@@ -108,8 +108,13 @@ public record DispatchProperties(
    * @param heap maximum heap size in bytes
    */
   public DispatchProperties cappedToHeap(long heap) {
+    return cappedTo(heap, Integer.MAX_VALUE);
+  }
+
+  /** The same if only so many attempts can have a file descriptor. */
+  public DispatchProperties cappedTo(long heap, int maxAttempts) {
     var fits = DataSize.ofBytes(Math.max(heap / 16, 1 << 20));
-    int slotsThatFit = Math.clamp(heap / HEAP_PER_SLOT, 64, 1024);
+    int slotsThatFit = Math.clamp(Math.min(heap / HEAP_PER_SLOT, maxAttempts), 64, 1024);
     return new DispatchProperties(
         slots == null && slotsThatFit < totalSlots() ? Integer.valueOf(slotsThatFit) : slots,
         perSink,

@@ -10,6 +10,7 @@
     allowedDependencies = {
       "config",
       "hook",
+      "net",
       "hook::body",
       "hook::expression",
       "store",

@@ -1,4 +1,4 @@
-/** The outbound proxy, the system's CAs, and host names that Java's URL handling rejects. */
+/** What connections take from the host: its proxy, CAs, names, time zone and file descriptors. */
 @NullMarked
 @ApplicationModule(allowedDependencies = {})
 package dev.highwater.net;

@@ -17,6 +17,7 @@ public enum TroubleKind {
   STALL("disk_stalled", CRITICAL, "store.stalled", "store.resumed"),
   FULL_DISK("disk_full", CRITICAL, "disk.full", null),
   LOW_DISK("low_disk", WARNING, "disk.low", "disk.recovered"),
+  OPEN_FILES("open_files", CRITICAL, "open_files.low", "open_files.recovered"),
   DATABASE("database", CRITICAL, "database.unreachable", "database.recovered"),
   MISSING_MEMBERS("members_missing", CRITICAL, "members.missing", "members.recovered"),
   TAKEOVER("takeover", WARNING, "members.taken_over", null),
@@ -112,7 +113,7 @@ public enum TroubleKind {
   boolean isPerNode() {
     return switch (this) {
       case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS -> true;
-      case BACKUP, ARCHIVE, ERASURE, MAINTENANCE -> true;
+      case BACKUP, ARCHIVE, ERASURE, MAINTENANCE, OPEN_FILES -> true;
       case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE, UNUSABLE_CERTIFICATE -> true;
       default -> false;
     };

@@ -8,6 +8,7 @@
       "config",
       "config::reload",
       "hook",
+      "net",
       "store",
       "store::codec",
       "queue",

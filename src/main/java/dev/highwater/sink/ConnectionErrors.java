@@ -27,6 +27,9 @@ public final class ConnectionErrors {
   public static String describe(IOException e) {
     return switch (e) {
       case EgressResolver.RefusedAddressException refused -> String.valueOf(refused.getMessage());
+      case IOException any
+          when String.valueOf(any.getMessage()).startsWith("Too many open files") ->
+          "this node has too many open files";
       case UnknownHostException unknown -> "unknown host";
       case SocketTimeoutException slow -> "timed out";
       case ConnectException connect -> isRefused(connect) ? "connection refused" : "cannot connect";

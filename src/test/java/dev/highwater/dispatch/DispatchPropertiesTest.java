@@ -29,6 +29,7 @@ class DispatchPropertiesTest {
   void defaultSlotsShrinkToFitTheHeapButConfiguredOnesDoNot() {
     assertThat(bind().cappedToHeap(512L << 20).totalSlots()).isEqualTo(1024);
     assertThat(bind().cappedToHeap(256L << 20).totalSlots()).isEqualTo(512);
+    assertThat(bind().cappedTo(512L << 20, 256).totalSlots()).isEqualTo(256);
     assertThat(bind().cappedToHeap(1).totalSlots()).isEqualTo(64);
     assertThat(bind("max-rows", "100").cappedToHeap(256L << 20).totalSlots()).isEqualTo(100);
     assertThat(bind("slots", "2000").cappedToHeap(256L << 20).totalSlots()).isEqualTo(2000);

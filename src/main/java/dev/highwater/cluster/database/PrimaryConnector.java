@@ -1,6 +1,7 @@
 package dev.highwater.cluster.database;
 
 import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.net.PostgresTimeZone;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -95,6 +96,7 @@ final class PrimaryConnector {
   }
 
   private Connection connectTo(String host) throws SQLException {
+    PostgresTimeZone.useUtc();
     Connection connection =
         Objects.requireNonNull(new Driver().connect("jdbc:postgresql://" + host + "/", properties));
     try {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.highwater.ingest.ClientAddressResolver;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.ingest.IntakeProperties;
+import dev.highwater.net.OpenFileLimit;
 import java.util.Set;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Connector;
@@ -117,10 +118,10 @@ public final class PublicPortCustomizer
     return new ClientConnectionLimiter(
         new ClientAddressResolver(properties.trustedRanges()),
         requireNonNullElse(properties.maxConnectionsPerClient(), Math.max(1, total / 2)),
-        MAX_WAITING_CONNECTIONS);
+        Math.min(MAX_WAITING_CONNECTIONS, OpenFileLimit.PROCESS.waitingConnections()));
   }
 
-  /** No other limit covers connection buffers. */
+  /** No other limit covers the buffers and descriptors of connections. */
   private static void boundConnections(HeaderLimitingHttp11Protocol http, long heap) {
     int configured = http.getMaxConnections();
     int fitting = maxConnectionsFor(heap);
@@ -131,6 +132,15 @@ public final class PublicPortCustomizer
           configured,
           fitting,
           heap >> 20);
+    }
+    OpenFileLimit files = OpenFileLimit.PROCESS;
+    if (http.getMaxConnections() > files.publicConnections()) {
+      http.setMaxConnections(files.publicConnections());
+      log.warn(
+          "The limit on open files is {} (ulimit -n), so the port for hooks serves {}"
+              + " connections at a time",
+          files.max(),
+          files.publicConnections());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.highwater.sink.postgres;
 
+import dev.highwater.net.PostgresTimeZone;
 import dev.highwater.sink.PostgresUrl.Tls;
 import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.egress.EgressDialer;
@@ -66,6 +67,7 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
     try {
       plain.setSoTimeout((int) EgressDialer.CONNECT_TIMEOUT.toMillis());
       var socket = new GuardedSocket(plain, encrypt(plain, host));
+      PostgresTimeZone.useUtc();
       // Unlike Driver.connect, the constructor reads no .pgpass, service file or driver defaults.
       Connection connection = new PgConnection(new HostSpec[] {CONNECTED}, properties(socket), "");
       requireWritable(connection);

@@ -1,5 +1,6 @@
 package dev.highwater.store.rocks;
 
+import dev.highwater.net.OpenFileLimit;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreSettings;
 import java.util.ArrayDeque;
@@ -109,7 +110,7 @@ final class RocksOptions implements AutoCloseable {
         .setWalBytesPerSync(MIB)
         .setBytesPerSync(MIB)
         .setMaxBackgroundJobs(2)
-        .setMaxOpenFiles(512)
+        .setMaxOpenFiles(Math.min(512, OpenFileLimit.PROCESS.storeFiles()))
         .setWriteBufferManager(memtables)
         .setAvoidUnnecessaryBlockingIO(true)
         .setMaxLogFileSize(8 * MIB)

@@ -1,5 +1,6 @@
 package dev.highwater.sink.http.transport;
 
+import dev.highwater.net.OpenFileLimit;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.egress.EgressResolver;
@@ -29,10 +30,12 @@ public final class HttpTransportFactory {
         lookup,
         proxy,
         idleTimeout,
-        Math.clamp(
-            Runtime.getRuntime().maxMemory() / HEAP_PER_IDLE_CONNECTION,
-            MIN_IDLE_CONNECTIONS,
-            Integer.MAX_VALUE));
+        Math.min(
+            OpenFileLimit.PROCESS.idleSinkConnections(),
+            Math.clamp(
+                Runtime.getRuntime().maxMemory() / HEAP_PER_IDLE_CONNECTION,
+                MIN_IDLE_CONNECTIONS,
+                Integer.MAX_VALUE)));
   }
 
   /** Also takes how many unused HTTP/1.1 connections all transports together may keep. */
