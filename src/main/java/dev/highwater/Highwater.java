@@ -16,6 +16,7 @@ import dev.highwater.retention.archive.ArchiveVerifier;
 import dev.highwater.retention.backup.BackupVerifier;
 import dev.highwater.store.StoreException;
 import dev.highwater.task.CarrierWatchdog;
+import dev.highwater.task.StallTolerantOutput;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -108,6 +109,7 @@ public class Highwater {
       return;
     }
     shortenDnsCache();
+    System.setOut(StallTolerantOutput.around(System.out));
     CarrierWatchdog.start();
     try {
       var application = new SpringApplication(Highwater.class);
