@@ -83,7 +83,7 @@ public final class BodyMemoryBudget {
     this.total = new Pool(bytes);
   }
 
-  long bytesPerSink() {
+  public long bytesPerSink() {
     return total.size / 4;
   }
 

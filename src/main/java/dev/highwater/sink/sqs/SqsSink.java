@@ -1,6 +1,7 @@
 package dev.highwater.sink.sqs;
 
 import dev.highwater.sink.AttemptTimeout;
+import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.BrokerDedupeId;
 import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryAttempt;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -32,12 +34,18 @@ final class SqsSink implements Sink {
   private final SqsMessageBuilder writer;
   private final SharedConnections<SqsClientSpec, SqsClient>.Membership clients;
   private final SqsOutcomeMapper outcomes;
+  private final EncodingMemory memory;
+  private final BodyMemoryBudget.Share share;
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   SqsSink(
       SinkFactoryInput spec,
       SqsSinkSettings settings,
       SqsMessageBuilder writer,
-      SharedConnections<SqsClientSpec, SqsClient>.Membership clients) {
+      SharedConnections<SqsClientSpec, SqsClient>.Membership clients,
+      EncodingMemory memory) {
+    this.memory = memory;
+    this.share = memory.join(spec.source().tenant());
     this.spec = spec;
     this.threadName = "highwater-sqs-" + spec.label();
     this.settings = settings;
@@ -53,6 +61,11 @@ final class SqsSink implements Sink {
       // Before encoding, which takes several times the size of the body in memory.
       return outcomes.tooLarge(length);
     }
+    return memory.holding(
+        share, attempt.claim() == null ? length : 0, () -> encodeAndSend(attempt));
+  }
+
+  private DeliveryOutcome encodeAndSend(DeliveryAttempt attempt) throws InterruptedException {
     SqsMessage message = writer.build(attempt);
     if (message.bytes() > settings.maxBytes().toBytes()) {
       return outcomes.tooLarge(message.bytes());
@@ -72,6 +85,9 @@ final class SqsSink implements Sink {
 
   @Override
   public void close() {
+    if (!closed.getAndSet(true)) {
+      share.leave();
+    }
     clients.close();
   }
 

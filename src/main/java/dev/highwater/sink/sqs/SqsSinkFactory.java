@@ -23,6 +23,7 @@ final class SqsSinkFactory implements SinkFactory {
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
   private final EgressPolicySelector egress;
+  private final EncodingMemory memory = new EncodingMemory(Runtime.getRuntime().maxMemory());
   private final SharedConnections<SqsClientSpec, SqsClient> clients;
 
   SqsSinkFactory(EgressPolicySelector egress, OutboundProxy proxy) {
@@ -53,6 +54,10 @@ final class SqsSinkFactory implements SinkFactory {
       settings.checkForStoredSource();
     }
     return new SqsSink(
-        spec, settings, new SqsMessageBuilder(spec), clients.join(settings.clientSpec(policy)));
+        spec,
+        settings,
+        new SqsMessageBuilder(spec),
+        clients.join(settings.clientSpec(policy)),
+        memory);
   }
 }

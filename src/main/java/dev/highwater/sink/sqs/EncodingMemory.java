@@ -1,0 +1,54 @@
+package dev.highwater.sink.sqs;
+
+import dev.highwater.sink.BodyMemoryBudget;
+import dev.highwater.sink.DeliveryOutcome;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Bounds the copies that SQS sinks make of large bodies: as text, as a JSON request, and for the
+ * SDK's signature and digest. Thread-safe.
+ */
+final class EncodingMemory {
+  private static final int COPIES = 8;
+  private static final int UNCOUNTED_BYTES = 64 << 10;
+
+  /** What Amazon's own queues take. */
+  private static final long ALWAYS_ALLOWED_BYTES = 1 << 20;
+
+  private final long maxBodyBytes;
+  private final BodyMemoryBudget budget;
+
+  /** The budget counts no more than a sink's share, so larger bodies also take turns. */
+  private final Semaphore overShare = new Semaphore(1, true);
+
+  EncodingMemory(long heap) {
+    this.maxBodyBytes = Math.max(ALWAYS_ALLOWED_BYTES, heap / 4 / COPIES);
+    this.budget = new BodyMemoryBudget(heap / 8);
+  }
+
+  BodyMemoryBudget.Share join(String tenant) {
+    return budget.join(tenant);
+  }
+
+  DeliveryOutcome holding(
+      BodyMemoryBudget.Share share, long bodyBytes, BodyMemoryBudget.Sending sending)
+      throws InterruptedException {
+    if (bodyBytes <= UNCOUNTED_BYTES) {
+      return sending.run();
+    }
+    if (bodyBytes > maxBodyBytes) {
+      return DeliveryOutcome.Permanent.tooLarge(
+          "the body of " + bodyBytes + " bytes needs a heap (-Xmx) of 32 times its size for SQS");
+    }
+    long bytes = COPIES * bodyBytes;
+    if (bytes <= budget.bytesPerSink()) {
+      return share.holding(bytes, sending);
+    }
+    overShare.acquire();
+    try {
+      return sending.run();
+    } finally {
+      overShare.release();
+    }
+  }
+}
