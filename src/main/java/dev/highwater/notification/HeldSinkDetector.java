@@ -31,6 +31,9 @@ public final class HeldSinkDetector implements TroubleDetector {
   /** Long enough for a deployment of the consumer. */
   static final Duration UNPULLED = Duration.ofMinutes(5);
 
+  /** Long enough to work off a burst or the backlog of an outage. */
+  static final Duration BEHIND_UNANNOUNCED = Duration.ofMinutes(5);
+
   private static final String AWAIT_LEASES =
       "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
           + " their leases expire, at the latest after the sink's max-lease. If it has died, give"
@@ -43,6 +46,8 @@ public final class HeldSinkDetector implements TroubleDetector {
 
   /** Timed by moments, because a cluster's timestamps jump with the database's clock. */
   private Map<SinkStats, ObservedRun> waitsForConsumer = Map.of();
+
+  private Map<SinkStats, Moment> announceBehindAt = Map.of();
 
   public HeldSinkDetector(
       Supplier<List<SinkStats>> sinks,
@@ -59,6 +64,7 @@ public final class HeldSinkDetector implements TroubleDetector {
   public List<Trouble> detect(Moment now) {
     List<Trouble> found = new ArrayList<>();
     Map<SinkStats, ObservedRun> waits = new HashMap<>();
+    Map<SinkStats, Moment> behind = new HashMap<>();
     for (SinkStats sink : sinks.get()) {
       ObservedRun wait =
           ObservedRun.of(sink.pull().unpulledSince(), waitsForConsumer.get(sink), now);
@@ -69,6 +75,11 @@ public final class HeldSinkDetector implements TroubleDetector {
       String readFailure = sink.readFailure();
       OptionalLong oldest = sink.oldestDue();
       OptionalLong held = sink.pull().heldSince();
+      boolean isLate =
+          sink.pending() > 0
+              && oldest.isPresent()
+              && stamp.getAsLong() - oldest.getAsLong() > LATE.toMillis();
+      Diagnosis lag = null;
       if (sink.isPaused()) {
         found.add(paused(sink, hold instanceof SinkHold.Paused(Instant since) ? since : null));
       } else if (readFailure != null) {
@@ -87,16 +98,21 @@ public final class HeldSinkDetector implements TroubleDetector {
         }
       } else if (waitsForOldLeases(sink, hold)) {
         found.add(behindOldLeases(sink, timeOfStamp.apply(sink.pull().leasedAt())));
-      } else if (oldest.isPresent() && sink.breaker().state() == BreakerStatus.State.CLOSED) {
-        long due = oldest.getAsLong();
-        if (sink.pending() > 0
-            && stamp.getAsLong() - due > LATE.toMillis()
-            && !awaitsConsumer(sink)) {
-          found.add(behind(sink, timeOfStamp.apply(due)));
-        }
+      } else if (isLate
+          && sink.breaker().state() == BreakerStatus.State.CLOSED
+          && !awaitsConsumer(sink)) {
+        lag = lagOf(sink, timeOfStamp.apply(oldest.getAsLong()));
+      }
+      Moment announceAt = announceBehindAt.getOrDefault(sink, now.plus(BEHIND_UNANNOUNCED));
+      boolean isAnnounced = !now.isBefore(announceAt);
+      // Once announced, it must not seem to catch up because it is paused or down.
+      if (lag != null || (isAnnounced && isLate)) {
+        behind.put(sink, announceAt);
+        found.add(behind(sink, isAnnounced).listed(lag));
       }
     }
     waitsForConsumer = waits;
+    announceBehindAt = behind;
     return found;
   }
 
@@ -213,7 +229,19 @@ public final class HeldSinkDetector implements TroubleDetector {
         .listed(diagnosis);
   }
 
-  private static Trouble behind(SinkStats sink, Instant due) {
+  private static Trouble behind(SinkStats sink, boolean isAnnounced) {
+    String name = "Sink " + nameOf(sink);
+    return new Trouble(
+        TroubleKind.LATE_SINK,
+        sink.source(),
+        sink.sink(),
+        isAnnounced
+            ? name + " has been behind for five minutes; " + sink.pending() + " deliveries wait."
+            : "",
+        name + " no longer has deliveries that are over a minute late.");
+  }
+
+  private static Diagnosis lagOf(SinkStats sink, Instant due) {
     SinkStats.Failure failure = sink.isFailing() ? sink.lastFailure() : null;
     String cause = "The consumer's speed, the sink's limits or its ordering hold them back.";
     String remedy =
@@ -242,16 +270,12 @@ public final class HeldSinkDetector implements TroubleDetector {
           AWAIT_LEASES
               + " If it is working, raise max-in-flight or the rate limit, and add consumers.";
     }
-    return Trouble.unannounced(
-        TroubleKind.LATE_SINK,
-        sink.source(),
-        sink.sink(),
-        Diagnosis.of(
-                "Sink " + nameOf(sink) + " is behind",
-                "Deliveries have been due for over a minute. " + cause,
-                remedy)
-            .withSince(due)
-            .withCount(sink.pending())
-            .withLink(pageOf(sink)));
+    return Diagnosis.of(
+            "Sink " + nameOf(sink) + " is behind",
+            "Deliveries have been due for over a minute. " + cause,
+            remedy)
+        .withSince(due)
+        .withCount(sink.pending())
+        .withLink(pageOf(sink));
   }
 }

@@ -57,7 +57,7 @@ public enum TroubleKind {
   UNPULLED_SINK("not_pulled", WARNING, "sink.not_pulled", "sink.pulled"),
   REMOVED_SINK("sink_removed", WARNING, "sink.backlog_kept", "sink.backlog_released"),
   PAUSED_SINK("paused", WARNING, null, null),
-  LATE_SINK("behind", WARNING, null, null),
+  LATE_SINK("behind", WARNING, "sink.behind", "sink.caught_up"),
   DRAIN("draining", WARNING, null, null),
   RESTART_REQUIRED("restart_required", WARNING, null, null),
   FAILING_TARGET("notification_target", WARNING, null, null),

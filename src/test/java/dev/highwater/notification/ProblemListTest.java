@@ -292,6 +292,25 @@ class ProblemListTest {
   }
 
   @Test
+  void aSinkThatStaysBehindIsAnnouncedUntilItHasCaughtUp() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.oldestDue(0);
+    var detector =
+        new HeldSinkDetector(() -> List.of(sink), _ -> null, () -> 600_000, Instant::ofEpochMilli);
+    var start = new Moment(Instant.EPOCH, 0);
+    Moment later = start.plus(HeldSinkDetector.BEHIND_UNANNOUNCED);
+
+    assertThat(detector.detect(start)).map(Trouble::message).containsExactly("");
+    assertThat(detector.detect(later).getFirst().message()).contains("7 deliveries wait");
+
+    sink.breaker(new BreakerStatus(BreakerStatus.State.OPEN, 1, OptionalLong.empty()));
+    assertThat(detector.detect(later)).singleElement().returns(null, Trouble::diagnosis);
+
+    sink.oldestDue(600_000);
+    assertThat(detector.detect(later)).isEmpty();
+  }
+
+  @Test
   void aPullSinkIsListedOnceNobodyHasLeasedForFiveMinutes() {
     SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
     sink.oldestDue(0);
