@@ -9,6 +9,7 @@ import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkTypes;
 import dev.highwater.source.config.SourceProperties;
 import dev.highwater.source.registry.document.DocumentSettings;
+import dev.highwater.source.signature.CertificateSubjectPattern;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +54,16 @@ public record GatedSetting(
                       "an empty basic.password",
                       DELIVERY_REQUESTS,
                       settings -> settings.values("sinks.basic.password").contains("")),
+                  when(
+                      "a custom scheme's public key without secret-form",
+                      DELIVERY_REQUESTS,
+                      GatedSetting::hasPublishedKey),
+                  when(
+                      "a certificate subject with OpenSSL's attribute names",
+                      DELIVERY_REQUESTS,
+                      settings ->
+                          settings.values("client-certificates.subject").stream()
+                              .anyMatch(CertificateSubjectPattern::hasOpenSslNames)),
                   value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS)))
           .toList();
 
@@ -66,6 +77,12 @@ public record GatedSetting(
           sendgrid sentry shopify slack square standard-webhooks stripe svix telegram trello twilio
           twitch woocommerce x zendesk zoom"""
               .split("\\s"));
+
+  private static boolean hasPublishedKey(DocumentSettings settings) {
+    return settings.keywords("scheme.algorithm").stream()
+            .anyMatch(name -> name.matches("(rsa|ecdsa|ed25519).*"))
+        && (!settings.has("scheme.secret-form") || settings.has("scheme.secret-form", "raw"));
+  }
 
   private static Stream<GatedSetting> declared() {
     Stream<SettingDescription> ofSinks =

@@ -1,13 +1,17 @@
 package dev.highwater.source.signature;
 
+import static java.util.Map.entry;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.naming.InvalidNameException;
 import javax.naming.NamingException;
 import javax.naming.ldap.LdapName;
@@ -25,15 +29,34 @@ import org.jspecify.annotations.Nullable;
 public final class CertificateSubjectPattern {
   private static final String ANY = "*";
 
-  /** Without a keyword, these attributes would be compared in their DER encoding. */
-  private static final Map<String, String> KEYWORDS =
-      Map.of(
-          "1.2.840.113549.1.9.1", "EMAILADDRESS",
-          "2.5.4.4", "SURNAME",
-          "2.5.4.5", "SERIALNUMBER",
-          "2.5.4.12", "T",
-          "2.5.4.42", "GIVENNAME",
-          "2.5.4.46", "DNQ");
+  /** The short names that OpenSSL prints and Java lacks. */
+  private static final Map<String, String> OPENSSL_NAMES =
+      Map.ofEntries(
+          entry("SN", "2.5.4.4"),
+          entry("TITLE", "2.5.4.12"),
+          entry("DESCRIPTION", "2.5.4.13"),
+          entry("BUSINESSCATEGORY", "2.5.4.15"),
+          entry("POSTALADDRESS", "2.5.4.16"),
+          entry("POSTALCODE", "2.5.4.17"),
+          entry("POSTOFFICEBOX", "2.5.4.18"),
+          entry("TELEPHONENUMBER", "2.5.4.20"),
+          entry("NAME", "2.5.4.41"),
+          entry("GN", "2.5.4.42"),
+          entry("GENERATIONQUALIFIER", "2.5.4.44"),
+          entry("PSEUDONYM", "2.5.4.65"),
+          entry("ROLE", "2.5.4.72"),
+          entry("ORGANIZATIONIDENTIFIER", "2.5.4.97"),
+          entry("MAIL", "0.9.2342.19200300.100.1.3"),
+          entry("UNSTRUCTUREDNAME", "1.2.840.113549.1.9.2"),
+          entry("UNSTRUCTUREDADDRESS", "1.2.840.113549.1.9.8"),
+          entry("JURISDICTIONL", "1.3.6.1.4.1.311.60.2.1.1"),
+          entry("JURISDICTIONST", "1.3.6.1.4.1.311.60.2.1.2"),
+          entry("JURISDICTIONC", "1.3.6.1.4.1.311.60.2.1.3"));
+
+  private static final Pattern OID_IN_DER = Pattern.compile("(?:^|[,+])([0-9.]++)=#");
+
+  private static final String NOT_A_NAME =
+      "is not a name such as CN=partner,O=Acme,C=SE; write a rare attribute by its OID";
 
   /** The value is a string, or raw bytes for other types. */
   private record Attribute(String type, Object value) {}
@@ -60,12 +83,12 @@ public final class CertificateSubjectPattern {
     }
     List<Set<Attribute>> parts;
     try {
-      parts = partsOf(new X500Principal(text));
+      parts = partsOf(new X500Principal(text, OPENSSL_NAMES));
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("is not a name such as CN=partner,O=Acme,C=SE", e);
+      throw new IllegalArgumentException(NOT_A_NAME, e);
     }
     if (parts == null) {
-      throw new IllegalArgumentException("is not a name such as CN=partner,O=Acme,C=SE");
+      throw new IllegalArgumentException(NOT_A_NAME);
     }
     boolean hasLiteral = false;
     for (Set<Attribute> part : parts) {
@@ -85,6 +108,16 @@ public final class CertificateSubjectPattern {
       throw new IllegalArgumentException("accepts any name of that form; give at least one value");
     }
     return new CertificateSubjectPattern(parts);
+  }
+
+  /** Whether the text is invalid for release 1.0.0, which knows only Java's attribute names. */
+  public static boolean hasOpenSslNames(String text) {
+    try {
+      var _ = new X500Principal(text);
+      return false;
+    } catch (IllegalArgumentException e) {
+      return true;
+    }
   }
 
   /** Never throws. */
@@ -111,11 +144,21 @@ public final class CertificateSubjectPattern {
         : wanted.equals(given);
   }
 
+  /** An attribute without a keyword would be written, and so compared, in its DER encoding. */
+  private static String textOf(X500Principal name) {
+    Map<String, String> keywords = new HashMap<>();
+    OID_IN_DER
+        .matcher(name.getName())
+        .results()
+        .forEach(oid -> keywords.put(oid.group(1), "X" + oid.group(1).replace('.', 'X')));
+    return name.getName(X500Principal.RFC2253, keywords);
+  }
+
   /** Returns null for an empty or unparsable name. */
   private static @Nullable List<Set<Attribute>> partsOf(X500Principal name) {
     try {
       List<Set<Attribute>> parts = new ArrayList<>();
-      for (Rdn rdn : new LdapName(name.getName(X500Principal.RFC2253, KEYWORDS)).getRdns()) {
+      for (Rdn rdn : new LdapName(textOf(name)).getRdns()) {
         Set<Attribute> part = new HashSet<>();
         for (var attribute : Collections.list(rdn.toAttributes().getAll())) {
           for (Object value : Collections.list(attribute.getAll())) {

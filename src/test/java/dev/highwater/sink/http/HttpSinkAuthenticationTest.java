@@ -267,6 +267,15 @@ class HttpSinkAuthenticationTest {
   }
 
   @Test
+  void takesATokenWithAnIssuersOwnNameForBearer() throws Exception {
+    String response = "{\"access_token\":\"t\",\"token_type\":\"BearerToken\"}";
+    ScriptedHttp1Server endpoint = peer((request, wire) -> json(wire, 200, response));
+    ScriptedHttp1Server peer = peer((request, wire) -> wire.status(200));
+    deliver(sink(peer, oauth2(endpoint)));
+    assertThat(peer.requests().getFirst().header("authorization")).isEqualTo("Bearer t");
+  }
+
+  @Test
   void limitsTokenResponseSize() throws Exception {
     ScriptedHttp1Server endpoint =
         peer(

@@ -166,6 +166,32 @@ class CustomSchemeParserTest {
         .isInstanceOf(RequestVerifier.Failed.class);
   }
 
+  @Test
+  void aPublicKeyMayBeInPem() throws Exception {
+    properties.clear();
+    source("type", "custom");
+    source("scheme.algorithm", "ed25519");
+    source("scheme.encoding", "base64");
+    source("scheme.signature.header", "X-Signature");
+    source("scheme.signed", "{body}");
+    source("sinks[0].name", "out");
+    source("sinks[0].type", "http");
+    source("sinks[0].url", "http://localhost/");
+    source(
+        "secrets[0]",
+        """
+        -----BEGIN PUBLIC KEY-----
+        MCowBQYDK2VwAyEA11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo=
+        -----END PUBLIC KEY-----
+        """);
+
+    assertThat(a().verifier().verify(request("/a", "{}", "X-Signature", ed25519("{}"))))
+        .isInstanceOf(RequestVerifier.Verified.class);
+
+    source("scheme.algorithm", "rsa-sha256");
+    assertThatThrownBy(this::a).hasMessageContaining("a public key of the algorithm in PEM");
+  }
+
   /** With the first key of RFC 8032. */
   private static String ed25519(String signed) throws GeneralSecurityException {
     byte[] key =

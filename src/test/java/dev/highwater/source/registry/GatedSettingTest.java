@@ -41,6 +41,8 @@ class GatedSettingTest {
           {'type':'basic','secrets':'a:b: '}                | a Basic login that ends in a colon
           {'sinks':[{'basic':{'Password':''}}]}             | an empty basic.password
           {'sinks':[{'basic.password':''}]}                 | an empty basic.password
+          {'scheme':{'algorithm':'RSA_SHA256'}}             | a custom scheme's public key without secret-form
+          {'client-certificates':[{'subject':'GN=a'}]}      | a certificate subject with OpenSSL's attribute names
           {'split':true}                                    | the setting split
           {'sinks':[{'transform':{'body':'envelope.a'}}]}   | the variable envelope
           {'scheme':{'timestamp.unit':'RFC3339'}}           | the value rfc3339 of scheme.timestamp.unit

@@ -59,6 +59,15 @@ class CertificateSubjectPatternTest {
   }
 
   @Test
+  void takesOpenSslsNamesAndOidsWithValuesAsText() {
+    String subject = "CN=partner,2.5.4.17=#0c053131313232,1.3.6.1.4.1.311.60.2.1.3=#13025345";
+    assertThat(matches("CN=partner,postalCode=11122,jurisdictionC=SE", subject)).isTrue();
+    assertThat(matches("CN=partner,2.5.4.17=11122,jurisdictionC=*", subject)).isTrue();
+    assertThat(matches("CN=partner,postalCode=11123,jurisdictionC=SE", subject)).isFalse();
+    assertThat(matches("CN=partner,postOfficeBox=11122,jurisdictionC=SE", subject)).isFalse();
+  }
+
+  @Test
   void attributesOfOnePartHaveNoOrder() {
     assertThat(matches("CN=partner+OU=x,O=Acme", "OU=x+CN=partner,O=Acme")).isTrue();
     assertThat(matches("CN=partner+OU=x,O=Acme", "CN=partner,OU=x,O=Acme")).isFalse();

@@ -112,8 +112,8 @@ public final class OAuth2TokenClient implements AccessTokenCache.Endpoint, AutoC
     if (!value.isString() || !isToken(value.asString())) {
       throw new TokenUnavailableException("the token response has no valid access_token");
     }
-    JsonNode type = json.path("token_type");
-    if (!type.isMissingNode() && !(type.isString() && type.asString().equalsIgnoreCase("bearer"))) {
+    // Issuers have many names for a bearer token, such as Apigee's BearerToken.
+    if (json.path("token_type").asString("").matches("(?i)mac|d?pop|n_a")) {
       throw new TokenUnavailableException("the token_type is not Bearer");
     }
     return new AccessToken(value.asString(), usableLifetime(json.path("expires_in")));

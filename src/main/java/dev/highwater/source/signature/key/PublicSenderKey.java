@@ -59,6 +59,11 @@ public final class PublicSenderKey implements SenderKey {
     return new PublicSenderKey(key, null, List.of());
   }
 
+  /** The key as a SubjectPublicKeyInfo. */
+  public byte[] keyInfo() {
+    return key.getEncoded();
+  }
+
   /** Ed25519 has two names. */
   public static boolean isSameAlgorithm(JWSAlgorithm one, JWSAlgorithm other) {
     return one.equals(other) || (ED25519.contains(one) && ED25519.contains(other));

@@ -34,6 +34,10 @@ public enum SignatureAlgorithm {
     return maxCandidates;
   }
 
+  boolean hasPublicKey() {
+    return this != TOKEN && !signsWithSharedSecret();
+  }
+
   /** Whether the key that verifies can also sign. */
   boolean signsWithSharedSecret() {
     return switch (this) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.highwater.source.signature.ProviderSignatureSchemes;
+import dev.highwater.source.signature.key.PublicKeyParser;
+import dev.highwater.source.signature.key.PublicSenderKey;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -42,6 +44,7 @@ public record VerificationKeys(
             bytes == null || !isSendable(scheme, check, bytes)
                 ? null
                 : prepare(check.algorithm(), bytes);
+        key = key == null ? publishedKeyOf(check, secrets.get(i)) : key;
         if (key != null && check.secret() == SecretFormat.KEY_PAIR) {
           var own = check.withLabel(SecretFormat.publicKeyOf(secrets.get(i)));
           all.add(new VerificationKeys(own, List.of(key), false));
@@ -56,6 +59,17 @@ public record VerificationKeys(
       all.add(new VerificationKeys(check, List.copyOf(keys), padded));
     }
     return List.copyOf(all);
+  }
+
+  /** A public key is never raw text, so that format takes it as senders publish it. */
+  private static @Nullable VerificationKey publishedKeyOf(
+      AcceptedSignatureType check, String text) {
+    PublicSenderKey key = isPublishedKey(check) ? PublicKeyParser.key(text) : null;
+    return key == null ? null : prepare(check.algorithm(), key.keyInfo());
+  }
+
+  private static boolean isPublishedKey(AcceptedSignatureType check) {
+    return check.secret() == SecretFormat.RAW && check.algorithm().hasPublicKey();
   }
 
   /** Python's requests and other clients ignore the challenge's charset and send ISO-8859-1. */
@@ -105,7 +119,10 @@ public record VerificationKeys(
     Set<String> forms = new LinkedHashSet<>();
     for (ProviderSignatureSchemes.Variant variant : variants) {
       for (AcceptedSignatureType check : variant.scheme().checks()) {
-        String form = check.secret().expected();
+        String form =
+            isPublishedKey(check)
+                ? "a public key of the algorithm in PEM, in base64 or as a JWK"
+                : check.secret().expected();
         forms.add(check.algorithm() == SignatureAlgorithm.TOKEN ? form + " " + TOKEN_RULE : form);
       }
     }
