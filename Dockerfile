@@ -23,6 +23,8 @@ COPY image/application.yml application.yml
 
 # Each thread of the store would have a pool of native memory of its own, which is never given back.
 ENV MALLOC_ARENA_MAX=2
+# Otherwise glibc raises both as it frees large bodies, and then keeps their memory.
+ENV MALLOC_MMAP_THRESHOLD_=2097152 MALLOC_TRIM_THRESHOLD_=4194304
 USER 10001:10001
 VOLUME /var/lib/highwater
 EXPOSE 8080 8081

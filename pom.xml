@@ -851,6 +851,8 @@
                 </jvmFlags>
                 <environment>
                   <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>
+                  <MALLOC_MMAP_THRESHOLD_>2097152</MALLOC_MMAP_THRESHOLD_>
+                  <MALLOC_TRIM_THRESHOLD_>4194304</MALLOC_TRIM_THRESHOLD_>
                 </environment>
                 <user>10001:10001</user>
                 <ports>

@@ -59,7 +59,8 @@ encryption:
   # Their names in that Secret, newest first
   keys: [key]
 
-# Memory request and limit, at least 768Mi. The heap and store cache are sized from it
+# Memory request and limit, at least 768Mi. The heap and store cache are sized from it.
+# Bursts of bodies over 8 MB need more, with the heap fixed in javaOptions: docs/guides/capacity.md
 memory: 1Gi
 
 # CPU request. There is no limit, because throttling slows responses during bursts

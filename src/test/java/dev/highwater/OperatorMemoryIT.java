@@ -52,6 +52,10 @@ class OperatorMemoryIT {
       Map.of(
           "MALLOC_ARENA_MAX",
           "2",
+          "MALLOC_MMAP_THRESHOLD_",
+          "2097152",
+          "MALLOC_TRIM_THRESHOLD_",
+          "4194304",
           "_JAVA_OPTIONS",
           "-Xmx448m -XX:G1HeapRegionSize=2m -XX:+ExitOnOutOfMemoryError -XX:-UseSerialGC -XX:+UseG1GC");
 
