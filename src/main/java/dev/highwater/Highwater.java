@@ -111,6 +111,7 @@ public class Highwater {
     }
     shortenDnsCache();
     System.setOut(StallTolerantOutput.around(System.out));
+    SpringApplication.getShutdownHandlers().add(StallTolerantOutput::flushBeforeExit);
     CarrierWatchdog.start();
     try {
       var application = new SpringApplication(Highwater.class);

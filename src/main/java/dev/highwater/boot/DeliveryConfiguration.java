@@ -52,6 +52,7 @@ import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
 import dev.highwater.task.Phase;
 import dev.highwater.task.PhasedLifecycle;
+import dev.highwater.task.StallTolerantOutput;
 import dev.highwater.telemetry.trace.OpenTelemetryIntakeTracer;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -170,6 +171,7 @@ class DeliveryConfiguration {
   FatalErrorHandler fatalErrorHandler() {
     return (thread, cause) -> {
       log.error("Thread {} died; exiting so that the process can be restarted", thread, cause);
+      StallTolerantOutput.flushBeforeExit();
       // Not exit(): shutdown hooks would wait for the dead thread. Acknowledged hooks are on disk.
       Runtime.getRuntime().halt(70);
     };

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a log reader that has stalled from stopping the threads that log. A write normally returns
@@ -21,7 +22,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StallTolerantOutput extends OutputStream {
   private static final Duration MAX_WAIT = Duration.ofMillis(250);
+  private static final Duration MAX_WAIT_AT_EXIT = Duration.ofSeconds(5);
   private static final int MAX_QUEUED_BYTES = 1 << 20;
+
+  private static volatile @Nullable StallTolerantOutput standard;
 
   private final PrintStream target;
   private final Duration maxWait;
@@ -40,10 +44,20 @@ public final class StallTolerantOutput extends OutputStream {
     this.maxQueuedBytes = maxQueuedBytes;
   }
 
+  /** Call once, for standard output. */
   public static PrintStream around(PrintStream target) {
     var output = new StallTolerantOutput(target, MAX_WAIT, MAX_QUEUED_BYTES);
+    standard = output;
     var _ = output.start();
     return new PrintStream(output, false, target.charset());
+  }
+
+  /** Gives a reader that is behind a last chance, since the queue ends with the process. */
+  public static void flushBeforeExit() {
+    StallTolerantOutput output = standard;
+    if (output != null) {
+      output.awaitEmptyQueue(MAX_WAIT_AT_EXIT);
+    }
   }
 
   Thread start() {
@@ -63,7 +77,7 @@ public final class StallTolerantOutput extends OutputStream {
     }
     add(Arrays.copyOfRange(bytes, offset, offset + length));
     if (!isBehind) {
-      awaitEmptyQueue();
+      awaitEmptyQueue(maxWait);
     }
   }
 
@@ -74,10 +88,10 @@ public final class StallTolerantOutput extends OutputStream {
   }
 
   /** Threads log their last line after an interrupt, so that does not end the wait. */
-  private void awaitEmptyQueue() {
+  synchronized void awaitEmptyQueue(Duration atMost) {
     boolean wasInterrupted = false;
-    long end = System.nanoTime() + maxWait.toNanos();
-    for (long left = maxWait.toNanos();
+    long end = System.nanoTime() + atMost.toNanos();
+    for (long left = atMost.toNanos();
         !queue.isEmpty() && left > 0;
         left = end - System.nanoTime()) {
       try {

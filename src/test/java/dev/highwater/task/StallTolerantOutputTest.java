@@ -54,7 +54,8 @@ class StallTolerantOutputTest {
       output.write((i + "\n").getBytes(UTF_8));
     }
     reading.complete(true);
-    await().until(() -> read.toString(UTF_8).contains("dropped"));
+    output.awaitEmptyQueue(Duration.ofHours(1));
+    assertThat(read.toString(UTF_8)).contains("dropped");
     output.write("5\n".getBytes(UTF_8));
 
     await().until(() -> read.toString(UTF_8).endsWith("5\n"));
