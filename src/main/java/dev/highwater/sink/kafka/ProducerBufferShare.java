@@ -3,6 +3,7 @@ package dev.highwater.sink.kafka;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +22,14 @@ final class ProducerBufferShare {
 
   private final int share;
   private final long batchBytes;
+  private final long pooledBatchBytes;
   private final Semaphore free;
+  private final AtomicInteger records = new AtomicInteger();
 
   ProducerBufferShare(long bufferBytes, int batchBytes) {
     this.share = Math.toIntExact(bufferBytes / SHARES / BYTES_PER_PERMIT);
     this.batchBytes = Math.min(batchBytes, bufferBytes / SHARES / MIN_RECORDS);
+    this.pooledBatchBytes = batchBytes;
     this.free = new Semaphore(share, true);
   }
 
@@ -42,17 +46,27 @@ final class ProducerBufferShare {
     if (!free.tryAcquire(permits, timeoutNanos, TimeUnit.NANOSECONDS)) {
       return null;
     }
+    records.incrementAndGet();
     var held = new AtomicBoolean(true);
     return () -> {
       if (held.getAndSet(false)) {
+        records.decrementAndGet();
         free.release(permits);
       }
     };
   }
 
-  /** What the producer keeps for reuse. A record that is larger than a batch leaves nothing. */
+  /**
+   * What the producer keeps for reuse after the record that was just reserved. Each partition's
+   * first record takes a whole batch, and one that is larger than a batch leaves nothing.
+   */
   long pooledBytes(long recordBytes, int partitions) {
-    return recordBytes > batchBytes ? 0 : bytesInBatch(recordBytes, partitions);
+    if (recordBytes > pooledBatchBytes) {
+      return 0;
+    }
+    return records.get() <= partitions
+        ? pooledBatchBytes
+        : Math.min(2 * recordBytes, pooledBatchBytes);
   }
 
   /** A batch may stay half empty, or hold a partition's only record. */

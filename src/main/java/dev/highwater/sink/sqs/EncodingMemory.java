@@ -3,6 +3,7 @@ package dev.highwater.sink.sqs;
 import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.DeliveryOutcome;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Bounds the copies that SQS sinks make of large bodies: as text, as a JSON request, and for the
@@ -26,12 +27,14 @@ final class EncodingMemory {
     this.budget = new BodyMemoryBudget(heap / 8);
   }
 
-  BodyMemoryBudget.Share join(String tenant) {
-    return budget.join(tenant);
+  /** A sink's share, and its place in the queue for larger bodies, which keeps that fair. */
+  record Share(BodyMemoryBudget.Share bytes, Semaphore place) {}
+
+  Share join(String tenant) {
+    return new Share(budget.join(tenant), new Semaphore(1, true));
   }
 
-  DeliveryOutcome holding(
-      BodyMemoryBudget.Share share, long bodyBytes, BodyMemoryBudget.Sending sending)
+  DeliveryOutcome holding(Share share, long bodyBytes, BodyMemoryBudget.Sending sending)
       throws InterruptedException {
     if (bodyBytes <= UNCOUNTED_BYTES) {
       return sending.run();
@@ -42,9 +45,24 @@ final class EncodingMemory {
     }
     long bytes = COPIES * bodyBytes;
     if (bytes <= budget.bytesPerSink()) {
-      return share.holding(bytes, sending);
+      return share.bytes().holding(bytes, sending);
     }
-    overShare.acquire();
+    share.place().acquire();
+    try {
+      return inTurn(sending);
+    } finally {
+      share.place().release();
+    }
+  }
+
+  private DeliveryOutcome inTurn(BodyMemoryBudget.Sending sending) throws InterruptedException {
+    AtomicInteger crowdedOut = BodyMemoryBudget.CROWDED_OUT.orElse(new AtomicInteger());
+    crowdedOut.incrementAndGet();
+    try {
+      overShare.acquire();
+    } finally {
+      crowdedOut.decrementAndGet();
+    }
     try {
       return sending.run();
     } finally {

@@ -1,7 +1,6 @@
 package dev.highwater.sink.sqs;
 
 import dev.highwater.sink.AttemptTimeout;
-import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.BrokerDedupeId;
 import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryAttempt;
@@ -35,7 +34,7 @@ final class SqsSink implements Sink {
   private final SharedConnections<SqsClientSpec, SqsClient>.Membership clients;
   private final SqsOutcomeMapper outcomes;
   private final EncodingMemory memory;
-  private final BodyMemoryBudget.Share share;
+  private final EncodingMemory.Share share;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   SqsSink(
@@ -86,7 +85,7 @@ final class SqsSink implements Sink {
   @Override
   public void close() {
     if (!closed.getAndSet(true)) {
-      share.leave();
+      share.bytes().leave();
     }
     clients.close();
   }

@@ -42,4 +42,15 @@ class ProducerBufferShareTest {
     assertThat(share.reserve(BUFFER, 1, 0)).isNotNull();
     assertThat(share.reserve(1, 1, 0)).isNull();
   }
+
+  @Test
+  void eachPartitionsFirstRecordLeavesAWholeBatchInThePool() throws Exception {
+    var share = new ProducerBufferShare(BUFFER, 1024 * KIB);
+
+    assertThat(share.reserve(KIB, 1, 0)).isNotNull();
+    assertThat(share.pooledBytes(KIB, 1)).isEqualTo(1024 * KIB);
+    assertThat(share.reserve(KIB, 1, 0)).isNotNull();
+    assertThat(share.pooledBytes(KIB, 1)).isEqualTo(2 * KIB);
+    assertThat(share.pooledBytes(2048 * KIB, 1)).isZero();
+  }
 }
