@@ -59,11 +59,11 @@ public record GatedSetting(
                       DELIVERY_REQUESTS,
                       GatedSetting::hasPublishedKey),
                   when(
-                      "a certificate subject with OpenSSL's attribute names",
+                      "a certificate subject with OpenSSL's names or an OID's text",
                       DELIVERY_REQUESTS,
                       settings ->
                           settings.values("client-certificates.subject").stream()
-                              .anyMatch(CertificateSubjectPattern::hasOpenSslNames)),
+                              .anyMatch(CertificateSubjectPattern::hasNewerAttributes)),
                   value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS)))
           .toList();
 

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.naming.InvalidNameException;
 import javax.naming.NamingException;
 import javax.naming.ldap.LdapName;
@@ -55,6 +56,14 @@ public final class CertificateSubjectPattern {
 
   private static final Pattern OID_IN_DER = Pattern.compile("(?:^|[,+])([0-9.]++)=#");
 
+  /** An attribute that a pattern names by its OID, and the first character of its value. */
+  private static final Pattern WRITTEN_OID =
+      Pattern.compile("(?i)(?:^|[,+;])\\s*+(?:OID\\.)?([0-9.]++)\\s*+=\\s*+(.)");
+
+  /** These are compared as text however the pattern writes them. */
+  private static final Set<String> ALWAYS_TEXT =
+      Set.of("1.2.840.113549.1.9.1", "2.5.4.4", "2.5.4.5", "2.5.4.12", "2.5.4.42", "2.5.4.46");
+
   private static final String NOT_A_NAME =
       "is not a name such as CN=partner,O=Acme,C=SE; write a rare attribute by its OID";
 
@@ -64,7 +73,11 @@ public final class CertificateSubjectPattern {
   /** In certificate order; a multi-valued part has several attributes. */
   private final List<Set<Attribute>> parts;
 
-  private CertificateSubjectPattern(List<Set<Attribute>> parts) {
+  /** The OIDs whose values the pattern gives in DER, and which are compared that way. */
+  private final Set<String> inDer;
+
+  private CertificateSubjectPattern(List<Set<Attribute>> parts, Set<String> inDer) {
+    this.inDer = inDer;
     this.parts = parts;
   }
 
@@ -81,9 +94,16 @@ public final class CertificateSubjectPattern {
     if (upper.contains("\\*") || upper.contains("\\2A")) {
       throw new IllegalArgumentException("cannot match a literal asterisk; use sha256");
     }
+    Set<String> inDer =
+        WRITTEN_OID
+            .matcher(text)
+            .results()
+            .filter(oid -> oid.group(2).equals("#") && !ALWAYS_TEXT.contains(oid.group(1)))
+            .map(oid -> oid.group(1))
+            .collect(Collectors.toSet());
     List<Set<Attribute>> parts;
     try {
-      parts = partsOf(new X500Principal(text, OPENSSL_NAMES));
+      parts = partsOf(new X500Principal(text, OPENSSL_NAMES), inDer);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(NOT_A_NAME, e);
     }
@@ -107,14 +127,14 @@ public final class CertificateSubjectPattern {
     if (!hasLiteral) {
       throw new IllegalArgumentException("accepts any name of that form; give at least one value");
     }
-    return new CertificateSubjectPattern(parts);
+    return new CertificateSubjectPattern(parts, inDer);
   }
 
-  /** Whether the text is invalid for release 1.0.0, which knows only Java's attribute names. */
-  public static boolean hasOpenSslNames(String text) {
+  /** Whether 1.0.0 would refuse or misread it: that knows only Java's names, and OIDs with DER. */
+  public static boolean hasNewerAttributes(String text) {
     try {
       var _ = new X500Principal(text);
-      return false;
+      return WRITTEN_OID.matcher(text).results().anyMatch(oid -> !oid.group(2).equals("#"));
     } catch (IllegalArgumentException e) {
       return true;
     }
@@ -122,7 +142,7 @@ public final class CertificateSubjectPattern {
 
   /** Never throws. */
   public boolean matches(X500Principal subject) {
-    List<Set<Attribute>> others = partsOf(subject);
+    List<Set<Attribute>> others = partsOf(subject, inDer);
     if (others == null || others.size() != parts.size()) {
       return false;
     }
@@ -145,20 +165,21 @@ public final class CertificateSubjectPattern {
   }
 
   /** An attribute without a keyword would be written, and so compared, in its DER encoding. */
-  private static String textOf(X500Principal name) {
+  private static String textOf(X500Principal name, Set<String> inDer) {
     Map<String, String> keywords = new HashMap<>();
     OID_IN_DER
         .matcher(name.getName())
         .results()
         .forEach(oid -> keywords.put(oid.group(1), "X" + oid.group(1).replace('.', 'X')));
+    keywords.keySet().removeAll(inDer);
     return name.getName(X500Principal.RFC2253, keywords);
   }
 
   /** Returns null for an empty or unparsable name. */
-  private static @Nullable List<Set<Attribute>> partsOf(X500Principal name) {
+  private static @Nullable List<Set<Attribute>> partsOf(X500Principal name, Set<String> inDer) {
     try {
       List<Set<Attribute>> parts = new ArrayList<>();
-      for (Rdn rdn : new LdapName(textOf(name)).getRdns()) {
+      for (Rdn rdn : new LdapName(textOf(name, inDer)).getRdns()) {
         Set<Attribute> part = new HashSet<>();
         for (var attribute : Collections.list(rdn.toAttributes().getAll())) {
           for (Object value : Collections.list(attribute.getAll())) {

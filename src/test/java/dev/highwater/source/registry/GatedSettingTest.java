@@ -42,7 +42,8 @@ class GatedSettingTest {
           {'sinks':[{'basic':{'Password':''}}]}             | an empty basic.password
           {'sinks':[{'basic.password':''}]}                 | an empty basic.password
           {'scheme':{'algorithm':'RSA_SHA256'}}             | a custom scheme's public key without secret-form
-          {'client-certificates':[{'subject':'GN=a'}]}      | a certificate subject with OpenSSL's attribute names
+          {'client-certificates':[{'subject':'GN=a'}]}      | a certificate subject with OpenSSL's names or an OID's text
+          {'client-certificates':[{'subject':'2.5.4.17=1'}]}| a certificate subject with OpenSSL's names or an OID's text
           {'split':true}                                    | the setting split
           {'sinks':[{'transform':{'body':'envelope.a'}}]}   | the variable envelope
           {'scheme':{'timestamp.unit':'RFC3339'}}           | the value rfc3339 of scheme.timestamp.unit

@@ -68,6 +68,13 @@ class CertificateSubjectPatternTest {
   }
 
   @Test
+  void aValueInDerIsComparedAsItIs() {
+    assertThat(matches("CN=p,1.2.3.4=#0c012a", "CN=p,1.2.3.4=#0c0178")).isFalse();
+    assertThat(matches("CN=p,1.2.3.4=#0c01ff", "CN=p,1.2.3.4=#0c01fe")).isFalse();
+    assertThat(matches("CN=p,1.2.3.4=#0c022a61", "CN=p,1.2.3.4=#0c022a61")).isTrue();
+  }
+
+  @Test
   void attributesOfOnePartHaveNoOrder() {
     assertThat(matches("CN=partner+OU=x,O=Acme", "OU=x+CN=partner,O=Acme")).isTrue();
     assertThat(matches("CN=partner+OU=x,O=Acme", "CN=partner,OU=x,O=Acme")).isFalse();

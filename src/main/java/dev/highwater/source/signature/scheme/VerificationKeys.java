@@ -53,7 +53,7 @@ public record VerificationKeys(
           keys.add(key);
           latin1KeyOf(check, secrets.get(i)).ifPresent(keys::add);
           usable[i] = true;
-          padded |= !secrets.get(i).equals(secrets.get(i).strip());
+          padded |= !isPublishedKey(check) && !secrets.get(i).equals(secrets.get(i).strip());
         }
       }
       all.add(new VerificationKeys(check, List.copyOf(keys), padded));
@@ -64,7 +64,9 @@ public record VerificationKeys(
   /** A public key is never raw text, so that format takes it as senders publish it. */
   private static @Nullable VerificationKey publishedKeyOf(
       AcceptedSignatureType check, String text) {
-    PublicSenderKey key = isPublishedKey(check) ? PublicKeyParser.key(text) : null;
+    // Not a JWK, whose own algorithm would be ignored.
+    PublicSenderKey key =
+        isPublishedKey(check) && !text.contains("{") ? PublicKeyParser.key(text) : null;
     return key == null ? null : prepare(check.algorithm(), key.keyInfo());
   }
 
@@ -121,7 +123,7 @@ public record VerificationKeys(
       for (AcceptedSignatureType check : variant.scheme().checks()) {
         String form =
             isPublishedKey(check)
-                ? "a public key of the algorithm in PEM, in base64 or as a JWK"
+                ? "a public key of the algorithm in PEM or base64"
                 : check.secret().expected();
         forms.add(check.algorithm() == SignatureAlgorithm.TOKEN ? form + " " + TOKEN_RULE : form);
       }
