@@ -105,11 +105,15 @@ final class BodyDecoder {
     if (plain == null) {
       return new Opaque();
     }
-    if (LINES_TYPE.matcher(type).lookingAt() && text.hasLineThatStartsLikeJson()) {
+    if (isLinesType(type) && text.hasLineThatStartsLikeJson()) {
       return new Json(new JsonDocument(text, true));
     }
     List<FormField> fields = FormParser.parse(type, text, charset);
     return fields == null ? new Json(new JsonDocument(text)) : new Form(List.copyOf(fields), text);
+  }
+
+  static boolean isLinesType(String contentType) {
+    return LINES_TYPE.matcher(contentType).lookingAt();
   }
 
   /** The uncompressed bytes; null if they are unavailable or over the bound. */

@@ -399,6 +399,11 @@ public final class LazyDecodedBody implements BodyValues {
     return new BodyLists(this, part);
   }
 
+  /** Whether the sender calls it NDJSON, which it may be with only one line. */
+  boolean hasLinesType() {
+    return BodyDecoder.isLinesType(decoder.contentType());
+  }
+
   Decoded decoded() {
     return isPrefix ? unreadablePrefix() : decoder.exact();
   }

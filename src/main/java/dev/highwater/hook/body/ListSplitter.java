@@ -88,6 +88,11 @@ public final class ListSplitter {
       Result result =
           new ListSplitter(text, json.charset(), path)
               .read(path.isEmpty() && body.lists().hasLines());
+      if (path.isEmpty()
+          && body.hasLinesType()
+          && result.equals(new Whole(UnsplitReason.NO_LIST))) {
+        result = new ListSplitter(text, json.charset(), path).read(true);
+      }
       if (result instanceof Elements found
           && (hasListBeside(found, paths) || leavesEvents(found, eventLists))) {
         return new Whole(UnsplitReason.SEVERAL_LISTS);

@@ -148,6 +148,9 @@ class RequestSplitterTest {
     assertThat(parts(source("$"), json("{'a':1}\r\n{'a': 2}\n")))
         .map(Hook.Content::body)
         .containsExactly(json("{'a':1}"), json("{'a': 2}"));
+    assertThat(parts(source("$"), json("{'a':1}\n"), "Content-Type", "application/x-ndjson"))
+        .map(Hook.Content::body)
+        .containsExactly(json("{'a':1}"));
   }
 
   @Test
