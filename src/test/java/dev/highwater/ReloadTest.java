@@ -173,12 +173,15 @@ class ReloadTest extends ReloadingNodeFixture {
     consumer.respondWith("kept", 503);
     configure(source);
     await().until(() -> api.get("/api/v1/tenants/default/sources/kept").status() == 200);
+    String catchUrls = "/api/v1/tenants/default/sources/kept/catch-urls";
+    assertThat(api.call("POST", catchUrls, "{}").status()).isEqualTo(201);
     configure();
     awaitState("held");
     List<String> ids = List.of(send("kept"), send("kept"), send("kept"));
 
     assertThat(reload().json().at("/nodes/0/removed/0").asString()).isEqualTo("default/kept");
     assertThat(post("kept").status()).isEqualTo(404);
+    assertThat(api.get(catchUrls).json().findValues("id")).as("to be revoked").hasSize(1);
     await().until(() -> api.get("/api/v1/drain").json().path("kept").asInt() == 3);
 
     apply(source);

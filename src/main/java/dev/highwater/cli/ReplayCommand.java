@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,7 +100,13 @@ final class ReplayCommand implements Callable<Integer> {
     request.put("source", source.substring(slash + 1));
     request.put("kind", kind);
     request.put("rate", rate);
-    putList(request, "sinks", "--sink", sinks);
+    // As `status` prints a sink.
+    String prefix = Pattern.quote((slash < 0 ? "default/" : "") + source + "/");
+    putList(
+        request,
+        "sinks",
+        "--sink",
+        sinks.stream().map(sink -> sink.replaceFirst("^" + prefix, "")).toList());
     putList(request, "was", "--was", was);
     if (since != null) {
       request.put("since", timeOf(since, times::convert));

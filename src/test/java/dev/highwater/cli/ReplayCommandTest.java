@@ -57,7 +57,8 @@ class ReplayCommandTest extends FakeNodeFixture {
   void replayTakesListsWithCommas() {
     responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
 
-    assertThat(run("replay", "shop", "--sink", "a,b", "--was", "dead, waiting")).isZero();
+    assertThat(run("replay", "shop", "--sink", "a,default/shop/b", "--was", "dead, waiting"))
+        .isZero();
     assertThat(requests.getFirst()).contains("[\"a\",\"b\"]", "[\"dead\",\"waiting\"]");
   }
 

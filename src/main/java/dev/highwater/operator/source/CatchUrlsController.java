@@ -82,7 +82,8 @@ final class CatchUrlsController {
 
   private SourceRef existing(String tenant, String source) {
     SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
-    if (sources.find(ref) == null && !sources.isBroken(ref)) {
+    // A source that left the configuration keeps its URLs, and revoking one needs its id.
+    if (sources.find(ref) == null && !sources.isBroken(ref) && urls.list(ref).isEmpty()) {
       throw ConditionalRequests.noSource(tenant, source);
     }
     return ref;
