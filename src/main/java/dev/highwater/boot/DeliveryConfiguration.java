@@ -170,10 +170,14 @@ class DeliveryConfiguration {
   @Bean
   FatalErrorHandler fatalErrorHandler() {
     return (thread, cause) -> {
-      log.error("Thread {} died; exiting so that the process can be restarted", thread, cause);
-      StallTolerantOutput.flushBeforeExit();
-      // Not exit(): shutdown hooks would wait for the dead thread. Acknowledged hooks are on disk.
-      Runtime.getRuntime().halt(70);
+      try {
+        log.error("Thread {} died; exiting so that the process can be restarted", thread, cause);
+        StallTolerantOutput.flushBeforeExit();
+      } finally {
+        // Not exit(): shutdown hooks would wait for the dead thread. Acknowledged hooks are on
+        // disk.
+        Runtime.getRuntime().halt(70);
+      }
     };
   }
 

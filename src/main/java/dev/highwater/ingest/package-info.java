@@ -10,9 +10,9 @@
     allowedDependencies = {
       "config",
       "hook",
-      "net",
       "hook::body",
       "hook::expression",
+      "net",
       "store",
       "store::codec",
       "task",
