@@ -41,20 +41,20 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
   }
 
   /**
-   * The offset at a start, if the latest steps back were undone while the node was down. That
-   * cannot be told from a longer downtime, so it is assumed whenever the clock's {@code time}
-   * allows it.
+   * The offset at a start, if steps back were undone while the node was down, whatever followed
+   * them. That cannot be told from a longer downtime, so it is assumed whenever the clock's {@code
+   * time} allows it.
    *
    * @param reached the last timestamp that was used
    */
   long offsetIfCorrected(long time, long reached) {
-    int step = steps.size();
-    while (step > 0
-        && offsetBefore(step - 1) < offsetBefore(step)
-        && time + offsetBefore(step - 1) >= reached - TOLERANCE_MILLIS) {
-      step--;
+    long corrected = offset();
+    for (int step = 0; step < steps.size(); step++) {
+      if (time + offsetBefore(step) >= reached - TOLERANCE_MILLIS) {
+        corrected = Math.min(corrected, offsetBefore(step));
+      }
     }
-    return offsetBefore(step);
+    return corrected;
   }
 
   private long offsetBefore(int step) {

@@ -83,6 +83,18 @@ class SteadyClockTest {
   }
 
   @Test
+  void aCorrectionWhileStoppedIsNoDowntimeEvenAfterASmallStepForward() {
+    var _ = stampAfter(10, -240 * HOUR);
+    long last = stampAfter(10, 3_000);
+    pass(HOUR);
+    wall += 240 * HOUR - 3_000;
+
+    var restarted = new SteadyClock(this::read, () -> nanos, clock.history(), last);
+
+    assertThat(restarted.millis()).isEqualTo(last + HOUR);
+  }
+
+  @Test
   void timesThatAnUndoneStepBackRepeatedStayKnown() {
     var _ = stampAfter(10, -HOUR);
     var _ = stampAfter(10, HOUR);
