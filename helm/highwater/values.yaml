@@ -59,8 +59,7 @@ encryption:
   # Their names in that Secret, newest first
   keys: [key]
 
-# Memory request and limit, at least 768Mi. The heap and store cache are sized from it.
-# Bursts of bodies over 8 MB need more, with the heap fixed in javaOptions: docs/guides/capacity.md
+# Memory request and limit, at least 768Mi. The heap and store cache are sized from it. Bursts of bodies over 8 MB need more, with the heap fixed in `javaOptions`
 memory: 1Gi
 
 # CPU request. There is no limit, because throttling slows responses during bursts
