@@ -77,6 +77,10 @@ public final class LazyDecodedBody implements BodyValues {
     return part == null ? null : part.storedEnvelope();
   }
 
+  public boolean isPart() {
+    return part != null;
+  }
+
   /** The enclosing fields that a part carries. Any other body encloses its own list. */
   public LazyDecodedBody envelope() {
     return part == null ? this : part.envelope();

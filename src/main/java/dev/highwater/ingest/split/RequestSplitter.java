@@ -11,6 +11,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.EnvelopeTrimmer;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.ListSplitter;
 import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.body.MaskedEnvelope;
@@ -107,8 +108,21 @@ public final class RequestSplitter {
         source.split().configuredPath() == null ? List.of() : source.events().separateLists();
     return switch (ListSplitter.split(received.view(), source.split().lists(), eventLists)) {
       case ListSplitter.Whole(var reason) -> new Whole(reason);
-      case ListSplitter.Elements list -> split(list);
+      case ListSplitter.Elements list ->
+          leavesEvents(list) ? new Whole(UnsplitReason.SEVERAL_LISTS) : split(list);
     };
+  }
+
+  /** Whether ids or types are read from another list, of which a part would see one item only. */
+  private boolean leavesEvents(ListSplitter.Elements list) {
+    if (source.split().configuredPath() == null
+        || !source.events().readsBatches()
+        || !source.events().separateLists().isEmpty()) {
+      return false;
+    }
+    var envelope = new LazyDecodedBody(Headers.none(), list.envelope().getBytes(UTF_8));
+    return source.events().eventsOf(request.headers(), envelope).all().stream().distinct().count()
+        > 1;
   }
 
   private Outcome split(ListSplitter.Elements list) {

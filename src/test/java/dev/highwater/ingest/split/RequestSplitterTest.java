@@ -209,6 +209,32 @@ class RequestSplitterTest {
   }
 
   @Test
+  void aRequestStaysWholeIfItsEventsAreInAnotherList() {
+    Source source = source("to", "event-id.body", "events.0.id");
+
+    assertThat(split(source, json("{'to':[1,2],'events':[{'id':'a'},{'id':'b'}]}")))
+        .isEqualTo(new RequestSplitter.Whole(UnsplitReason.SEVERAL_LISTS));
+    assertThat(parts(source, json("{'to':[1,2],'events':[{'id':'a'}]}"))).hasSize(2);
+
+    String both = "{\"to\":[1,2],\"events\":[{\"id\":\"a\"},{\"id\":\"b\"}]}";
+    assertThat(List.of("b", "c"))
+        .map(id -> passes(source, "events.0.id", id, "application/json", both))
+        .containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"from.0.id, true", "from.0.group, false", "from.0.own, false", "items.0.id, false"})
+  void aPartsKeyIsMixedIfItComesFromAnEnclosingListThatDiffers(String path, boolean isMixed) {
+    String from = "[{'id':1,'group':7,'own':1},{'id':2,'group':7,'own':2}]";
+    String items = "[{'id':1,'from':[{'own':3}]},{'id':2}]";
+    var part =
+        parts(source("items"), json("{'from':" + from + ",'items':" + items + "}")).getFirst();
+
+    assertThat(BodyPath.parse(path).differsWithin(LazyDecodedBody.of(part), List.of()))
+        .isEqualTo(isMixed);
+  }
+
+  @Test
   void aPathThroughTheFirstItemSplitsOnlyIfNoOtherItemHasEvents() {
     Source source = source("entry.0.messaging");
     var whole = new RequestSplitter.Whole(UnsplitReason.SEVERAL_LISTS);
