@@ -14,6 +14,8 @@ import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.LeaveProgressValue;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.TransferRow;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,6 +81,21 @@ final class LocalCopyMerger {
             (older, newer) -> newer.state() == Delivery.State.TRANSFERRED ? older : newer);
       }
     }
+    queueTransferred(handle, hook, bySink);
     rewriter.add(handle, hook.content(), hook.sinkIds(), bySink.values(), archived);
+  }
+
+  /** The member that had them is gone, and this store has not seen them end. */
+  private static void queueTransferred(StoreHandle handle, Hook hook, Map<Integer, Delivery> bySink)
+      throws StoreException {
+    Set<Integer> sinks = new TreeSet<>(bySink.keySet());
+    Arrays.stream(hook.sinkIds()).forEach(sinks::add);
+    for (int sink : sinks) {
+      Delivery own = bySink.get(sink);
+      if ((own == null || own.state() == Delivery.State.TRANSFERRED)
+          && handle.get(RowKind.TRANSFER, TransferRow.keyOf(hook.content().id(), sink)) != null) {
+        bySink.put(sink, Delivery.pending(hook.seq(), sink, hook.at()));
+      }
+    }
   }
 }

@@ -19,6 +19,10 @@ public record TransferRow(HookId hookId, int sinkId, UUID epoch) {
   }
 
   public byte[] key() {
+    return keyOf(hookId, sinkId);
+  }
+
+  public static byte[] keyOf(HookId hookId, int sinkId) {
     return ByteWriter.key(RowKind.TRANSFER, 21)
         .i64(hookId.high())
         .i64(hookId.low())
