@@ -174,7 +174,15 @@ class LocalSearchTest extends SearchApiConformance {
       search(browser, " evt_1NG8Du2eZvKYlo2CUI79vXWy ", "event id", 1);
       assertThat(browser.address()).endsWith("#/hooks?q=evt_1NG8Du2eZvKYlo2CUI79vXWy");
       search(browser, "ADA@example.com?a&b", "body text", 1);
-      browser.awaitText("back to the oldest");
+      // A page ends when its time is up, which on a busy machine can be before the oldest hook.
+      await()
+          .until(
+              () -> {
+                if (browser.text().contains("Show more")) {
+                  browser.press("Show more");
+                }
+                return browser.text().contains("back to the oldest");
+              });
 
       browser.tabTo("Replay results");
       browser.enter();
