@@ -1,5 +1,6 @@
 package dev.highwater.cluster.leave;
 
+import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.LocalHookReader;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
@@ -70,6 +71,7 @@ final class LocalCopyMerger {
     Set<Long> copies = new TreeSet<>(HookCopyIndex.seqsOf(handle, hook.content().id()));
     copies.add(hook.seq());
     Map<Integer, Delivery> bySink = new TreeMap<>();
+    Set<Integer> discarded = new TreeSet<>();
     for (long seq : copies) {
       if (seq > hook.seq() && LocalHookReader.hook(handle, seq) != null) {
         return;
@@ -79,17 +81,22 @@ final class LocalCopyMerger {
             delivery.sinkId(),
             delivery,
             (older, newer) -> newer.state() == Delivery.State.TRANSFERRED ? older : newer);
+        if (DeliveryRow.isDiscarded(delivery)) {
+          discarded.add(delivery.sinkId());
+        }
       }
     }
-    queueTransferred(handle, hook, bySink);
+    queueTransferred(handle, hook, bySink, discarded);
     rewriter.add(handle, hook.content(), hook.sinkIds(), bySink.values(), archived);
   }
 
   /** The member that had them is gone, and this store has not seen them end. */
-  private static void queueTransferred(StoreHandle handle, Hook hook, Map<Integer, Delivery> bySink)
+  private static void queueTransferred(
+      StoreHandle handle, Hook hook, Map<Integer, Delivery> bySink, Set<Integer> discarded)
       throws StoreException {
     Set<Integer> sinks = new TreeSet<>(bySink.keySet());
     Arrays.stream(hook.sinkIds()).forEach(sinks::add);
+    sinks.removeAll(discarded);
     for (int sink : sinks) {
       Delivery own = bySink.get(sink);
       if ((own == null || own.state() == Delivery.State.TRANSFERRED)

@@ -194,12 +194,6 @@ public final class BodyPath {
    * @param eventLists the provider's lists, whose events lack a value that lies in another list
    */
   public boolean differsWithin(LazyDecodedBody body, List<List<String>> eventLists) {
-    // A part cannot tell which item of an enclosing list belongs to it.
-    if (body.isPart()
-        && differsWithin(body.envelope(), List.of())
-        && !select(body.withoutEnvelope()).isPresent()) {
-      return true;
-    }
     var batch = new Batch(body, this::read, eventLists);
     if (!variesIn(batch)) {
       return false;

@@ -34,23 +34,11 @@ final class UnsplitFilter {
   private static boolean mayPassIn(List<String> list, List<Rule> rules, ExpressionInput hook) {
     List<String> first = ElementValues.firstOf(list);
     List<String> outermost = first.subList(0, first.indexOf("0"));
-    List<Rule> open =
-        rules.stream().filter(rule -> !holdsInAnotherList(rule, outermost, hook)).toList();
     Predicate<BodyValues> passes =
-        event -> open.stream().allMatch(rule -> holds(rule, hook, list, event));
+        event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event));
     return hook.body().lists().hasItems(outermost)
         && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
         && new Batch(hook.body(), _ -> {}, List.of(first)).find(hook.batch().inAnyContext(passes))
-            != Batch.End.ALL_VISITED;
-  }
-
-  /** The visit of the elements would see only the first item of a list beside them. */
-  private static boolean holdsInAnotherList(Rule rule, List<String> split, ExpressionInput hook) {
-    return rule instanceof BodyRule(var path, var condition)
-        && Batch.isListPath(path.steps())
-        && !path.steps().subList(0, path.steps().indexOf("0")).equals(split)
-        && path.select(hook.body()).isPresent()
-        && new Batch(hook.body(), path::read).find(item -> condition.holds(path.select(item)))
             != Batch.End.ALL_VISITED;
   }
 
