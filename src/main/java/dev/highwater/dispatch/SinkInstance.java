@@ -7,6 +7,7 @@ import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.dispatch.retry.RetryPolicy;
 import dev.highwater.dispatch.transform.ExpressionSink;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.Batch;
@@ -174,9 +175,15 @@ public final class SinkInstance {
 
   /**
    * Whether the hook may supersede others of its key. A batch may have passed the filter by an
-   * event of another key, or have its version from an event that the filter rejects.
+   * event of another key, or have its version from an event that the filter rejects. A part may
+   * have its key from another event's item of an enclosing list.
    */
   public boolean speaksForItsKey(Hook hook) {
+    if (order() instanceof OrderRule.ByBody(var path)
+        && HookPart.isPart(hook.content().headers())
+        && path.isAmbiguousInPart(LazyDecodedBody.of(hook.content()))) {
+      return false;
+    }
     if (expressions == null) {
       return true;
     }

@@ -130,7 +130,9 @@ public final class BodyPathMissCounters {
 
   /** A delivery has one order key, so a batch with several is in order only for its first. */
   private static boolean lacksOneKey(BodyPath order, EventRule events, LazyDecodedBody body) {
-    return order.select(body).text() == null || order.differsWithin(body, events.separateLists());
+    return order.select(body).text() == null
+        || order.differsWithin(body, events.separateLists())
+        || order.isAmbiguousInPart(body);
   }
 
   /** Counted at intake, because dispatch looks at a hook again for every attempt. */

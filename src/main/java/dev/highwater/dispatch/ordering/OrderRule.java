@@ -112,7 +112,8 @@ public sealed interface OrderRule {
       return (value != null
               && (value.isEmpty() || (scanned == null && value.indexOf('\uFFFD') >= 0)))
           || (scanned != null && isDecimal(scanned, key, body))
-          || key.differsWithin(body, eventLists);
+          || key.differsWithin(body, eventLists)
+          || key.isAmbiguousInPart(body);
     }
 
     /** A decimal number becomes a key as a double, so different ones can share that. */

@@ -203,6 +203,16 @@ public final class BodyPath {
         != Batch.End.ALL_VISITED;
   }
 
+  /**
+   * Whether a part takes the value from an enclosing list whose items differ in it. It cannot tell
+   * which of them is its own.
+   */
+  public boolean isAmbiguousInPart(LazyDecodedBody body) {
+    return body.isPart()
+        && differsWithin(body.envelope(), List.of())
+        && !select(body.withoutEnvelope()).isPresent();
+  }
+
   /** The string or number as it was sent, or null; see {@link LazyDecodedBody#scan}. */
   public @Nullable String read(BodyValues body) {
     return wellFormed(firstFound(scanOrder(), body::scan).text());

@@ -21,7 +21,10 @@ import java.util.function.Predicate;
 final class UnsplitFilter {
   private UnsplitFilter() {}
 
-  /** Whether an element might have passed as a part. A list that cannot be read to its end does. */
+  /**
+   * Whether an element might have passed as a part. A list that cannot be read to its end does, and
+   * so does one with events beside it, of which its elements see only the first.
+   */
   static boolean mayPass(List<Rule> rules, ExpressionInput hook) {
     for (List<String> list : hook.unsplitLists()) {
       if (mayPassIn(list, rules, hook)) {
@@ -38,8 +41,10 @@ final class UnsplitFilter {
         event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event));
     return hook.body().lists().hasItems(outermost)
         && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
-        && new Batch(hook.body(), _ -> {}, List.of(first)).find(hook.batch().inAnyContext(passes))
-            != Batch.End.ALL_VISITED;
+        && (hook.batch().hasListsSideBySide(List.of())
+            || new Batch(hook.body(), _ -> {}, List.of(first))
+                    .find(hook.batch().inAnyContext(passes))
+                != Batch.End.ALL_VISITED);
   }
 
   private static boolean holdsForAllElements(Rule rule, ExpressionInput hook) {

@@ -24,6 +24,7 @@ import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand.IncomingHook;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.BodyPathMissCounters.PathCounter;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,9 +122,22 @@ public final class RequestSplitter {
         || !source.events().separateLists().isEmpty()) {
       return false;
     }
-    var envelope = new LazyDecodedBody(Headers.none(), list.envelope().getBytes(UTF_8));
-    return source.events().eventsOf(request.headers(), envelope).all().stream().distinct().count()
-        > 1;
+    EventRule.Event own = eventsIn(list.elements().getFirst()).getFirst();
+    List<EventRule.Event> enclosing = eventsIn(list.envelope().getBytes(UTF_8));
+    return (own.id() == null && differ(enclosing, EventRule.Event::id))
+        || (own.type() == null && differ(enclosing, EventRule.Event::type));
+  }
+
+  private List<EventRule.Event> eventsIn(byte[] json) {
+    return source
+        .events()
+        .eventsOf(request.headers(), new LazyDecodedBody(Headers.none(), json))
+        .all();
+  }
+
+  private static boolean differ(
+      List<EventRule.Event> events, Function<EventRule.Event, @Nullable String> field) {
+    return events.stream().map(field).distinct().count() > 1;
   }
 
   private Outcome split(ListSplitter.Elements list) {

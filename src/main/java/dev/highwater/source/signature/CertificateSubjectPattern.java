@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * value.
  *
  * <p>All parts are compared exactly and in order. This is stricter than X.500, which folds case and
- * spaces. The ASN.1 string type of a value is ignored.
+ * spaces. The ASN.1 string type of a value is ignored, unless the pattern gives it in DER.
  */
 public final class CertificateSubjectPattern {
   private static final String ANY = "*";

@@ -215,11 +215,12 @@ class RequestSplitterTest {
     assertThat(split(source, json("{'to':[1,2],'events':[{'id':'a'},{'id':'b'}]}")))
         .isEqualTo(new RequestSplitter.Whole(UnsplitReason.SEVERAL_LISTS));
     assertThat(parts(source, json("{'to':[1,2],'events':[{'id':'a'}]}"))).hasSize(2);
+    assertThat(parts(source, json("{'to':[{'events':[{'id':1}]}],'events':[{'id':2},{'id':3}]}")))
+        .as("the elements have their own ids")
+        .hasSize(1);
 
     String both = "{\"to\":[1,2],\"events\":[{\"id\":\"a\"},{\"id\":\"b\"}]}";
-    assertThat(List.of("b", "c"))
-        .map(id -> passes(source, "events.0.id", id, "application/json", both))
-        .containsExactly(true, false);
+    assertThat(passes(source, "events.0.id", "b", "application/json", both)).isTrue();
   }
 
   @ParameterizedTest
@@ -230,8 +231,7 @@ class RequestSplitterTest {
     var part =
         parts(source("items"), json("{'from':" + from + ",'items':" + items + "}")).getFirst();
 
-    assertThat(BodyPath.parse(path).differsWithin(LazyDecodedBody.of(part), List.of()))
-        .isEqualTo(isMixed);
+    assertThat(BodyPath.parse(path).isAmbiguousInPart(LazyDecodedBody.of(part))).isEqualTo(isMixed);
   }
 
   @Test
