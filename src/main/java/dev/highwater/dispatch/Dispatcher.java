@@ -21,6 +21,8 @@ import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.BreakerValue;
 import dev.highwater.store.codec.RegistryKeyCodec;
+import dev.highwater.task.MonitoredTask;
+import dev.highwater.task.TaskStatus;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -72,7 +74,7 @@ import org.slf4j.LoggerFactory;
  * deliveries, or whose ordered head awaits a retry, is suspended ({@code LaneBackoffQueue}).
  * Deliveries behind another with the same key wait on disk ({@link KeyOrderTracker}).
  */
-public final class Dispatcher implements DurableMarkListener {
+public final class Dispatcher implements DurableMarkListener, MonitoredTask {
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
   /** Extra time at shutdown for interrupted attempts and unwritten outcomes. */
@@ -91,6 +93,7 @@ public final class Dispatcher implements DurableMarkListener {
   private int maxOffers;
   private final Runnable onFatal;
   private final DispatchStats stats = new DispatchStats();
+  private final TaskStatus status = new TaskStatus("dispatch");
   private final ReplayOutcomeCounters counters = new ReplayOutcomeCounters();
   private final LaneRegistry lanes;
   private volatile Map<Integer, RegistryKeyCodec.SinkName> namesWithoutLane = Map.of();
@@ -451,6 +454,11 @@ public final class Dispatcher implements DurableMarkListener {
     return attemptsFinished;
   }
 
+  @Override
+  public TaskStatus taskStatus() {
+    return status;
+  }
+
   public DispatchStats stats() {
     return stats;
   }
@@ -528,7 +536,10 @@ public final class Dispatcher implements DurableMarkListener {
   private void deliver(DeliveryScheduler scheduler) {
     // The flag is cleared before all else is read, so that no later wakeup is missed.
     for (woken = false; stopping == null; woken = false) {
-      if (!step(scheduler)) {
+      status.stepBegan();
+      boolean more = step(scheduler);
+      status.stepEnded();
+      if (!more) {
         sleep(scheduler.nanosToSleep(true));
       }
     }

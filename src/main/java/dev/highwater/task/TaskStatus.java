@@ -66,11 +66,12 @@ public final class TaskStatus {
         .log("Background task {} failed; will retry: {}", name, reason);
   }
 
-  void stepBegan() {
+  /** Until {@link #stepEnded}, the calling thread can be reported as stuck. */
+  public void stepBegan() {
     step = new RunningStep(Thread.currentThread(), System.nanoTime(), new AtomicBoolean());
   }
 
-  void stepEnded() {
+  public void stepEnded() {
     step = null;
   }
 

@@ -10,6 +10,7 @@ import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.task.TaskMonitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,26 @@ class DispatcherTest {
     }
 
     rig.assertDelivered(sink, 2);
+  }
+
+  @Test
+  void aRoundThatNeverEndsIsReportedButAnIdleThreadIsNot() throws StoreException {
+    var monitor = new TaskMonitor(() -> System.nanoTime() + Duration.ofHours(1).toNanos());
+    rig.sink("default", "shop", "main");
+    rig.start();
+    monitor.add(rig.dispatcher());
+    ReentrantLock lock = rig.erasures.lock();
+    lock.lock();
+    try {
+      rig.accept("default", "shop", 1);
+      eventually().until(lock::hasQueuedThreads);
+
+      assertThat(monitor.causes().get("dispatch")).contains("stuck", "dev.highwater");
+    } finally {
+      lock.unlock();
+    }
+
+    eventually().until(() -> monitor.stuck().isEmpty());
   }
 
   @Test
