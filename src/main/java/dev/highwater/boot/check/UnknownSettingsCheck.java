@@ -182,6 +182,10 @@ public final class UnknownSettingsCheck
           .formatted(
               miss.suggestion(), ofSource == null ? "one value" : ofSource.describeOneValue());
     }
+    // A sink may have any setting, so a name in place of the index would pass for one.
+    if (depth > 0 && depth + 1 < parts.size() && parts.get(depth - 1).equals("sinks")) {
+      return "; sinks is a list, so begin each sink with a dash, as in \"- name: app\"";
+    }
     return miss.suggestion() == null
         ? dottedNameHint(parts, depth, known)
         : ", did you mean " + miss.suggestion() + "?";

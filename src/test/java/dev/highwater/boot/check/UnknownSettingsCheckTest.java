@@ -114,6 +114,14 @@ class UnknownSettingsCheckTest {
   }
 
   @Test
+  void sinksThatAreWrittenByNameAreExplained() {
+    assertThat(unknownOnCommandLine("highwater.sources.shop.sinks.app.url"))
+        .singleElement()
+        .asString()
+        .contains("sinks is a list");
+  }
+
+  @Test
   void aTypoInOneOfManySourcesIsReported() throws Exception {
     var yaml = new StringBuilder("highwater:\n  sources:\n");
     for (int i = 0; i < 20; i++) {
