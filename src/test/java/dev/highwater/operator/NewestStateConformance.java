@@ -97,6 +97,22 @@ public abstract class NewestStateConformance extends OperatorConformance {
     await().until(() -> OperatorCalls.ids(a, hooks + "superseded").size() == 1);
   }
 
+  @Test
+  protected void aPartWithAKeyFromAnotherEventsItemSetsNoVersion() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + ",'split':'$.items'",
+        "{'name':'out','type':'http','url':'%s','order-by':'body:from.0.k','version':'body:v'}"
+            .formatted(consumer.url(source)));
+
+    send(0, "{'from':[{'k':1},{'k':2}],'items':[{'v':1},{'v':9}]}".replace('\'', '"'));
+    send(0, "{'from':[{'k':1}],'items':[{'v':3},{'v':2}]}".replace('\'', '"'));
+
+    String hooks = "hooks?source=" + source + "&progress=";
+    await().until(() -> OperatorCalls.ids(a, hooks + "delivered").size() == 3);
+    await().until(() -> OperatorCalls.ids(a, hooks + "superseded").size() == 1);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"body:entry.0.messaging.0.k", "source"})
   protected void batchIsNotSkippedIfAnotherListOfItsProviderHasEvents(String order)

@@ -208,9 +208,11 @@ public final class BodyPath {
    * which of them is its own.
    */
   public boolean isAmbiguousInPart(LazyDecodedBody body) {
+    // The envelope is visited last, because all parts of a request would repeat that.
     return body.isPart()
-        && differsWithin(body.envelope(), List.of())
-        && !select(body.withoutEnvelope()).isPresent();
+        && readings.stream().anyMatch(Batch::isListPath)
+        && !select(body.withoutEnvelope()).isPresent()
+        && differsWithin(body.envelope(), List.of());
   }
 
   /** The string or number as it was sent, or null; see {@link LazyDecodedBody#scan}. */

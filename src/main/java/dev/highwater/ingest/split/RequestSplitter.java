@@ -123,6 +123,9 @@ public final class RequestSplitter {
       return false;
     }
     EventRule.Event own = eventsIn(list.elements().getFirst()).getFirst();
+    if (own.id() != null && own.type() != null) {
+      return false;
+    }
     List<EventRule.Event> enclosing = eventsIn(list.envelope().getBytes(UTF_8));
     return (own.id() == null && differ(enclosing, EventRule.Event::id))
         || (own.type() == null && differ(enclosing, EventRule.Event::type));
