@@ -60,6 +60,12 @@ public final class CertificateSubjectPattern {
   private static final Pattern WRITTEN_OID =
       Pattern.compile("(?i)(?:^|[,+;])\\s*+(?:OID\\.)?([0-9.]++)\\s*+=\\s*+(.)");
 
+  private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(?:\\p{XDigit}{2}|.)");
+
+  /** An escape, the start of a value, a quoted value, or spaces before an escaped byte. */
+  private static final Pattern SPACES_BEFORE_BYTE =
+      Pattern.compile("(?s)\\\\.|= *+(?:\"(?:[^\"\\\\]|\\\\.)*+\")?|( ++)(?=\\\\\\p{XDigit}{2})");
+
   /** These are compared as text however the pattern writes them. */
   private static final Set<String> ALWAYS_TEXT =
       Set.of("1.2.840.113549.1.9.1", "2.5.4.4", "2.5.4.5", "2.5.4.12", "2.5.4.42", "2.5.4.46");
@@ -90,8 +96,10 @@ public final class CertificateSubjectPattern {
     if (text.isBlank()) {
       throw new IllegalArgumentException("is empty");
     }
-    String upper = text.toUpperCase(Locale.ROOT);
-    if (upper.contains("\\*") || upper.contains("\\2A")) {
+    if (ESCAPE
+        .matcher(text)
+        .results()
+        .anyMatch(escape -> escape.group().matches("(?i).(\\*|2A)"))) {
       throw new IllegalArgumentException("cannot match a literal asterisk; use sha256");
     }
     Set<String> inDer =
@@ -103,7 +111,7 @@ public final class CertificateSubjectPattern {
             .collect(Collectors.toSet());
     List<Set<Attribute>> parts;
     try {
-      parts = partsOf(new X500Principal(text, OPENSSL_NAMES), inDer);
+      parts = partsOf(new X500Principal(withSpacesEscaped(text), OPENSSL_NAMES), inDer);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(NOT_A_NAME, e);
     }
@@ -128,6 +136,14 @@ public final class CertificateSubjectPattern {
       throw new IllegalArgumentException("accepts any name of that form; give at least one value");
     }
     return new CertificateSubjectPattern(parts, inDer);
+  }
+
+  /** Java drops them if the value ends in such bytes, as OpenSSL prints a non-ASCII word. */
+  private static String withSpacesEscaped(String text) {
+    return SPACES_BEFORE_BYTE
+        .matcher(text)
+        .replaceAll(
+            found -> found.group(1) == null ? "$0" : "\\\\20".repeat(found.group(1).length()));
   }
 
   /** Whether 1.0.0 would refuse or misread it: that knows only Java's names, and OIDs with DER. */

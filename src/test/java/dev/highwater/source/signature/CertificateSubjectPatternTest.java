@@ -68,6 +68,15 @@ class CertificateSubjectPatternTest {
   }
 
   @Test
+  void takesEscapesAsOpenSslPrintsThem() {
+    assertThat(matches("CN=p,O=Bank \\C3\\85", "CN=p,O=Bank Å")).isTrue();
+    assertThat(matches("CN=p,O=Bank \\C3\\85", "CN=p,O=BankÅ")).isFalse();
+    assertThat(matches("O=\\D0\\A2  \\D0\\91,C=UA", "O=Т  Б,C=UA")).isTrue();
+    assertThat(matches("CN=p, O= \\C3\\85", "CN=p,O=Å")).isTrue();
+    assertThat(matches("CN=CORP\\\\2Admin", "CN=CORP\\\\2Admin")).isTrue();
+  }
+
+  @Test
   void aValueInDerIsComparedAsItIs() {
     assertThat(matches("CN=p,1.2.3.4=#0c012a", "CN=p,1.2.3.4=#0c0178")).isFalse();
     assertThat(matches("CN=p,1.2.3.4=#0c01ff", "CN=p,1.2.3.4=#0c01fe")).isFalse();
