@@ -3,6 +3,7 @@ package dev.highwater.operator.security;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -50,6 +51,8 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
    * @param viewers claim values that grant the viewer role
    * @param operators claim values that grant the operator role
    * @param admins claim values that grant the admin role
+   * @param splitRoles whether a claim that is text holds several values, separated by spaces;
+   *     unless set, it does if no listed value contains a space
    */
   record Oidc(
       @DefaultValue("") String issuer,
@@ -57,7 +60,8 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
       @DefaultValue("roles") String rolesClaim,
       @DefaultValue List<String> viewers,
       @DefaultValue List<String> operators,
-      @DefaultValue List<String> admins) {
+      @DefaultValue List<String> admins,
+      @Nullable Boolean splitRoles) {
     private static final String KEY = PREFIX + "oidc.";
     private static final Pattern ISSUER =
         Pattern.compile("https://[^\\s?#]+|http://(?:localhost|127\\.0\\.0\\.1|\\[::1])[^\\s?#]*");
@@ -82,6 +86,15 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
         throw new IllegalArgumentException(
             KEY + "admins, operators or viewers must be set, or no token would grant a role");
       }
+    }
+
+    /** Some issuers send a user's only group as text, and its words may name other groups. */
+    boolean splitsRoles() {
+      return splitRoles != null
+          ? splitRoles
+          : Stream.of(viewers, operators, admins)
+              .flatMap(List::stream)
+              .noneMatch(value -> value.contains(" "));
     }
 
     boolean isConfigured() {

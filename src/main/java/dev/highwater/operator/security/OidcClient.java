@@ -2,6 +2,7 @@ package dev.highwater.operator.security;
 
 import static dev.highwater.operator.security.SignInErrors.failed;
 import static dev.highwater.operator.security.SignInErrors.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -39,6 +40,7 @@ import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import dev.highwater.net.OutboundProxy;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -306,6 +308,11 @@ final class OidcClient {
     } catch (java.text.ParseException _) {
       // The client's id is enough for most issuers.
     }
-    return new LogoutRequest(endpoint, hint, null, clientId, session.console(), null, null).toURI();
+    URI page =
+        new LogoutRequest(endpoint, hint, null, clientId, session.console(), null, null).toURI();
+    // Amazon Cognito, on any domain, has its own name for the address to return to.
+    return "/logout".equals(endpoint.getPath())
+        ? URI.create(page + "&logout_uri=" + URLEncoder.encode(session.console().toString(), UTF_8))
+        : page;
   }
 }

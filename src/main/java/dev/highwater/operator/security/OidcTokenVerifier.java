@@ -141,11 +141,13 @@ final class OidcTokenVerifier {
         : whole;
   }
 
-  /** Accepts a list, or a space-separated string as in {@code scope}. */
-  private static Set<String> textsOf(@Nullable Object claim) {
+  /** Accepts a list, one value, or several with spaces between them as in {@code scope}. */
+  private Set<String> textsOf(@Nullable Object claim) {
     return switch (claim) {
       case Collection<?> list -> list.stream().map(String::valueOf).collect(Collectors.toSet());
-      case String words -> Stream.of(words.split(" ")).collect(Collectors.toSet());
+      case String words when settings.splitsRoles() ->
+          Stream.of(words.split(" ")).collect(Collectors.toSet());
+      case String value -> Set.of(value);
       case null, default -> Set.of();
     };
   }

@@ -109,6 +109,6 @@ class AccessSettingsTest {
   }
 
   static Oidc oidc(String issuer, List<String> admins) {
-    return new Oidc(issuer, "", "roles", List.of(), List.of(), admins);
+    return new Oidc(issuer, "", "roles", List.of(), List.of(), admins, null);
   }
 }

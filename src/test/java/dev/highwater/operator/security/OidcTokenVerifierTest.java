@@ -26,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,14 +41,20 @@ class OidcTokenVerifierTest {
   private final OidcTokenVerifier tokens = tokens("highwater", "realm.groups");
 
   private OidcTokenVerifier tokens(String audience, String claim) {
+    return tokens(audience, claim, "staff", null);
+  }
+
+  private OidcTokenVerifier tokens(
+      String audience, String claim, String viewer, @Nullable Boolean split) {
     return new OidcTokenVerifier(
         new Oidc(
             issuer.uri(),
             audience,
             claim,
-            List.of("staff"),
+            List.of(viewer),
             List.of("on-call"),
-            List.of("/ops/admins")),
+            List.of("/ops/admins"),
+            split),
         OutboundProxy.NONE,
         nanoTime::get);
   }
@@ -72,6 +79,18 @@ class OidcTokenVerifierTest {
 
     assertThat(tokens("", name).find(issuer.token(claims)))
         .isEqualTo(new AuthenticatedCaller("alice", Role.VIEWER, "4711"));
+  }
+
+  @Test
+  void aWordInTheNameOfAUsersOnlyGroupGrantsNoRole() {
+    String token = issuer.token(Map.of("groups", "Sales on-call"));
+
+    assertThat(tokens("", "groups", "Sales on-call", null).find(token))
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+    assertThatThrownBy(() -> tokens("", "groups", "staff", false).find(token))
+        .isInstanceOf(OperatorAuthenticationException.class);
+    assertThat(tokens("", "groups", "All staff", true).find(token))
+        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711"));
   }
 
   @Test

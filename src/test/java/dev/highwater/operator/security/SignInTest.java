@@ -81,7 +81,13 @@ class SignInTest {
     issuer.documents.put("/.well-known/openid-configuration", json(metadata));
     var oidc =
         new AccessProperties.Oidc(
-            issuer.uri(), "", rolesClaim, List.of(), List.of("on-call", "a@b.example"), List.of());
+            issuer.uri(),
+            "",
+            rolesClaim,
+            List.of(),
+            List.of("on-call", "a@b.example"),
+            List.of(),
+            null);
     var settings = new SignInProperties("highwater", secret, List.of(), Map.of(), hours(8));
     bearerTokens = new OidcTokenVerifier(oidc, OutboundProxy.NONE, System::nanoTime);
     var client = new OidcClient(oidc, settings, bearerTokens, OutboundProxy.NONE);
@@ -391,7 +397,7 @@ class SignInTest {
     for (String audience : List.of("console", "")) {
       settings.check(
           new AccessProperties.Oidc(
-              issuer.uri(), audience, "email", List.of(), List.of(), List.of("a@b.example")));
+              issuer.uri(), audience, "email", List.of(), List.of(), List.of("a@b.example"), null));
       assertThat(output.getAll().contains("oidc.audience is not set"))
           .isEqualTo(audience.isEmpty());
     }
@@ -443,6 +449,17 @@ class SignInTest {
     assertThat(browser).isEmpty();
     browser.putAll(copy);
     assertThat(me()).contains("The session has ended.");
+  }
+
+  @Test
+  void givesCognitosSignOutPageItsOwnParameter() throws Exception {
+    metadata.put("end_session_endpoint", issuer.uri() + "/logout");
+    startNode(1);
+    signIn(ADA, Map.of());
+
+    assertThat(step("end", Map.of()).url())
+        .hasParameter("client_id")
+        .hasParameter("logout_uri", sent("redirect_uri"));
   }
 
   @Test
