@@ -18,6 +18,11 @@ public record ElementValues(BodyValues request, List<List<String>> lists) implem
     return Stream.concat(list.stream(), Stream.of(Batch.FIRST)).toList();
   }
 
+  /** Where the list is if the sender has put several requests into an array. */
+  public static List<String> inFirstItem(List<String> list) {
+    return Stream.concat(Stream.of(Batch.FIRST), list.stream()).toList();
+  }
+
   private BodyPathResult find(List<String> path, Function<List<String>, BodyPathResult> lookup) {
     for (List<String> list : lists) {
       BodyPathResult own =

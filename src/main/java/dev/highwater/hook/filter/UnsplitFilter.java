@@ -27,7 +27,11 @@ final class UnsplitFilter {
    */
   static boolean mayPass(List<Rule> rules, ExpressionInput hook) {
     for (List<String> list : hook.unsplitLists()) {
-      if (mayPassIn(list, rules, hook)) {
+      List<String> inArray = ElementValues.inFirstItem(list);
+      if (mayPassIn(list, rules, hook)
+          || (!list.isEmpty()
+              && hook.body().lists().hasList(inArray)
+              && mayPassIn(inArray, rules, hook))) {
         return true;
       }
     }
@@ -62,7 +66,10 @@ final class UnsplitFilter {
       case WhenRule(var expression) ->
           !expression.readsEvent() || mayHold(expression, hook.at(event));
       case BodyRule(var path, var condition) -> {
-        BodyPathResult value = path.select(new ElementValues(event, List.of(list)));
+        // In an array of requests, the enclosing fields are in the array's item.
+        List<List<String>> lists =
+            list.indexOf("0") == 0 ? List.of(list, List.of()) : List.of(list);
+        BodyPathResult value = path.select(new ElementValues(event, lists));
         yield value.isUnreadable() || condition.holds(value);
       }
     };

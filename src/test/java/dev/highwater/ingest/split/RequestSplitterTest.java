@@ -419,6 +419,25 @@ class RequestSplitterTest {
         .containsExactly(true, false);
   }
 
+  @ParameterizedTest
+  @CsvSource({"x,a,true", "y,c,true", "x,c,false", "y,d,false"})
+  void aFilterForPartsReadsAnArrayOfRequests(String account, String type, boolean passes) {
+    var filter =
+        Map.of(
+            "filter[0].body",
+            "account",
+            "filter[0].in",
+            account,
+            "filter[1].body",
+            "type",
+            "filter[1].in",
+            type);
+    String body =
+        "[{'account':'x','events':[{'type':'a'}]},{'account':'y','events':[{'type':'b'},{'type':'c'}]}]";
+
+    assertThat(passes(source("events"), filter, "application/json", body)).isEqualTo(passes);
+  }
+
   @Test
   void aFilterForPartsReadsEachItemOfAListInNumberedFields() {
     String form = "alerts[0][status]=ok&alerts[1][status]=firing";
