@@ -71,7 +71,8 @@ public final class ClaimCheckSinkFactory implements SinkFactory {
         return new DeliveryOutcome.Transient("claim URL temporarily unavailable", null);
       }
       var claim = new ClaimCheckReference(url, digest(attempt.hook().content().body()));
-      return sink.deliver(attempt.with(claim)).without(List.of(claim.token()));
+      // The digest would confirm guesses of a secret that is masked in the body.
+      return sink.deliver(attempt.with(claim)).without(List.of(claim.token(), claim.sha256()));
     }
 
     private static String digest(byte[] body) {

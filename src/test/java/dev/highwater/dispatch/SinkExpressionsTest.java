@@ -142,6 +142,36 @@ class SinkExpressionsTest {
   }
 
   @Test
+  void aResponseHeaderHidesAKeyOfTheNewBodyEvenIfItIsCut() throws Exception {
+    var headers = Headers.of("x-error", "bad key opensesame", "x-long", "bad key opensesa...");
+    transport.respondWith(
+        _ ->
+            new DeliveryOutcome.Transient("HTTP 400", null)
+                .withResponse(new ResponseExcerpt(headers, new byte[0], true, false)));
+
+    DeliveryOutcome outcome = deliver("transform: {body: '[\"opensesame\"]'}", "{}");
+
+    assertThat(requireNonNull(outcome.response()).headers())
+        .isEqualTo(Headers.of("x-error", "bad key (hidden)", "x-long", "bad key (hidden)..."));
+  }
+
+  @Test
+  void aResponseHidesTheTokenAndDigestOfAClaim() throws Exception {
+    transport.respondWith(
+        attempt -> {
+          var claim = requireNonNull(attempt.claim());
+          var headers = Headers.of("x-got", claim.token() + " " + claim.sha256());
+          return new DeliveryOutcome.Transient("HTTP 400", null)
+              .withResponse(new ResponseExcerpt(headers, new byte[0], true, false));
+        });
+
+    DeliveryOutcome outcome = deliver("inline-max: 1KB", "x".repeat(2_000));
+
+    assertThat(requireNonNull(outcome.response()).headers().first("x-got"))
+        .isEqualTo("(hidden) (hidden)");
+  }
+
+  @Test
   void aNewBodyGoesWithoutTheHeadersOfTheOld() throws Exception {
     var headers =
         Headers.of(

@@ -96,7 +96,7 @@ final class ResponseExcerpts {
   private static String maskAndShorten(String value, CredentialMasker masker) {
     return value.length() <= MAX_HEADER_VALUE_LENGTH
         ? masker.mask(value, false)
-        : masker.mask(value.substring(0, MAX_HEADER_VALUE_LENGTH), true) + "...";
+        : masker.mask(value.substring(0, MAX_HEADER_VALUE_LENGTH), true) + ResponseExcerpt.CUT;
   }
 
   private static boolean startsWith(byte[] bytes, int first, int second) {
