@@ -68,7 +68,8 @@ class LocalReplayConfiguration {
   @Bean
   DeadLetterExpiry deadLetterExpiry(
       DeadLetterService letters, WriteQueueStatusReader queue, DispatchProperties limits) {
-    return new DeadLetterExpiry(letters, queue, limits.maxDeadLetterAge(), System::nanoTime);
+    return new DeadLetterExpiry(
+        letters, queue, queue::stamp, limits.maxDeadLetterAge(), System::nanoTime);
   }
 
   @Bean

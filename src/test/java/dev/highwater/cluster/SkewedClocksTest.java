@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cli.CliRunner;
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.cluster.erasure.TombstoneSynchronizer;
 import dev.highwater.cluster.erasure.TombstoneTable;
 import dev.highwater.cluster.member.MemberSession;
@@ -548,6 +549,27 @@ class SkewedClocksTest extends TwoNodeFixture {
 
     consumer.awaitDelivery(newest);
     assertThat(HookId.parse(newest).unixMillis()).isLessThan(HookId.parse(old).unixMillis());
+  }
+
+  @Test
+  @Order(18)
+  void aDeadLetterFromAfterAStepBackKeepsItsFullAge() throws StoreException {
+    consumer.respondWith("once", 500);
+    stepDatabase(Duration.ofDays(2), a, b);
+    b.send("shop", "dates the store");
+    stepDatabase(Duration.ZERO, a, b);
+    String old = b.send("once", "old");
+    String recent = b.send("once", "recent");
+    String inState = "hw_delivery WHERE hook_id = ?::uuid AND state = ";
+    List.of(old, recent).forEach(id -> awaitCount(1, inState + SqlConstants.DEAD, id));
+    database.execute("UPDATE hw_delivery SET due = 1 WHERE hook_id = ?::uuid", old);
+
+    b.set("highwater.dispatch.max-dead-letter-age=1d").restart();
+
+    awaitCount(0, inState + SqlConstants.DEAD, old);
+    b.set("highwater.dispatch.max-dead-letter-age").restart();
+    assertThat(database.number("SELECT count(*) FROM " + inState + SqlConstants.DEAD, recent))
+        .isOne();
   }
 
   private long storedSkewOfB() throws StoreException {

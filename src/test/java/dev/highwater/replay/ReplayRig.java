@@ -180,7 +180,9 @@ final class ReplayRig implements AutoCloseable {
     letters =
         new LocalDeadLetterService(
             path.store, path.inspector, path.writer, sources, ids, dispatcher, obligations);
-    expiry = new DeadLetterExpiry(letters, path.inspector, DEAD_LETTER_MAX_AGE, nanos::get);
+    expiry =
+        new DeadLetterExpiry(
+            letters, path.inspector, path.inspector::stamp, DEAD_LETTER_MAX_AGE, nanos::get);
     runner =
         new ReplayRunner(
             replays,

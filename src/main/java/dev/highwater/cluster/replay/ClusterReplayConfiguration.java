@@ -138,7 +138,12 @@ class ClusterReplayConfiguration {
 
   @Bean
   DeadLetterExpiry deadLetterExpiry(
-      DeadLetterService letters, WriteQueueStatusReader queue, DispatchProperties limits) {
-    return new DeadLetterExpiry(letters, queue, limits.maxDeadLetterAge(), System::nanoTime);
+      DeadLetterService letters,
+      WriteQueueStatusReader queue,
+      ClusterClock clock,
+      DispatchProperties limits) {
+    // The writer's timestamps are ahead of the database's rows after its clock was set back.
+    return new DeadLetterExpiry(
+        letters, queue, clock::millis, limits.maxDeadLetterAge(), System::nanoTime);
   }
 }

@@ -17,6 +17,7 @@ public final class DeadLetterExpiry implements MonitoredTask {
 
   private final DeadLetterService letters;
   private final WriteQueueStatusReader queue;
+  private final LongSupplier time;
   private final Duration maxAge;
   private final LongSupplier nanoTime;
   private final TaskStatus taskStatus = new TaskStatus("dead-letter-expiry");
@@ -25,15 +26,18 @@ public final class DeadLetterExpiry implements MonitoredTask {
   /**
    * Creates the task.
    *
+   * @param time the clock that dates the dead letters
    * @param maxAge zero keeps dead letters forever
    */
   public DeadLetterExpiry(
       DeadLetterService letters,
       WriteQueueStatusReader queue,
+      LongSupplier time,
       Duration maxAge,
       LongSupplier nanoTime) {
     this.letters = letters;
     this.queue = queue;
+    this.time = time;
     this.maxAge = maxAge;
     this.nanoTime = nanoTime;
     this.nextScan = nanoTime.getAsLong();
@@ -46,7 +50,7 @@ public final class DeadLetterExpiry implements MonitoredTask {
       return false;
     }
     try {
-      boolean more = letters.discardExpired(queue.stamp() - maxAge.toMillis());
+      boolean more = letters.discardExpired(time.getAsLong() - maxAge.toMillis());
       taskStatus.succeeded();
       nextScan = more ? now : now + SCAN_INTERVAL.toNanos();
       return more;
