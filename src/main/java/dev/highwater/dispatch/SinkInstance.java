@@ -173,6 +173,11 @@ public final class SinkInstance {
     return expressions == null || expressions.selects(hook);
   }
 
+  /** The steps that the sink's {@code when} rules have lately taken for a hook. */
+  public int filterSteps() {
+    return expressions == null ? 0 : expressions.filterSteps();
+  }
+
   /**
    * Whether the hook may supersede others of its key. A batch may have passed the filter by an
    * event of another key, or have its version from an event that the filter rejects. A part may

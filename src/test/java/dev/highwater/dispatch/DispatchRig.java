@@ -211,14 +211,24 @@ public final class DispatchRig implements AutoCloseable {
   }
 
   long acceptBody(SourceRef ref, VerificationStatus verification, String body, long arrivedAt) {
+    return acceptBody(
+        ref, verification, Headers.none(), body.getBytes(StandardCharsets.UTF_8), arrivedAt);
+  }
+
+  long acceptBody(
+      SourceRef ref,
+      VerificationStatus verification,
+      Headers headers,
+      byte[] body,
+      long arrivedAt) {
     var content =
         new Hook.Content(
             HookId.of(arrivedAt, nextSeq, nextSeq),
             ref,
             "POST",
             "/",
-            Headers.none(),
-            body.getBytes(StandardCharsets.UTF_8),
+            headers,
+            body,
             WALL,
             verification,
             "",

@@ -2,11 +2,13 @@ package dev.highwater.dispatch;
 
 import static dev.highwater.dispatch.DispatchRig.START;
 import static dev.highwater.dispatch.DispatchRig.eventually;
+import static dev.highwater.hook.expression.ExpressionFixtures.gzip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.DeliveryNote;
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
@@ -16,6 +18,8 @@ import dev.highwater.store.codec.RememberedVersion;
 import dev.highwater.store.codec.TimeValue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -698,6 +702,35 @@ class NewestStateTest extends KeyedOrderFixture {
     awaitPending(0);
     assertThat(sink.seqs()).containsExactly((long) hooks);
     assertThat(rig.store.hooksRead()).isLessThan(3L * hooks);
+  }
+
+  @Test
+  void aStepEndsByTheDecompressedSizeSoThatOtherSinksGetTheirTurns() throws Exception {
+    FakeSink sink = configure(BOTH);
+    String text =
+        new Random(1)
+            .ints(1_000_000, 0, 2)
+            .mapToObj(Integer::toString)
+            .collect(Collectors.joining());
+    for (int seq = 1; seq <= 37; seq++) {
+      int version = seq == 1 ? 5 : seq == 19 ? 9 : 0;
+      rig.acceptBody(
+          SourceRef.of("shop"),
+          VerificationStatus.VERIFIED,
+          Headers.of("content-encoding", "gzip"),
+          gzip("{\"k\":\"a\",\"v\":" + version + ",\"text\":\"" + text + "\"}"),
+          DispatchRig.WALL);
+    }
+    advance(3_600);
+    rig.start();
+    eventually().until(() -> rig.rows.parked().size() == 36);
+
+    advance(1);
+
+    awaitPending(0);
+    assertThat(sink.seqs())
+        .as("no step reaches from the first to the highest")
+        .containsExactly(1L, 19L);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.StateVersion;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Direction;
@@ -30,7 +31,10 @@ final class BurstReader {
   /** Bounds the hooks that are compared at a time, and so the pause of other lanes. */
   private static final int MAX_HOOKS = 1_024;
 
-  private static final long MAX_BYTES = 16 << 20;
+  /** Counts bodies as they are parsed, and a filter's steps as the bytes that take as long. */
+  private static final int MAX_BYTES = 16 << 20;
+
+  private static final int BYTES_PER_STEP = 32;
 
   /** Bounds the search for the first or last arrival. */
   private static final int MAX_PASSED_OVER = 8;
@@ -121,7 +125,8 @@ final class BurstReader {
         hasUnread = true;
         break;
       }
-      Hook hook = candidate(lane, sink, row.seq());
+      Hook stored = waitingHook(lane, row.seq());
+      Hook hook = ifSent(stored, sink);
       if (hook != null
           && from == Direction.FORWARD
           && gate.arrivalOf(hook) + sink.newest().delay() > burst.endedAt()) {
@@ -129,7 +134,9 @@ final class BurstReader {
         break;
       }
       lastSeq = Math.max(lastSeq, row.seq());
-      bytes += row.length();
+      bytes +=
+          stored == null ? row.length() : LazyDecodedBody.of(stored.content()).sizeUpTo(MAX_BYTES);
+      bytes += (long) BYTES_PER_STEP * sink.filterSteps();
       Burst.Candidate next = hook == null ? null : comparable(hook, sink, kind);
       if (next != null && next.version() == null) {
         versionless = newerOf(next, versionless);
@@ -182,12 +189,27 @@ final class BurstReader {
    */
   private @Nullable Hook candidate(DeliveryLane lane, SinkInstance sink, long seq)
       throws StoreException {
+    return ifSent(waitingHook(lane, seq), sink);
+  }
+
+  private @Nullable Hook waitingHook(DeliveryLane lane, long seq) throws StoreException {
     Delivery delivery = pending(store, lane, seq);
     if (delivery == null || delivery.isReplay() || isUnknownToPeers(seq)) {
       return null;
     }
     try (var handle = store.acquire()) {
-      Hook hook = HookReader.hook(handle, seq);
+      return HookReader.hook(handle, seq);
+    } catch (UnreadableValueException _) {
+      // Its own turn makes it a dead letter.
+      return null;
+    } catch (OutOfMemoryError e) {
+      throw new StoreException("out of memory while reading hooks", e);
+    }
+  }
+
+  private static @Nullable Hook ifSent(@Nullable Hook hook, SinkInstance sink)
+      throws StoreException {
+    try {
       return hook != null
               && hook.content().verification() != VerificationStatus.FAILED
               && !sink.isUnsplit(hook)
@@ -195,11 +217,8 @@ final class BurstReader {
               && sink.speaksForItsKey(hook)
           ? hook
           : null;
-    } catch (UnreadableValueException _) {
-      // Its own turn makes it a dead letter.
-      return null;
     } catch (OutOfMemoryError e) {
-      throw new StoreException("out of memory while reading hooks", e);
+      throw new StoreException("out of memory while filtering hooks", e);
     }
   }
 

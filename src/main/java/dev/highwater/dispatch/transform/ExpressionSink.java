@@ -85,6 +85,11 @@ public final class ExpressionSink implements Sink {
     }
   }
 
+  /** See {@link HookFilter#averageSteps}. */
+  public int filterSteps() {
+    return intakeFilter.averageSteps();
+  }
+
   /** See {@link HookFilter#shareOf}. Does not wait. */
   public HookFilter.Share shareOf(Hook hook, @Nullable BodyPath keyPath) {
     if (intakeFilter.rules().isEmpty()) {

@@ -357,12 +357,18 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   boolean isOver(int bytes) {
-    if (raw.length > bytes) {
-      return true;
-    }
+    return sizeUpTo(bytes) > bytes;
+  }
+
+  /** The larger of its sizes as received and decompressed. Stops counting once over the limit. */
+  public long sizeUpTo(int limit) {
     ContentEncoding encoding =
-        ContentEncoding.isDeclared(headers) ? ContentEncoding.of(headers, raw) : null;
-    return encoding != null && encoding.inflatedLength(raw, bytes) > bytes;
+        raw.length <= limit && ContentEncoding.isDeclared(headers)
+            ? ContentEncoding.of(headers, raw)
+            : null;
+    return encoding == null
+        ? raw.length
+        : Math.max(raw.length, encoding.inflatedLength(raw, limit));
   }
 
   /** Whether its type is that of a URL-encoded form. */
