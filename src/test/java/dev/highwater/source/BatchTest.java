@@ -539,6 +539,10 @@ class BatchTest {
       id     | {"id":"a"}~null~{"id":"b"}                            | a null b | true
       id     | {"id":"a"}~bad~{"id":"b"}                             | a      | false
       id     | {"id":"a"}~\uFEFF{"id":"b"}                           | a      | false
+      id     | {"id":"a","e":[{},{}]},~{"id":"b"},~                  | a      | false
+      id     | {"id":"a","text":"}"},{"id":"b"}                      | a      | false
+      id     | {"id":"a"}\0{"id":"b"}                                | a      | false
+      id     | {"id":"a","text":"\\"},{"},                           | a      | true
       id     | {"id":"a"}~--end                                      | a      | true
       id     | {"id":"a","text":"}~x {"}                             | a      | true
       id     | {"id":"a"}~{"id":"b"}~{"i                             | a b    | false

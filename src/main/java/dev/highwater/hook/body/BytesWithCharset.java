@@ -182,6 +182,7 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
   boolean hasSeveralJsonValues() {
     boolean mayHave = false;
     boolean hasOtherLine = false;
+    boolean mayBeJoined = false;
     for (int i = start; i < bytes.length; i++) {
       if (hasOtherLine && (bytes[i] == '{' || bytes[i] == '[')) {
         return looksLikeJson() && continuesAfterFirstValue(true);
@@ -197,10 +198,45 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
           }
           mayHave = true;
         }
+        mayBeJoined |= i + 1 < bytes.length && bytes[i + 1] == ',';
         hasOtherLine |= breaksLine && i + 1 < bytes.length && ",]}".indexOf(bytes[i + 1]) < 0;
       }
     }
-    return mayHave && looksLikeJson() && continuesAfterFirstValue(false);
+    return looksLikeJson()
+        && ((mayHave && continuesAfterFirstValue(false))
+            || ((mayHave || mayBeJoined) && isJoinedToAnotherValue()));
+  }
+
+  /**
+   * Whether only commas, NULs and blanks lie between the first value and another, as from a
+   * template that lacks the array's brackets. Most bodies come here, so it does without the parser.
+   */
+  private boolean isJoinedToAnotherValue() {
+    int depth = 0;
+    int i = start;
+    for (boolean ended = false; i < bytes.length && !ended; i++) {
+      switch (bytes[i]) {
+        case '{', '[' -> depth++;
+        case '}', ']' -> ended = --depth == 0;
+        case '"' -> i = endOfString(i);
+        default -> {}
+      }
+    }
+    while (i < bytes.length && (bytes[i] == ',' || (bytes[i] & 0xFF) <= ' ')) {
+      i++;
+    }
+    return i < bytes.length
+        && (bytes[i] == '{' || bytes[i] == '[')
+        && continuesAfterFirstValue(true);
+  }
+
+  private int endOfString(int quote) {
+    int i = quote + 1;
+    for (boolean escaped = false; i < bytes.length && (escaped || bytes[i] != '"'); i++) {
+      // The zero bytes of a wide charset are no characters.
+      escaped = escaped ? bytes[i] == 0 : bytes[i] == '\\';
+    }
+    return i;
   }
 
   private boolean continuesAfterFirstValue(boolean withAnything) {
