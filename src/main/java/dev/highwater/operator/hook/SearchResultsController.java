@@ -172,6 +172,12 @@ final class SearchResultsController {
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
     HookQuery query = search.toQuery(secrets);
+    if (query.tenant() == null
+        && sources.all().stream().filter(one -> one.ref().name().equals(query.source())).count()
+            > 1) {
+      throw ApiException.invalid(
+          "Several tenants have a source of that name, so tenant is required.");
+    }
     HookPage page = pageToChange(query, sink, cursor, limit);
     // Newest first, like the pages: freeing an order key earlier would send its next match.
     return summarize(query, page, letters.giveUp(idsOf(page), sink), "given up");

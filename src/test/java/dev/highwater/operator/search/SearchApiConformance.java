@@ -365,6 +365,22 @@ public abstract class SearchApiConformance {
   }
 
   @Test
+  void givingUpNeedsTheTenantOfANameThatSeveralHave() {
+    String document =
+        """
+        {"type": "bearer", "secrets": ["canary"], "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
+            .formatted(consumer().url("twin"));
+    api().post(pathOf("twin"), document).is(201);
+    api().post("/api/v1/hooks/give-up?source=twin", null).is(202);
+    api().post("/api/v1/tenants/acme/sources/twin", document).is(201);
+
+    assertThat(
+            api().post("/api/v1/hooks/give-up?source=twin", null).problem(400, "invalid_request"))
+        .contains("tenant is required");
+    api().post("/api/v1/hooks/give-up?tenant=acme&source=twin", null).is(202);
+  }
+
+  @Test
   void theLinesOfNdjsonAreABatch() {
     String document =
         """
