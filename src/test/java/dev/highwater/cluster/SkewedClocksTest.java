@@ -572,6 +572,27 @@ class SkewedClocksTest extends TwoNodeFixture {
         .isOne();
   }
 
+  @Test
+  @Order(19)
+  void anErasureIsRememberedAfterTheClockWasAYearAhead() throws StoreException {
+    database.execute("UPDATE hw_cluster SET tombstones_since = hw_now() + 335 * 86400000::bigint");
+    await().until(() -> !b.bean(TombstoneSynchronizer.class).expire());
+    consumer.respondWith("acme", 503);
+    String erased = b.send(ACME, "{}");
+    TestDatabase beforeErasure = whileDisconnected(database::backUp);
+    erase(b, "tenant=acme");
+    String kept = b.send(ACME, "{}");
+
+    whileDisconnected(
+        () -> {
+          database.restore(beforeErasure);
+          return database;
+        });
+
+    awaitUploadAndDelivery(List.of(kept));
+    assertErased(erased);
+  }
+
   private long storedSkewOfB() throws StoreException {
     try (StoreHandle handle = b.bean(Store.class).acquire()) {
       byte[] value = handle.get(ColumnFamily.DEFAULT, ClusterKeyCodec.clock());

@@ -236,7 +236,7 @@ public final class TombstoneSynchronizer implements ReplicatedState, Ordered {
   }
 
   /** Expires a page, in the database first. Returns whether more remains. */
-  synchronized boolean expire() throws StoreException {
+  public synchronized boolean expire() throws StoreException {
     if (expiryPage.isEmpty()) {
       session.require();
       if (database.transaction(TombstoneTable::expire)) {

@@ -7,6 +7,7 @@ import dev.highwater.store.codec.TombstoneCodec.LogPosition;
 import dev.highwater.store.codec.TombstoneCodec.Subject;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  */
 public final class TombstoneTable {
   static final int PAGE_SIZE = 256;
+
+  private static final Duration MAX_ADVANCE = Duration.ofDays(1);
 
   private TombstoneTable() {}
 
@@ -124,12 +127,21 @@ public final class TombstoneTable {
         .orElseThrow();
   }
 
-  /** Deletes a page of expired rows, except the anchor. Returns whether more may remain. */
+  /**
+   * Deletes a page of expired rows, except the anchor. Returns whether more may remain.
+   *
+   * <p>A clock that jumps ahead must not end all tombstones at once, so the horizon advances by at
+   * most a day for each run. If it has passed the corrected time, it returns to that.
+   */
   static boolean expire(Transaction transaction) throws SQLException {
     transaction.update(
         """
-        UPDATE hw_cluster SET tombstones_since = hw_tombstone_horizon()
-        WHERE tombstones_since < hw_tombstone_horizon()""");
+        UPDATE hw_cluster SET tombstones_since = CASE WHEN tombstones_since > hw_now() THEN hw_now()
+          ELSE least(hw_tombstone_horizon(), nullif(tombstones_since, 0) + ?) END
+        WHERE tombstones_since > hw_now() OR (tombstones_since < hw_tombstone_horizon() AND NOT EXISTS (
+          SELECT FROM hw_tombstone
+          WHERE created_at < tombstones_since AND number <> (SELECT max(number) FROM hw_tombstone)))""",
+        MAX_ADVANCE.toMillis());
     int deleted =
         transaction.update(
             """

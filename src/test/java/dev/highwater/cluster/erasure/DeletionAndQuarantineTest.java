@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestCluster;
+import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.clock.ClockCalibration;
 import dev.highwater.cluster.database.Database;
@@ -361,6 +362,21 @@ class DeletionAndQuarantineTest {
             "WITH lost AS (DELETE FROM hw_quarantine WHERE id = ?::uuid) UPDATE hw_quarantine_mirror SET version = 0",
             id);
     await().until(() -> rows("hw_quarantine", id) == 1);
+  }
+
+  @Test
+  void theHorizonOfTombstonesAdvancesByADayAtATime() {
+    long day = Duration.ofDays(1).toMillis();
+    TestDatabase database = cluster.database();
+    long before = database.number("SELECT tombstones_since FROM hw_cluster");
+    try {
+      database.execute("UPDATE hw_cluster SET tombstones_since = ?", before - 365 * day);
+      await().until(() -> !a.bean(TombstoneSynchronizer.class).expire());
+      assertThat(database.number("SELECT tombstones_since FROM hw_cluster"))
+          .isBetween(before - 364 * day, before - 360 * day);
+    } finally {
+      database.execute("UPDATE hw_cluster SET tombstones_since = ?", before);
+    }
   }
 
   @Test
