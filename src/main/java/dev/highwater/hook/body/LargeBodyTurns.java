@@ -29,6 +29,8 @@ public final class LargeBodyTurns {
   /** For the expressions of all sinks, which share the CPUs with intake. */
   public static final LargeBodyTurns OF_ATTEMPTS = new LargeBodyTurns();
 
+  private static final ScopedValue<Turn> CURRENT = ScopedValue.newInstance();
+
   private final int maxRunning;
   private final Semaphore turns;
 
@@ -41,6 +43,8 @@ public final class LargeBodyTurns {
   private final ConcurrentMap<SourceRef, SourceQueue> queues = new ConcurrentHashMap<>();
 
   private record SourceQueue(Semaphore turns, int bodies) {}
+
+  private record Turn(Semaphore ofAll, LazyDecodedBody body) {}
 
   private interface Wait<E extends Exception> {
     void on(Semaphore turns) throws E;
@@ -73,7 +77,24 @@ public final class LargeBodyTurns {
           body.dropCopies();
           turn.acquireUninterruptibly();
         };
-    return run(source, body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns, wait, work);
+    var turn = new Turn(body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns, body);
+    return run(source, turn.ofAll(), wait, () -> ScopedValue.where(CURRENT, turn).call(work::get));
+  }
+
+  /** Leaves the caller's turn, if it has one, to other sources while it waits for a server. */
+  public static <T, E extends Exception> T whileWaiting(ScopedValue.CallableOp<T, E> wait)
+      throws E {
+    if (!CURRENT.isBound()) {
+      return wait.call();
+    }
+    Turn turn = CURRENT.get();
+    turn.body().dropCopies();
+    turn.ofAll().release();
+    try {
+      return wait.call();
+    } finally {
+      turn.ofAll().acquireUninterruptibly();
+    }
   }
 
   /** Runs work in a turn. */

@@ -1,6 +1,7 @@
 package dev.highwater.source.certificate;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.LargeBodyTurns;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -166,7 +167,7 @@ final class ProviderFetchCoordinator<K, V> {
       return new RetryLater<>(BUSY_RETRY_AFTER);
     }
     try {
-      V value = fetch.await();
+      V value = LargeBodyTurns.whileWaiting(fetch::await);
       complete(key, fetch, value);
       return new Fetched<>(value);
     } catch (FetchFailedException e) {

@@ -87,6 +87,26 @@ class LargeBodyTurnsTest {
   }
 
   @Test
+  void anotherSourceHasTheTurnOfABodyThatWaitsForAServer() {
+    var body = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+    var other = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+
+    String result =
+        turns.run(
+            SHOP,
+            body,
+            () ->
+                LargeBodyTurns.whileWaiting(
+                    () ->
+                        CompletableFuture.supplyAsync(
+                                () -> turns.run(SourceRef.of("other"), other, () -> "ran"))
+                            .completeOnTimeout("waited", 30, TimeUnit.SECONDS)
+                            .join()));
+
+    assertThat(result).isEqualTo("ran");
+  }
+
+  @Test
   void aLargeBodyPassesTheBurstOfAnotherSource() throws Exception {
     var finish = new CompletableFuture<Boolean>();
     var order = new LinkedBlockingQueue<String>();
