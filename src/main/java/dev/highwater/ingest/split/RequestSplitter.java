@@ -82,6 +82,7 @@ public final class RequestSplitter {
   private final List<IncomingHook> hooks = new ArrayList<>();
   private final List<List<PathCounter>> misses = new ArrayList<>();
   private EnvelopeSource envelopes = EnvelopeSource.NONE;
+  private @Nullable ExpressionInput lastInput;
   private boolean anyOwnKey;
   private int deliveries;
 
@@ -255,8 +256,8 @@ public final class RequestSplitter {
             request.client(),
             own != null ? own : keyFromRequest(number));
     content = content.with(source.events().keyOf(content, part.view()));
-    List<SinkDefinition> sinks =
-        source.matchingSinks(new ExpressionInput(source, content, part.view()).with(envelopes));
+    lastInput = new ExpressionInput(source, content, part.view()).with(envelopes).after(lastInput);
+    List<SinkDefinition> sinks = source.matchingSinks(lastInput);
     int[] ids = sinks.stream().mapToInt(sink -> sinkIds.idOf(source.ref(), sink.name())).toArray();
     hooks.add(new IncomingHook(content, ids, replay));
     deliveries += ids.length;
