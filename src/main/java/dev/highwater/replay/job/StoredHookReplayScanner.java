@@ -27,6 +27,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,9 @@ public final class StoredHookReplayScanner {
   private static final int MAX_ROWS = 1_000;
 
   private static final long MAX_BYTES = 64L * 1024 * 1024;
+
+  /** Filters can take long on few bytes, and all jobs share a thread. */
+  private static final Duration MAX_FILTER_TIME = Duration.ofMillis(200);
 
   private final Store store;
 
@@ -107,13 +111,15 @@ public final class StoredHookReplayScanner {
     int read = 0;
     var envelope = new ScannedEnvelope();
     long bytesRead = 0;
+    long deadline = System.nanoTime() + MAX_FILTER_TIME.toNanos();
     try (StoreHandle handle = store.acquire();
         var cursor =
             new CorruptionTolerantHookCursor(handle, first, job.lastSeq() + 1, Direction.FORWARD)) {
       while (cursor.next()) {
         long seq = HookKeyCodec.seqOfHook(cursor.key());
         boolean full = !found.isEmpty() && found.size() + targets.size() > limit;
-        if (full || read == MAX_ROWS || bytesRead > MAX_BYTES) {
+        boolean late = needsBody && read > 0 && System.nanoTime() - deadline > 0;
+        if (full || late || read == MAX_ROWS || bytesRead > MAX_BYTES) {
           return new ReplayCandidates<>(found, 0, 0, seq, seq - first, false);
         }
         read++;
