@@ -1,9 +1,10 @@
 package dev.highwater.dispatch;
 
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of the deliveries that this node offers for a pull sink. The dispatch thread writes;
@@ -13,7 +14,8 @@ public final class PullStats {
   private static final long NEVER = Long.MIN_VALUE;
 
   private final AtomicLong expired = new AtomicLong();
-  private final CompletableFuture<Void> used = new CompletableFuture<>();
+  private final AtomicReference<@Nullable Runnable> onUse = new AtomicReference<>();
+  private volatile boolean used;
   private volatile boolean isPull;
   private volatile boolean isLimited;
   private volatile int offered;
@@ -87,16 +89,32 @@ public final class PullStats {
     isPull = value;
   }
 
-  /** Runs the action once the sink is a pull sink, which most never are. It must not block. */
-  public void whenUsed(Runnable action) {
-    var _ = used.thenRun(action);
+  /**
+   * Runs the action once the sink is a pull sink, which most never are. It must not block, and it
+   * replaces an earlier one, which would otherwise be kept after its sink was deleted.
+   */
+  public void whenUsed(@Nullable Runnable action) {
+    onUse.set(action);
+    if (used) {
+      runOnUse();
+    }
+  }
+
+  private void runOnUse() {
+    Runnable action = onUse.getAndSet(null);
+    if (action != null) {
+      action.run();
+    }
   }
 
   public void update(int offeredNow, int leasedNow, long since) {
     unpulledSince = since;
     offered = offeredNow;
     leased = leasedNow;
-    used.complete(null);
+    if (!used) {
+      used = true;
+      runOnUse();
+    }
   }
 
   public void countExpired() {

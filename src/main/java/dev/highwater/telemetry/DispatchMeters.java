@@ -45,6 +45,7 @@ final class DispatchMeters implements AttemptObserver {
 
   @Override
   public void sinkRemoved(SinkStats sink) {
+    sink.pull().whenUsed(null);
     SinkMeters meters = sinks.remove(new SinkKey(sink.source(), sink.sink()));
     if (meters != null) {
       meters.remove();
