@@ -43,6 +43,10 @@ final class SourceRecovery {
   private Position position;
   private long checkedAt;
   private String error;
+
+  /** Why GitHub refused the latest request, until one succeeds or nothing is pending. */
+  private String refusal = "";
+
   private long nextStepAt;
   private int failuresInARow;
 
@@ -177,7 +181,8 @@ final class SourceRecovery {
     checkedAt = now;
     plan(now);
     if (due.isEmpty()) {
-      error = "";
+      refusal = missed.pending().isEmpty() ? "" : refusal;
+      error = refusal;
       return settings.interval().toMillis();
     }
     log.info(
@@ -251,7 +256,7 @@ final class SourceRecovery {
       request(delivery);
     }
     due.remove();
-    error = "";
+    error = refusal;
     return due.isEmpty()
         ? Math.min(FOLLOW_UP_MILLIS, settings.interval().toMillis())
         : settings.pause().toMillis();
@@ -261,6 +266,7 @@ final class SourceRecovery {
     try {
       github.redeliver(delivery.deliveryId());
       missed.put(delivery.requested(clock.millis()));
+      refusal = "";
     } catch (GitHubApiException e) {
       // A server error counts too, or one delivery could block the rest for good.
       if (e.kind() == Kind.REFUSED || e.kind() == Kind.SERVER_ERROR) {
@@ -269,6 +275,11 @@ final class SourceRecovery {
       if (e.kind() != Kind.REFUSED) {
         throw e;
       }
+      if (refusal.isEmpty()) {
+        log.warn(
+            "GitHub refused a redelivery for source {}: {}", received.source(), e.getMessage());
+      }
+      refusal = String.valueOf(e.getMessage());
     }
   }
 }

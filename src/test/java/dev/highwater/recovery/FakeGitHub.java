@@ -32,6 +32,7 @@ final class FakeGitHub implements ProviderApiClient {
 
   private record Attempt(String guid, Instant at, boolean redelivery, int status) {}
 
+  volatile boolean mayRedeliver = true;
   final List<String> redelivered = new CopyOnWriteArrayList<>();
   final List<URI> calls = new CopyOnWriteArrayList<>();
 
@@ -71,6 +72,9 @@ final class FakeGitHub implements ProviderApiClient {
     }
     if (method.equals("GET")) {
       return page(url);
+    }
+    if (!mayRedeliver) {
+      return new Response(404, Map.of(), new byte[0]);
     }
     long id = Long.parseLong(url.getPath().replaceAll(".*/deliveries/|/attempts", ""));
     String guid = attempts.get(Math.toIntExact(id - FIRST_ID)).guid();

@@ -221,6 +221,20 @@ class SourceRecoveryTest {
   }
 
   @Test
+  void refusedRequestsAreAnErrorUntilOneSucceeds() throws Exception {
+    github.mayRedeliver = false;
+    github.failed("missed");
+    runMinutes(15);
+    assertThat(recovery.snapshot().error()).contains("404", "the credential's access");
+
+    github.mayRedeliver = true;
+    runMinutes(60);
+
+    assertThat(recovery.snapshot().recovered()).isOne();
+    assertThat(recovery.snapshot().error()).isEmpty();
+  }
+
+  @Test
   void givesUpOnARefusedDeliveryUntilAnOperatorRetries() throws Exception {
     github.receiver = _ -> 413;
     github.failed("large");
