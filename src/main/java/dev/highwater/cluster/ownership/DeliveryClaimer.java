@@ -189,7 +189,7 @@ final class DeliveryClaimer {
                 .findFirst()
                 .orElse(null);
     // If standby copies have filled the last node's disk, only delivering them frees it.
-    boolean idle = sink != null && queue.isPending() && sink.pending() == 0;
+    boolean idle = sink != null && queue.isPending() && isIdle(sink);
     if (!store.hasFreeSpace() && !idle) {
       return 0;
     }
@@ -205,6 +205,15 @@ final class DeliveryClaimer {
             ? limits.maxBacklogBytes().toBytes() - sink.pendingBytes()
             : limits.maxDeadLetterBytes().toBytes() - sink.deadLetterBytes();
     return bytes <= 0 ? 0 : Math.clamp(rows, 0, MAX_ROWS);
+  }
+
+  /** A few deliveries that await a retry must not hold up those that could succeed. */
+  private boolean isIdle(SinkStats sink) {
+    return sink.pending() == 0
+        || (sink.pending() < MAX_ROWS
+            && sink.pendingBytes() < MAX_BYTES
+            && sink.inFlight() == 0
+            && sink.oldestDue().orElse(0) > updates.times().stamp().getAsLong());
   }
 
   /** Returns the seq to go on from, if more is likely. */
