@@ -70,6 +70,9 @@ final class ClusterDataDownloader {
   private final Store store;
   private final LocalStoreRewriter rewriter;
 
+  /** How far the store's timestamps are ahead of the database's, as after a step of its clock. */
+  private long lead;
+
   ClusterDataDownloader(
       Database database, HookTable table, Store store, LocalStoreRewriter rewriter) {
     this.database = database;
@@ -79,6 +82,8 @@ final class ClusterDataDownloader {
   }
 
   void run() throws StoreException {
+    long time = read(tx -> tx.first("SELECT hw_now()", row -> row.getLong(1)).orElseThrow());
+    lead = Math.max(0, rewriter.now() - time);
     for (HookBatch next = read(this::nextHooks);
         !next.hooks().isEmpty();
         next = read(this::nextHooks)) {
@@ -191,7 +196,7 @@ final class ClusterDataDownloader {
       if (row.sink().equals(SinkPath.ARCHIVE)) {
         archived &= !row.isOpen();
       } else {
-        deliveries.add(row.toDelivery(0, sinkId(handle, row.sink())));
+        deliveries.add(row.toDelivery(0, sinkId(handle, row.sink())).shifted(lead));
       }
     }
     rewriter.add(handle, hook.content(), sinkIds, deliveries, archived);
@@ -261,7 +266,7 @@ final class ClusterDataDownloader {
     for (var page = versionsAfter(null); !page.isEmpty(); page = versionsAfter(page.getLast())) {
       try (StoreHandle handle = store.acquire()) {
         for (VersionTable.Row row : page) {
-          RememberedVersion version = row.toLocal(sinkId(handle, row.sink()), 0);
+          RememberedVersion version = row.toLocal(sinkId(handle, row.sink()), lead);
           VersionRows.merge(handle, rewriter.batch(), version, rewriter.progress().at());
         }
       }
@@ -313,7 +318,7 @@ final class ClusterDataDownloader {
                         row.getObject("digest", UUID.class),
                         row.getBytes("key"),
                         Transaction.hookId(row, "hook_id"),
-                        row.getLong("expires_at")),
+                        row.getLong("expires_at") + lead),
                 digest,
                 MAX_SMALL_ROWS));
   }

@@ -59,6 +59,11 @@ final class LocalStoreRewriter {
     return progress;
   }
 
+  /** Where the store's timestamps continue. */
+  long now() {
+    return now;
+  }
+
   /** The rows of the next {@link #commit}. */
   StoreBatch batch() {
     return batch;
