@@ -17,7 +17,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} is rejecting hooks: an fsync is stalled'
+          summary: '{{ $labels.instance }} is rejecting hooks: its disk is stalled'
           runbook: docs/alerts.md#highwaterdiskstalled
       - alert: HighwaterWritesFail
         expr: increase(highwater_store_write_failures_total{job="highwater"}[15m]) > 0

@@ -48,7 +48,7 @@ public final class StoreTroubleDetector implements TroubleDetector {
     }
     fences = status.fences();
     if (status.stalled()) {
-      found.add(stalled(status.syncRunning()));
+      found.add(stalled(status.diskWait()));
     }
     long headroom = headroomBytes.getAsLong();
     if (headroom != Long.MAX_VALUE) {
@@ -99,17 +99,19 @@ public final class StoreTroubleDetector implements TroubleDetector {
                 .withStatus(UNAVAILABLE));
   }
 
-  private static Trouble stalled(Duration fsync) {
+  private static Trouble stalled(Duration wait) {
     return Trouble.ofNode(
             TroubleKind.STALL,
-            "An fsync has been running for " + fsync.toSeconds() + " s, and hooks are refused.",
+            "A write or an fsync has been running for "
+                + wait.toSeconds()
+                + " s, and hooks are refused.",
             "The disk is no longer stalled.")
         .listed(
             Diagnosis.of(
                     "Hooks are rejected, because the disk is stalled",
-                    "An fsync is taking longer than highwater.queue.stall-after.",
-                    "Check the data volume's latency and throughput limits. The node resumes when"
-                        + " the fsync returns.")
+                    "A write or an fsync is taking longer than highwater.queue.stall-after.",
+                    "Check the data volume's latency and throughput limits, and that no snapshot"
+                        + " has left it frozen. The node resumes when the disk responds.")
                 .withStatus(UNAVAILABLE));
   }
 

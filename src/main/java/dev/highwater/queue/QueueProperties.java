@@ -15,8 +15,8 @@ import org.springframework.util.unit.DataSize;
  * @param maxBytes maximum unwritten body bytes, 1 MB to 64 GB, capped at a quarter of the heap
  * @param commitDeadline how long a hook may wait for its commit to start before it is rejected with
  *     503, 100 ms to 5 min
- * @param stallAfter how long an fsync may run before new hooks are rejected, 1 s to 5 min; queued
- *     hooks keep waiting
+ * @param stallAfter how long a write or an fsync may run before new hooks are rejected, 1 s to 5
+ *     min; queued hooks keep waiting
  */
 @ConfigurationProperties("highwater.queue")
 public record QueueProperties(

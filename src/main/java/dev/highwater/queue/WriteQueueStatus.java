@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of the queue for health checks and operators. Totals count from startup.
  *
  * @param fence the active fence, or null
- * @param stalled a slow fsync is causing new hooks to be rejected
+ * @param stalled a slow write or fsync is causing new hooks to be rejected
  * @param hasFreeSpace false while low disk space causes new hooks to be rejected
  * @param drain the active drain, or null
  * @param oldestUnsynced approximate age of the oldest unsynced group, or zero
- * @param syncRunning elapsed time of the running fsync, or zero
+ * @param diskWait elapsed time of the running write or fsync, or zero
  * @param records hooks being received, queued or committed
  * @param bytes their unwritten body bytes
  * @param groups total groups written
@@ -28,7 +28,7 @@ public record WriteQueueStatus(
     boolean stopping,
     @Nullable Drain drain,
     Duration oldestUnsynced,
-    Duration syncRunning,
+    Duration diskWait,
     long records,
     long bytes,
     long groups,

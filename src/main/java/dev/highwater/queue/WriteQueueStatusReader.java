@@ -107,7 +107,7 @@ public final class WriteQueueStatusReader {
       return "a write to the disk failed: " + fence.reason();
     }
     if (writer.stalled()) {
-      return "the disk is stalled in an fsync";
+      return "the disk is stalled in a write or an fsync";
     }
     return store.hasFreeSpace() ? null : store.describeShortage();
   }
@@ -124,7 +124,7 @@ public final class WriteQueueStatusReader {
         now.unsynced()
             ? Duration.ofMillis(Math.max(0, clock.now() - now.unsyncedSince()))
             : Duration.ZERO,
-        Duration.ofNanos(syncer.syncRunningNanos()),
+        Duration.ofNanos(writer.diskWaitNanos()),
         budget.records(),
         budget.bytes(),
         writer.groups(),

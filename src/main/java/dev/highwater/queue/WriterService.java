@@ -103,6 +103,9 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
 
   private final WakeupSignal wakeup = new WakeupSignal();
 
+  /** When the writer began its running use of the store, in monotonic nanoseconds; else 0. */
+  private volatile long writeBegan;
+
   private volatile boolean started;
   private volatile boolean stopping;
   private volatile boolean dead;
@@ -183,9 +186,17 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
     return null;
   }
 
-  /** Whether the running fsync is slow enough to reject new work. Slowness alone never fences. */
+  /** Whether the disk is slow enough to reject new work. Slowness alone never fences. */
   boolean stalled() {
-    return syncer.syncRunningNanos() > settings.stallAfter().toNanos();
+    return diskWaitNanos() > settings.stallAfter().toNanos();
+  }
+
+  /**
+   * How long the running write or fsync has taken. On a frozen volume it is the write that hangs.
+   */
+  long diskWaitNanos() {
+    long began = writeBegan;
+    return Math.max(syncer.syncRunningNanos(), began == 0 ? 0 : nanoTime.getAsLong() - began);
   }
 
   @Override
@@ -261,7 +272,7 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
   public <R> CompletableFuture<WriteCommandResult<R>> submit(WriteCommand<R> command) {
     long now = nanoTime.getAsLong();
     IntakeResult.Refused refusal = refusal(command.needsFreeSpace());
-    // Clean-up waits out a stalled fsync.
+    // Clean-up waits out a stalled disk.
     boolean mayWait = command.isRepeatable() && !stopping && !marks.read().fenced();
     if (refusal != null && !mayWait) {
       return refused(refusal.code());
@@ -378,8 +389,10 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
           continue;
         }
         if (expiry.isDue()) {
+          writeBegan = nanoTime.getAsLong();
           sweep();
           time.save(store, now.fenceCount());
+          writeEnded();
         }
         if (!waiting.isEmpty() && !stopping && pacing.hold()) {
           // The queue may have been fenced during the wait.
@@ -395,7 +408,9 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
           List<PendingWrite> writes = collect(first, queue, began);
           if (!writes.isEmpty()) {
             boolean isSlow = writes.getLast().isSlow();
+            writeBegan = began;
             groups.commit(writes, now, began);
+            writeEnded();
             if (isSlow) {
               letHooksPass();
             }
@@ -415,6 +430,16 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
       stopping = true;
       refuseWaiting();
       ended.countDown();
+    }
+  }
+
+  private void writeEnded() {
+    long took = nanoTime.getAsLong() - writeBegan;
+    writeBegan = 0;
+    if (took > settings.stallAfter().toNanos()) {
+      log.warn(
+          "Slow disk: a write took {} ms, and hooks were rejected",
+          TimeUnit.NANOSECONDS.toMillis(took));
     }
   }
 

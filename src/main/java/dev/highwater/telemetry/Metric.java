@@ -114,7 +114,7 @@ enum Metric {
       "queue.unsynced.age",
       "seconds",
       "Age of the oldest group that is not yet durable"),
-  QUEUE_STALLED(Kind.GAUGE, "queue.stalled", "", "1 while an fsync is stalled"),
+  QUEUE_STALLED(Kind.GAUGE, "queue.stalled", "", "1 while a write or an fsync is stalled"),
   QUEUE_FENCED(Kind.GAUGE, "queue.fenced", "", "1 while the queue is fenced"),
   QUEUE_DRAINING(Kind.GAUGE, "queue.draining", "", "1 while the node is draining"),
   QUEUE_FENCES(Kind.COUNTER, "queue.fences", "", "Times the queue was fenced"),

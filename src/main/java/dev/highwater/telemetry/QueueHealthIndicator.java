@@ -31,7 +31,8 @@ final class QueueHealthIndicator implements HealthIndicator {
       health.withDetail("reason", fence.reason()).withDetail("since", fence.since().toString());
     } else if (now.stalled()) {
       health.withDetail(
-          "reason", "an fsync has been running for " + now.syncRunning().toSeconds() + " s");
+          "reason",
+          "a write or an fsync has been running for " + now.diskWait().toSeconds() + " s");
     } else if (!now.hasFreeSpace()) {
       health.withDetail(
           "reason", Objects.requireNonNullElse(queue.diskTrouble(), "the disk is nearly full"));

@@ -294,6 +294,34 @@ class WritePipelineTest {
   }
 
   @Test
+  void aWriteThatHangsIsAStallToo() throws Exception {
+    try (var rig = WritePathRig.fresh(directory)) {
+      var began = new CompletableFuture<Boolean>();
+      var thawed = new CompletableFuture<Boolean>();
+      rig.disk.beforeWrites(
+          () -> {
+            began.complete(true);
+            thawed.join();
+          });
+      var slow = rig.submit("slow");
+      try {
+        began.join();
+        rig.clock.advanceMonotonic(ofSeconds(60));
+
+        assertThat(rig.inspector.status().accepting()).isFalse();
+        assertThat(get(rig.submit("new")))
+            .isEqualTo(new Refused(IngestErrorCode.STORE_UNAVAILABLE));
+      } finally {
+        thawed.complete(true);
+      }
+      get(slow);
+      await().until(() -> rig.inspector.status().accepting());
+      rig.clock.advanceMonotonic(ofSeconds(60));
+      await().until(() -> rig.inspector.status().accepting());
+    }
+  }
+
+  @Test
   void slowSyncHoldsRecordPermitsButNoBytes() throws Exception {
     try (var rig = WritePathRig.fresh(directory)) {
       rig.disk.holdSyncs();

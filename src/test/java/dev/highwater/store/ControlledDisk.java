@@ -37,6 +37,7 @@ public final class ControlledDisk implements StorageEngine.Factory {
   private int scanFailsAfter = -1;
   private byte @Nullable [] awaitedScan;
   private Runnable beforeScan = () -> {};
+  private volatile Runnable beforeWrite = () -> {};
 
   private long writes;
   private long syncedWrites;
@@ -93,6 +94,11 @@ public final class ControlledDisk implements StorageEngine.Factory {
           holding = true;
           allowedThrough = 0;
         });
+  }
+
+  /** Runs the step before every write from now on, on the thread that writes. */
+  public void beforeWrites(Runnable step) {
+    beforeWrite = step;
   }
 
   /** Waits until a sync has begun and is being held. */
@@ -362,6 +368,7 @@ public final class ControlledDisk implements StorageEngine.Factory {
 
     @Override
     public void write(StoreBatch batch, boolean sync) throws StoreException {
+      beforeWrite.run();
       checkNotFailed();
       try {
         maybeFail(writeFault);

@@ -426,7 +426,7 @@ public final class MemberSession {
       Thread.currentThread().interrupt();
       throw new StoreUnavailableException("the node is stopping");
     } catch (ExecutionException | TimeoutException e) {
-      throw new StoreUnavailableException("the store's fsync has stalled");
+      throw new StoreUnavailableException("the store's disk has stalled");
     }
   }
 
