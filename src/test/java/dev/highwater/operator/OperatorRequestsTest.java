@@ -134,6 +134,10 @@ class OperatorRequestsTest extends OperatorApiFixture {
           DELETE | dead-letters?tenant=nobody&source=a&sink=b    | application/x-www-form-urlencoded | until=2020-01-01T00:00:00Z | takes no body
           POST   | hooks/give-up?tenant=nobody&source=a          | application/json                  | {"event-id":"x"}           | takes no body
           GET    | hooks                                         | application/json                  | {"q":"x"}                  | takes no body
+          POST   | hooks/ID/redeliver                            | application/json                  | {"sink":"a"}               | put sink in the URL
+          POST   | hooks/ID/give-up                              | application/x-www-form-urlencoded | {"sink":"a"}               | put sink in the URL
+          DELETE | dead-letters/ID                               | application/x-www-form-urlencoded | sink=a                     | put sink in the URL
+          DELETE | tenants/nobody/sources/a                      | application/json                  | {"backlog":"x"}            | put backlog in the URL
           POST   | hooks/give-up                                 | application/x-www-form-urlencoded | source=a&eventid=x         | Unknown query parameter
           DELETE | dead-letters?tenant=x&source=a&sink=b&until=  | application/json                  | {}                         | until must not be empty
           POST   | hooks/give-up?source=a&since=                 | application/json                  | {}                         | since must not be empty
@@ -142,7 +146,8 @@ class OperatorRequestsTest extends OperatorApiFixture {
   void refusesAFilterThatWouldBeIgnored(
       String method, String call, String type, String body, String cause) {
     assertThat(
-            api.call(method, "/api/v1/" + call, body, "Content-Type", type)
+            api.call(
+                    method, "/api/v1/" + call.replace("ID", UNKNOWN_ID), body, "Content-Type", type)
                 .problem(400, "invalid_request"))
         .contains(cause);
   }

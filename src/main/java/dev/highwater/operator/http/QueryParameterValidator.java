@@ -36,6 +36,11 @@ final class QueryParameterValidator implements HandlerInterceptor {
 
   private static final int MAX_EMPTY_BODY_BYTES = 64;
 
+  private static final int MAX_SEARCHED_BYTES = 4096;
+
+  /** With these methods, no operation takes both query parameters and a body. */
+  private static final Set<String> BODILESS = Set.of("POST", "DELETE");
+
   /** Bounded by the number of handler methods. */
   private final Map<Method, List<String>> known = new ConcurrentHashMap<>();
 
@@ -48,9 +53,19 @@ final class QueryParameterValidator implements HandlerInterceptor {
     List<String> names = known.computeIfAbsent(method.getMethod(), any -> namesOf(method));
     // A route for one hook takes only a sink, and cannot select everything.
     boolean hasFilters = names.contains("source");
-    if (!hasFilters && request.getQueryString() == null) {
-      return true;
+    if (hasFilters || request.getQueryString() != null) {
+      checkParameters(request, method, names, hasFilters);
     }
+    if (hasFilters) {
+      requireNoBody(request);
+    } else if (!names.isEmpty() && BODILESS.contains(request.getMethod())) {
+      requireNoneInBody(request, names);
+    }
+    return true;
+  }
+
+  private static void checkParameters(
+      HttpServletRequest request, HandlerMethod method, List<String> names, boolean hasFilters) {
     // This includes the fields of a form that is sent with POST.
     for (var parameter : parametersOf(request).entrySet()) {
       String name = parameter.getKey();
@@ -68,10 +83,6 @@ final class QueryParameterValidator implements HandlerInterceptor {
         requireValue(name, parameter.getValue()[0]);
       }
     }
-    if (hasFilters) {
-      requireNoBody(request);
-    }
-    return true;
   }
 
   /** An unset shell variable would otherwise widen a change to everything. */
@@ -87,6 +98,23 @@ final class QueryParameterValidator implements HandlerInterceptor {
         || !EMPTY_BODY.matcher(new String(start, ISO_8859_1)).matches()) {
       throw ApiException.invalid(
           "This operation takes no body; put its filters in the URL's query.");
+    }
+  }
+
+  /** Other bodies stay ignored, as clients of 1.0.0 may send them. */
+  private static void requireNoneInBody(HttpServletRequest request, List<String> names)
+      throws IOException {
+    // A form that is sent with POST counts, but curl also labels JSON as one.
+    String start =
+        String.join("&", parametersOf(request).keySet())
+            + "&"
+            + new String(request.getInputStream().readNBytes(MAX_SEARCHED_BYTES), ISO_8859_1);
+    for (String name : names) {
+      if (request.getParameter(name) == null
+          && (start.contains('"' + name + '"') || start.contains('&' + name + '='))) {
+        throw ApiException.invalid(
+            "This operation takes no body; put " + name + " in the URL's query.");
+      }
     }
   }
 
