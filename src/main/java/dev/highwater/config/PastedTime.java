@@ -61,6 +61,8 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
             .strip()
             .toUpperCase(Locale.ROOT)
             .replaceFirst("^(MON|TUE|WED|THU|FRI|SAT|SUN),? ", "")
+            // ISO 8601's basic format, as in file names.
+            .replaceFirst("^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)", "$1-$2-$3T$4:$5:$6")
             // The date command writes the year last.
             .replaceFirst("^([A-Z]{3}) (\\d\\d?) (.+) (\\d{4})$", "$2 $1 $4 $3")
             .replaceFirst("^(\\d\\d? [A-Z]{3}) (\\d\\d?:.+) (\\d{4})$", "$1 $3 $2");

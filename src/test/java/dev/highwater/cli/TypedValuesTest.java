@@ -14,8 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TypedValuesTest {
 
   @ParameterizedTest
-  @CsvSource({"now, 2026-03-15T12:00:00Z", "2w, 2026-03-01T12:00:00Z"})
-  void aTimeMayBeNowOrWeeksAgo(String typed, Instant expected) {
+  @CsvSource({
+    "now, 2026-03-15T12:00:00Z",
+    "2w, 2026-03-01T12:00:00Z",
+    "20260102T030405Z, 2026-01-02T03:04:05Z"
+  })
+  void aTimeMayBeNowWeeksAgoOrWithoutSeparators(String typed, Instant expected) {
     var clock = Clock.fixed(Instant.parse("2026-03-15T12:00:00Z"), ZoneOffset.UTC);
 
     assertThat(new TimeParser(clock).convert(typed)).isEqualTo(expected);
