@@ -77,6 +77,10 @@ public final class StartupReport {
           "highwater.cluster.url is set but highwater.wal is local: this node is not in a cluster"
               + " and keeps one copy of each hook");
     }
+    if (environment.getProperty("highwater.data-dir", "").startsWith("~/")) {
+      warnings.add(
+          "highwater.data-dir begins with ~, which is a directory of that name here and not your home directory; use an absolute path");
+    }
     return warnings;
   }
 

@@ -94,6 +94,13 @@ class StartupReportTest {
     assertThat(report().lines()).last().asString().contains("a commit in PostgreSQL");
   }
 
+  @Test
+  void warnsOfATildeThatNoShellExpanded() {
+    environment.withProperty("highwater.data-dir", "~/hooks");
+
+    assertThat(report().warnings()).singleElement().asString().contains("not your home directory");
+  }
+
   private StartupReport report(Source... sources) {
     return new StartupReport(new Sources(List.of(sources)), environment);
   }
