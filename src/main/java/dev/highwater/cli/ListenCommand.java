@@ -237,6 +237,7 @@ final class ListenCommand implements Callable<Integer> {
         .filter(hook::has)
         .forEach(field -> result.put(field, hook.path(field)));
     out.json(result);
+    boolean isBatch = !eventTypes.isEmpty() && !new EventTypeFilter(eventTypes).matches(hook);
     boolean flagged = hook.path("verification").asString().equals("failed");
     out.println(
         String.join(
@@ -244,6 +245,7 @@ final class ListenCommand implements Callable<Integer> {
             DateTimeFormatter.ofPattern("HH:mm:ss").format(LocalTime.now(clock)),
             hook.path("id").asString(),
             hook.path("eventType").asString(hook.path("method").asString())
+                + (isBatch ? " and others" : "")
                 + (flagged ? " (failed verification)" : ""),
             text.strip()));
   }
