@@ -169,7 +169,10 @@ export function hookList({ fetch, addressOf, onSelect, none, signal }) {
   /** @param {Row[]} changed */
   function update(changed) {
     rows = rows.map((row) => changed.find(({ seq }) => seq === row.seq) ?? row);
-    draw();
+    // An open hook can be read before the first page, when an empty list would be untrue.
+    if (rows.length > 0) {
+      draw();
+    }
   }
 
   /** @param {Page} page the first */
