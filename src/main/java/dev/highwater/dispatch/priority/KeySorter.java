@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeySorter {
   private static final int ROWS_PER_STEP = 32;
+  private static final long BYTES_PER_STEP = 16 << 20;
   private static final int MAX_UNWRITTEN = 256;
   private static final long DURABILITY_POLL_MILLIS = 50;
 
@@ -73,15 +74,17 @@ final class KeySorter {
     byte[] end = PendingRowReader.keyAt(lane, visible + 1);
     PendingRowReader.Page page = reader.read(lane, cursor(lane), end, Direction.FORWARD);
     int loaded = 0;
+    long bytes = 0;
     for (PendingRow row : page.rows()) {
       if (!gate.allows(lane, row.seq())) {
         gate.hold(lane);
         return false;
       }
       if (needsSorting(lane, row)) {
-        if (loaded++ == ROWS_PER_STEP) {
+        if (loaded++ == ROWS_PER_STEP || bytes >= BYTES_PER_STEP) {
           return true;
         }
+        bytes += row.length();
         sort(lane, rule, row);
       }
       plan.sortedAt = row.at();
