@@ -29,6 +29,13 @@ public final class LargeBodyTurns {
   /** For the expressions of all sinks, which share the CPUs with intake. */
   public static final LargeBodyTurns OF_ATTEMPTS = new LargeBodyTurns();
 
+  private static final long LONG_TURN_NANOS = 200_000_000;
+
+  /** Work that has let others go first keeps its copies, so its bodies together are bounded. */
+  private static final int MAX_SHARING_BYTES = 8 << 20;
+
+  private static final Semaphore SHARING_BYTES = new Semaphore(MAX_SHARING_BYTES);
+
   private static final ScopedValue<Turn> CURRENT = ScopedValue.newInstance();
 
   private final int maxRunning;
@@ -44,7 +51,17 @@ public final class LargeBodyTurns {
 
   private record SourceQueue(Semaphore turns, int bodies) {}
 
-  private record Turn(Semaphore ofAll, LazyDecodedBody body) {}
+  /** Confined to the thread that has it. */
+  private static final class Turn {
+    private final Semaphore ofAll;
+    private final LazyDecodedBody body;
+    private long since;
+
+    Turn(Semaphore ofAll, LazyDecodedBody body) {
+      this.ofAll = ofAll;
+      this.body = body;
+    }
+  }
 
   private interface Wait<E extends Exception> {
     void on(Semaphore turns) throws E;
@@ -78,7 +95,34 @@ public final class LargeBodyTurns {
           turn.acquireUninterruptibly();
         };
     var turn = new Turn(body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns, body);
-    return run(source, turn.ofAll(), wait, () -> ScopedValue.where(CURRENT, turn).call(work::get));
+    return run(
+        source,
+        turn.ofAll,
+        wait,
+        () -> {
+          turn.since = System.nanoTime();
+          return ScopedValue.where(CURRENT, turn).call(work::get);
+        });
+  }
+
+  /** Lets waiting sources go first if the caller has had its turn for long. Call between steps. */
+  public static void shareLongTurn() {
+    if (!CURRENT.isBound()) {
+      return;
+    }
+    Turn turn = CURRENT.get();
+    if (System.nanoTime() - turn.since < LONG_TURN_NANOS) {
+      return;
+    }
+    if (turn.ofAll.hasQueuedThreads()) {
+      int bytes = (int) turn.body.sizeUpTo(MAX_SHARING_BYTES);
+      if (bytes <= MAX_SHARING_BYTES && SHARING_BYTES.tryAcquire(bytes)) {
+        turn.ofAll.release();
+        turn.ofAll.acquireUninterruptibly();
+        SHARING_BYTES.release(bytes);
+      }
+    }
+    turn.since = System.nanoTime();
   }
 
   /** Leaves the caller's turn, if it has one, to other sources while it waits for a server. */
@@ -88,12 +132,12 @@ public final class LargeBodyTurns {
       return wait.call();
     }
     Turn turn = CURRENT.get();
-    turn.body().dropCopies();
-    turn.ofAll().release();
+    turn.body.dropCopies();
+    turn.ofAll.release();
     try {
       return wait.call();
     } finally {
-      turn.ofAll().acquireUninterruptibly();
+      turn.ofAll.acquireUninterruptibly();
     }
   }
 

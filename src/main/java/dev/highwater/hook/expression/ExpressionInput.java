@@ -43,12 +43,6 @@ public final class ExpressionInput {
     return this;
   }
 
-  /** Shares the limit on work with another part of the same request. Returns this. */
-  public ExpressionInput after(@Nullable ExpressionInput earlier) {
-    work = earlier == null ? work : earlier.work;
-    return this;
-  }
-
   /** Null if the hook carries all that encloses it. */
   @Nullable Envelope storedEnvelope() throws ExpressionException {
     HookId id = body.storedEnvelope();

@@ -11,6 +11,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.EnvelopeTrimmer;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.ListSplitter;
 import dev.highwater.hook.body.MaskedBody;
@@ -82,7 +83,6 @@ public final class RequestSplitter {
   private final List<IncomingHook> hooks = new ArrayList<>();
   private final List<List<PathCounter>> misses = new ArrayList<>();
   private EnvelopeSource envelopes = EnvelopeSource.NONE;
-  private @Nullable ExpressionInput lastInput;
   private boolean anyOwnKey;
   private int deliveries;
 
@@ -174,6 +174,8 @@ public final class RequestSplitter {
     var timeSlice = new ParsingTimeSlice();
     for (byte[] element : list.elements()) {
       timeSlice.pauseIfUsedUp();
+      // Filters on thousands of parts can take a minute.
+      LargeBodyTurns.shareLongTurn();
       var part = new HookPart(hooks.size() + 1, count, list.list(), carried, storedId);
       List<String> repeated =
           Stream.concat(inHead.stream(), envelope.secretsIn(element, list.charset()).stream())
@@ -256,8 +258,8 @@ public final class RequestSplitter {
             request.client(),
             own != null ? own : keyFromRequest(number));
     content = content.with(source.events().keyOf(content, part.view()));
-    lastInput = new ExpressionInput(source, content, part.view()).with(envelopes).after(lastInput);
-    List<SinkDefinition> sinks = source.matchingSinks(lastInput);
+    List<SinkDefinition> sinks =
+        source.matchingSinks(new ExpressionInput(source, content, part.view()).with(envelopes));
     int[] ids = sinks.stream().mapToInt(sink -> sinkIds.idOf(source.ref(), sink.name())).toArray();
     hooks.add(new IncomingHook(content, ids, replay));
     deliveries += ids.length;

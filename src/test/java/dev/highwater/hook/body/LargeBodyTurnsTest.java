@@ -107,6 +107,32 @@ class LargeBodyTurnsTest {
   }
 
   @Test
+  void longWorkLetsAnotherSourceGoFirstAndThenGoesOn() {
+    var body = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+    var other = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+
+    String result =
+        turns.run(
+            SHOP,
+            body,
+            () -> {
+              var waiting =
+                  CompletableFuture.supplyAsync(
+                      () -> turns.run(SourceRef.of("other"), other, () -> "ran"));
+              await()
+                  .pollInSameThread()
+                  .until(
+                      () -> {
+                        LargeBodyTurns.shareLongTurn();
+                        return waiting.isDone();
+                      });
+              return waiting.join();
+            });
+
+    assertThat(result).isEqualTo("ran");
+  }
+
+  @Test
   void aLargeBodyPassesTheBurstOfAnotherSource() throws Exception {
     var finish = new CompletableFuture<Boolean>();
     var order = new LinkedBlockingQueue<String>();

@@ -592,20 +592,6 @@ class RequestSplitterTest {
     assertThat(hooks.all()).map(part -> part.sinkIds().length).containsExactly(0, 1);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {"body == envelope.n | false", "envelope.many.exists(m, m == body) | true"})
-  void thePartsOfARequestShareOneLimitOnWorkAndThenLeaveTheFilterToTheAttempt(
-      String when, boolean exceeds) {
-    String body = "{'a':[" + "1,".repeat(9_999) + "1],'many':[" + "0,".repeat(20_000) + "0],'n':2}";
-
-    List<IncomingHook> parts = incoming(source("a", "sinks[0].filter[0].when", when), body).all();
-
-    assertThat(parts.getFirst().sinkIds()).isEmpty();
-    assertThat(parts.getLast().sinkIds()).hasSize(exceeds ? 1 : 0);
-  }
-
   @Test
   void aSecretIsMaskedInAStoredEnvelope() {
     String text = "x".repeat(5_000);
