@@ -35,7 +35,7 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
         .anyMatch(
             list ->
                 body.lists().hasList(list)
-                    || body.lists().hasList(ElementValues.inFirstItem(list))
+                    || ElementValues.inSeveralRequests(body, list) != null
                     || body.select(list).isUnreadable()
                     || (list.isEmpty() && body.lists().hasLines()));
   }

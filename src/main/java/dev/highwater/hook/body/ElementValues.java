@@ -18,9 +18,21 @@ public record ElementValues(BodyValues request, List<List<String>> lists) implem
     return Stream.concat(list.stream(), Stream.of(Batch.FIRST)).toList();
   }
 
-  /** Where the list is if the sender has put several requests into an array. */
-  public static List<String> inFirstItem(List<String> list) {
-    return Stream.concat(Stream.of(Batch.FIRST), list.stream()).toList();
+  /**
+   * Returns where the list is if the body has several requests, as an array or as lines, and one of
+   * them has it. Otherwise null.
+   */
+  public static @Nullable List<String> inSeveralRequests(LazyDecodedBody body, List<String> list) {
+    boolean hasLines = body.lists().hasLines();
+    if (list.isEmpty() || !(hasLines || body.lists().hasItems(List.of()))) {
+      return null;
+    }
+    List<String> item = hasLines ? List.of() : List.of(Batch.FIRST);
+    List<String> path = Stream.concat(item.stream(), list.stream()).toList();
+    var requests = new Batch(body, _ -> {}, hasLines ? List.of() : List.of(item));
+    return requests.find(request -> request.select(path).isPresent()) == Batch.End.FOUND
+        ? path
+        : null;
   }
 
   private BodyPathResult find(List<String> path, Function<List<String>, BodyPathResult> lookup) {

@@ -27,11 +27,12 @@ final class UnsplitFilter {
    */
   static boolean mayPass(List<Rule> rules, ExpressionInput hook) {
     for (List<String> list : hook.unsplitLists()) {
-      List<String> inArray = ElementValues.inFirstItem(list);
-      if (mayPassIn(list, rules, hook)
-          || (!list.isEmpty()
-              && hook.body().lists().hasList(inArray)
-              && mayPassIn(inArray, rules, hook))) {
+      List<String> first = ElementValues.firstOf(list);
+      List<String> found =
+          hook.body().lists().hasItems(first.subList(0, first.indexOf("0")))
+              ? list
+              : ElementValues.inSeveralRequests(hook.body(), list);
+      if (found != null && mayPassIn(found, rules, hook)) {
         return true;
       }
     }
@@ -40,11 +41,9 @@ final class UnsplitFilter {
 
   private static boolean mayPassIn(List<String> list, List<Rule> rules, ExpressionInput hook) {
     List<String> first = ElementValues.firstOf(list);
-    List<String> outermost = first.subList(0, first.indexOf("0"));
     Predicate<BodyValues> passes =
         event -> rules.stream().allMatch(rule -> holds(rule, hook, list, event));
-    return hook.body().lists().hasItems(outermost)
-        && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
+    return rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
         && (hook.batch().hasListsSideBySide(List.of())
             || new Batch(hook.body(), _ -> {}, List.of(first))
                     .find(hook.batch().inAnyContext(passes))

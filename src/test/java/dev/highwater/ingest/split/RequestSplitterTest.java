@@ -438,6 +438,19 @@ class RequestSplitterTest {
     assertThat(passes(source("events"), filter, "application/json", body)).isEqualTo(passes);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[{'ping':1},{'events':[{'type':'a'},{'type':'b'}]}]",
+        "[{'events':null},{'events':[{'type':'b'}]}]",
+        "{'ping':1}\n{'events':[{'type':'a'},{'type':'b'}]}"
+      })
+  void aFilterForPartsReadsALaterOfSeveralRequests(String body) {
+    assertThat(List.of("b", "c"))
+        .map(type -> passes(source("events"), "type", type, "application/json", body))
+        .containsExactly(true, false);
+  }
+
   @Test
   void aFilterForPartsReadsEachItemOfAListInNumberedFields() {
     String form = "alerts[0][status]=ok&alerts[1][status]=firing";
