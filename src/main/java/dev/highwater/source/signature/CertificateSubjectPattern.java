@@ -149,8 +149,10 @@ public final class CertificateSubjectPattern {
   /** Whether 1.0.0 would refuse or misread it: that knows only Java's names, and OIDs with DER. */
   public static boolean hasNewerAttributes(String text) {
     try {
-      var _ = new X500Principal(text);
-      return WRITTEN_OID.matcher(text).results().anyMatch(oid -> !oid.group(2).equals("#"));
+      var read = new X500Principal(text);
+      return !new X500Principal(withSpacesEscaped(text)).getName().equals(read.getName())
+          || text.toUpperCase(Locale.ROOT).matches("(?s).*\\\\(\\*|2A).*")
+          || WRITTEN_OID.matcher(text).results().anyMatch(oid -> !oid.group(2).equals("#"));
     } catch (IllegalArgumentException e) {
       return true;
     }
