@@ -135,6 +135,7 @@ class OperatorRequestsTest extends OperatorApiFixture {
           POST   | hooks/give-up?tenant=nobody&source=a          | application/json                  | {"event-id":"x"}           | takes no body
           GET    | hooks                                         | application/json                  | {"q":"x"}                  | takes no body
           POST   | hooks/ID/redeliver                            | application/json                  | {"sink":"a"}               | put sink in the URL
+          POST   | hooks/ID/redeliver                            | application/json                  | {"sinks": ["a"]}           | put sink in the URL
           POST   | hooks/ID/give-up                              | application/x-www-form-urlencoded | {"sink":"a"}               | put sink in the URL
           DELETE | dead-letters/ID                               | application/x-www-form-urlencoded | sink=a                     | put sink in the URL
           DELETE | tenants/nobody/sources/a                      | application/json                  | {"backlog":"x"}            | put backlog in the URL
@@ -161,7 +162,7 @@ class OperatorRequestsTest extends OperatorApiFixture {
 
   @Test
   void aRouteForOneHookStillIgnoresABody() {
-    api.post("/api/v1/hooks/" + UNKNOWN_ID + "/redeliver", "{\"reason\":\"x\"}")
+    api.post("/api/v1/hooks/" + UNKNOWN_ID + "/redeliver", "{\"reason\":\"sink\",\"sink\": null}")
         .problem(404, "not_found");
   }
 
