@@ -45,7 +45,7 @@ final class SourceRecovery {
   private String error;
 
   /** Why GitHub refused the latest request, until one succeeds or nothing is pending. */
-  private String refusal = "";
+  private String refusal;
 
   private long nextStepAt;
   private int failuresInARow;
@@ -61,6 +61,10 @@ final class SourceRecovery {
     this.checkedAt = stored.checkedAt();
     this.storedLimit = stored.limitedUntil();
     this.error = stored.error();
+    this.refusal =
+        missed.pending().stream().anyMatch(one -> one.failure().equals(stored.error()))
+            ? error
+            : "";
     this.lastTime =
         Math.max(stored.checkedAt(), stored.limitedUntil() - 1000 * GitHubClient.MAX_LIMIT_SECONDS);
   }

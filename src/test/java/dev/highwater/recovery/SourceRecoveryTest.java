@@ -225,6 +225,8 @@ class SourceRecoveryTest {
     github.mayRedeliver = false;
     github.failed("missed");
     runMinutes(15);
+    restart();
+    runMinutes(1);
     assertThat(recovery.snapshot().error()).contains("404", "the credential's access");
 
     github.mayRedeliver = true;
