@@ -543,6 +543,7 @@ class BatchTest {
       id     | {"id":"a","text":"}"},{"id":"b"}                      | a      | false
       id     | {"id":"a"}\0{"id":"b"}                                | a      | false
       id     | {"id":"a","text":"\\"},{"},                           | a      | true
+      id     | {"id":"a"};{"id":"b"}                                 | a      | false
       id     | {"id":"a"}~--end                                      | a      | true
       id     | {"id":"a","text":"}~x {"}                             | a      | true
       id     | {"id":"a"}~{"id":"b"}~{"i                             | a b    | false

@@ -198,18 +198,18 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
           }
           mayHave = true;
         }
-        mayBeJoined |= i + 1 < bytes.length && bytes[i + 1] == ',';
+        mayBeJoined |= i + 1 < bytes.length && bytes[i + 1] != ']' && bytes[i + 1] != '}';
         hasOtherLine |= breaksLine && i + 1 < bytes.length && ",]}".indexOf(bytes[i + 1]) < 0;
       }
     }
     return looksLikeJson()
         && ((mayHave && continuesAfterFirstValue(false))
-            || ((mayHave || mayBeJoined) && isJoinedToAnotherValue()));
+            || (mayBeJoined && isJoinedToAnotherValue()));
   }
 
   /**
-   * Whether only commas, NULs and blanks lie between the first value and another, as from a
-   * template that lacks the array's brackets. Most bodies come here, so it does without the parser.
+   * Whether something lies between the first value and another, such as the comma of a template
+   * that lacks the array's brackets. Most bodies come here, so it does without the parser.
    */
   private boolean isJoinedToAnotherValue() {
     int depth = 0;
@@ -222,12 +222,10 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
         default -> {}
       }
     }
-    while (i < bytes.length && (bytes[i] == ',' || (bytes[i] & 0xFF) <= ' ')) {
+    while (i < bytes.length && bytes[i] != '{' && bytes[i] != '[') {
       i++;
     }
-    return i < bytes.length
-        && (bytes[i] == '{' || bytes[i] == '[')
-        && continuesAfterFirstValue(true);
+    return i < bytes.length && continuesAfterFirstValue(true);
   }
 
   private int endOfString(int quote) {
