@@ -33,6 +33,9 @@ public final class QuarantineReplayScanner {
   /** Maximum entries verified per scan. */
   private static final int MAX_ENTRIES = 256;
 
+  /** Other replays wait during a scan, which verifies and filters. */
+  private static final Duration MAX_TIME = Duration.ofMillis(250);
+
   private static final long MAX_BYTES = 4L * 1024 * 1024;
 
   private final ReplayableQuarantine quarantine;
@@ -86,10 +89,12 @@ public final class QuarantineReplayScanner {
     int releases = 0;
     long bytes = 0;
     int rowsToWrite = 0;
+    long deadline = System.nanoTime() + MAX_TIME.toNanos();
     for (QuarantineRow row : quarantine.rows(job, MAX_ENTRIES + 1)) {
       if (releases == limit
           || items.size() == MAX_ENTRIES
           || bytes > MAX_BYTES
+          || (!items.isEmpty() && System.nanoTime() - deadline > 0)
           || rowsToWrite >= IncomingHooks.MAX_QUICK_ROWS) {
         return new Result(detector, items, row.seq(), false, null);
       }
