@@ -41,6 +41,9 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
   /** A shorter outage causes no gaps unless the disk is full. */
   private static final Duration FAILURE_GRACE_PERIOD = Duration.ofMinutes(1);
 
+  /** A file system has no timeout, so a mount whose server is gone shows only as silence. */
+  static final Duration MAX_SILENCE = Duration.ofMinutes(5);
+
   /** Leaves most of the bandwidth to hooks. */
   private static final long BYTES_PER_SECOND = 32L * 1024 * 1024;
 
@@ -54,6 +57,9 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
 
   /** Monotonic time at which the current failures began; null if there are none. */
   private volatile @Nullable Long failingSince;
+
+  /** Monotonic time at which the running step last got further; null between steps. */
+  private volatile @Nullable Long activeAt;
 
   private volatile boolean loggedGaps;
 
@@ -93,7 +99,20 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
 
   /** The current status; never blocks. */
   public ArchiveStats stats() {
-    return stats.get();
+    return statsAt(System.nanoTime());
+  }
+
+  ArchiveStats statsAt(long nanoTime) {
+    return isSilent(nanoTime)
+        ? stats
+            .get()
+            .with(objects + " has not responded for " + MAX_SILENCE.toMinutes() + " minutes")
+        : stats.get();
+  }
+
+  private boolean isSilent(long nanoTime) {
+    Long last = activeAt;
+    return last != null && nanoTime - last > MAX_SILENCE.toNanos();
   }
 
   @Override
@@ -108,6 +127,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
     }
     Long since = failingSince;
     return !store.hasFreeSpace()
+        || isSilent(System.nanoTime())
         || (since != null && System.nanoTime() - since > FAILURE_GRACE_PERIOD.toNanos());
   }
 
@@ -129,7 +149,12 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
   }
 
   private Duration step() throws InterruptedException {
-    return Objects.requireNonNull(worker).step();
+    activeAt = System.nanoTime();
+    try {
+      return Objects.requireNonNull(worker).step();
+    } finally {
+      activeAt = null;
+    }
   }
 
   @Override
@@ -230,6 +255,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
     }
 
     private void publishBacklog() {
+      activeAt = System.nanoTime();
       Long since = segmentWriter.waitingSince();
       long seen = segmentWriter.seenUpTo();
       stats.updateAndGet(now -> now.waiting(since, seen));
@@ -318,6 +344,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
     }
 
     private void heartbeatIfDue() throws IOException {
+      activeAt = System.nanoTime();
       OwnerGeneration mine = ownGeneration;
       if (mine == null || System.nanoTime() - nextHeartbeat < 0) {
         return;

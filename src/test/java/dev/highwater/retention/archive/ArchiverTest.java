@@ -301,6 +301,36 @@ class ArchiverTest {
   }
 
   @Test
+  void reportsALocationThatHangsUntilItResponds() throws Exception {
+    var hangs = new CompletableFuture<Boolean>();
+    var responds = new CompletableFuture<Boolean>();
+    ObjectStore real = objects();
+    InvocationHandler calls =
+        (_, method, arguments) -> {
+          if (method.getName().equals("list")) {
+            hangs.complete(true);
+            responds.join();
+          }
+          return method.invoke(real, arguments);
+        };
+    var frozen =
+        (ObjectStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, calls);
+    Archiver archiver = started(path, TAKEOVER_TIMEOUT, frozen);
+    long later = System.nanoTime() + 2 * Archiver.MAX_SILENCE.toNanos();
+    try {
+      await().until(hangs::isDone);
+
+      assertThat(archiver.stats().lastError()).isNull();
+      assertThat(archiver.statsAt(later).lastError()).contains("has not responded");
+    } finally {
+      responds.complete(true);
+    }
+    await().until(() -> archiver.statsAt(later).lastError() == null);
+  }
+
+  @Test
   void archivesEachHookOnceAfterAnError() throws Exception {
     var broken = new AtomicBoolean(true);
     ObjectStore real = objects();
