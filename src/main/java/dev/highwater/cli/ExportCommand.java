@@ -26,6 +26,10 @@ final class ExportCommand implements Callable<Integer> {
   @Option(names = "--limit", paramLabel = "N", description = "The most hooks. Default: all.")
   private @Nullable Long limit;
 
+  private @Nullable Long lastSeq;
+  private long written;
+  private boolean complete = true;
+
   ExportCommand(Clock clock) {
     this.filter = new HookFilterOptions(clock);
   }
@@ -33,34 +37,50 @@ final class ExportCommand implements Callable<Integer> {
   /** Returns 1 if the export is incomplete. */
   @Override
   public Integer call() {
-    ApiQuery query = filter.applyTo("/api/v1/hooks/export").with("limit", limit);
-    boolean complete = true;
-    boolean empty = true;
+    ApiQuery query = filter.applyTo("/api/v1/hooks/export");
+    boolean ended;
+    do {
+      ended =
+          copy(query.with("cursor", lastSeq).with("limit", limit == null ? null : limit - written));
+    } while (!ended && (limit == null || written < limit));
+    if (written == 0 && complete) {
+      filter.explainNoMatch(node, out);
+    }
+    return complete ? 0 : 1;
+  }
+
+  /**
+   * Returns false if the response broke off after some hooks. A node ends one that is not read for
+   * a while, as when the output goes to a pager or a slow loop.
+   */
+  private boolean copy(ApiQuery query) {
+    long before = written;
     try (var lines =
         new BufferedReader(
             new InputStreamReader(node.openStream(query.target()), StandardCharsets.UTF_8))) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        empty = false;
-        String error = JsonMapper.shared().readValue(line, Line.class).error();
-        if (error == null) {
-          out.jsonLine(line);
+      for (String text = lines.readLine(); text != null; text = lines.readLine()) {
+        Line line = JsonMapper.shared().readValue(text, Line.class);
+        if (line.error() == null) {
+          out.jsonLine(text);
+          lastSeq = line.seq();
+          written++;
         } else {
-          out.note("The export is incomplete: " + error);
+          out.note("The export is incomplete: " + line.error());
           complete = false;
         }
         if (out.hasFailed()) {
           throw new ApiClientException("The export is incomplete: cannot write the output.");
         }
       }
+      return true;
     } catch (IOException | JacksonException e) {
-      throw new ApiClientException("The export is incomplete: the response broke off.", e);
+      if (written == before || lastSeq == null) {
+        throw new ApiClientException("The export is incomplete: the response broke off.", e);
+      }
+      return false;
     }
-    if (empty) {
-      filter.explainNoMatch(node, out);
-    }
-    return complete ? 0 : 1;
   }
 
-  /** The only field that is parsed; bodies are skipped. */
-  private record Line(@Nullable String error) {}
+  /** The only fields that are parsed; bodies are skipped. */
+  private record Line(@Nullable String error, @Nullable Long seq) {}
 }

@@ -474,6 +474,27 @@ class CliRunnerTest extends FakeNodeFixture {
     assertThat(err.toString()).contains("incomplete");
   }
 
+  @Test
+  void anExportThatBreaksOffGoesOnAfterItsLastHook() {
+    node.createContext(
+        "/api/v1/hooks/export",
+        exchange -> {
+          String query = exchange.getRequestURI().getQuery();
+          queries.add(query);
+          boolean isFirst = !query.contains("cursor");
+          byte[] body =
+              (isFirst ? "{\"seq\":9}\n{\"seq\":7}\n{\"se" : "{\"seq\":4}\n").getBytes(UTF_8);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+
+    assertThat(run("export", "--limit", "5")).isZero();
+
+    assertThat(out.toString()).isEqualTo("{\"seq\":9}\n{\"seq\":7}\n{\"seq\":4}\n");
+    assertThat(queries).containsExactly("limit=5", "cursor=7&limit=3");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "listen shop, Missing required option",
