@@ -18,6 +18,7 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.store.ReadBudget;
+import dev.highwater.store.ReadBudgetExceededException;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.DeliveryCodec;
@@ -44,6 +45,9 @@ final class DeliveryClaimer {
 
   /** How long one step may keep claiming before the coordinator's other work has a turn. */
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** Longer than a slow download may keep memory that another reader needs. */
+  private static final long MAX_SHORTAGE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
    * The statements for one selection of candidates.
@@ -121,6 +125,11 @@ final class DeliveryClaimer {
   private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize(System::nanoTime);
   private final AtomicLong takenOver = new AtomicLong();
 
+  /** Whether the last step left a queue out for lack of memory, and since when steps have. */
+  private boolean lackedMemory;
+
+  private long shortSince;
+
   DeliveryClaimer(
       MemberSession session,
       Database database,
@@ -154,6 +163,8 @@ final class DeliveryClaimer {
   /** Claims from the queues in turns, and returns whether more is ready. */
   boolean claim(Membership member, List<OwnerSinkQueue> queues) throws StoreException {
     long began = System.nanoTime();
+    shortSince = lackedMemory ? shortSince : began;
+    lackedMemory = false;
     download.retain(queues);
     Map<OwnerSinkQueue, Long> cursors = new LinkedHashMap<>();
     queues.forEach(queue -> cursors.put(queue, 0L));
@@ -164,12 +175,22 @@ final class DeliveryClaimer {
         if (capacity == 0) {
           download.discard(turn.getKey());
         }
-        OptionalLong reached =
-            capacity == 0 || download.isRunningFor(turn.getKey())
-                ? OptionalLong.empty()
-                : batchSize.measure(
-                    () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity));
-        reached.ifPresentOrElse(turn::setValue, turns::remove);
+        try {
+          OptionalLong reached =
+              capacity == 0 || download.isRunningFor(turn.getKey())
+                  ? OptionalLong.empty()
+                  : batchSize.measure(
+                      () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity));
+          reached.ifPresentOrElse(turn::setValue, turns::remove);
+        } catch (ReadBudgetExceededException e) {
+          // Waiting for the memory holds up every other sink, so that is the last resort.
+          if (began - shortSince > MAX_SHORTAGE_NANOS) {
+            shortSince = began;
+            throw e;
+          }
+          lackedMemory = true;
+          turns.remove();
+        }
       }
     }
     return envelopes.copyNext(member) || !cursors.isEmpty();
