@@ -493,7 +493,7 @@ class ArchitectureRulesTest {
             + "|EphemeralMemberLifecycle|IdleDetector|InterruptibleDnsResolver|LargeHookDownload|LargeHookTransfers"
             + "|MeterRegistrationExecutor|NotificationService|PullCommand|QuarantineIntakeService"
             + "|BacklogRecount|LocalReplayConfiguration|RetiredSinkCloser|SettingsExchange|StagedValue"
-            + "|StoreClaimCheckReader";
+            + "|StartupRestore|StoreClaimCheckReader";
     check(
         noClasses()
             .that()

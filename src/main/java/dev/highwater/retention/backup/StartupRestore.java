@@ -11,6 +11,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +44,7 @@ final class StartupRestore implements BeforeStoreOpenTask {
   private final StoreGeneration.MarkerFile file;
   private final Duration takeOverAfter;
   private final boolean allowNew;
+  private Duration maxWait = Duration.ofSeconds(20);
 
   StartupRestore(
       ObjectStore objects, StoreSettings settings, Duration takeOverAfter, boolean allowNew) {
@@ -49,6 +54,12 @@ final class StartupRestore implements BeforeStoreOpenTask {
     this.file = new StoreGeneration.MarkerFile(settings.directory());
     this.takeOverAfter = takeOverAfter;
     this.allowNew = allowNew;
+  }
+
+  /** Sets how long a node that has its store waits for the location. Returns this. */
+  StartupRestore waitingAtMost(Duration time) {
+    maxWait = time;
+    return this;
   }
 
   /** Keeps a node without backup settings from starting empty after an interrupted restore. */
@@ -92,11 +103,30 @@ final class StartupRestore implements BeforeStoreOpenTask {
   /** A store that has been backed up before starts even if the location is unreachable. */
   private void useExistingStore(StoreGeneration mine) throws StoreException {
     try {
-      useExistingStore(mine, owner.latest());
+      useExistingStore(mine, latestInTime());
     } catch (IOException e) {
       log.warn(
           "Backup location is unreachable; starting without checking its owner: {}",
           e.getMessage());
+    }
+  }
+
+  /** A mount whose server is gone blocks without a timeout, and cannot be interrupted. */
+  private @Nullable OwnerGeneration latestInTime() throws IOException {
+    var read = new FutureTask<@Nullable OwnerGeneration>(owner::latest);
+    Thread.ofPlatform().name("highwater-backup-check").daemon().start(read);
+    try {
+      return read.get(maxWait.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException _) {
+      throw new IOException(objects + " has not responded for " + maxWait.toSeconds() + " s");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the check was interrupted", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException("cannot read the owner of " + objects, e.getCause());
     }
   }
 

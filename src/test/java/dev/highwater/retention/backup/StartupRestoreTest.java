@@ -2,6 +2,7 @@ package dev.highwater.retention.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.retention.objectstore.LocationOwnership;
@@ -13,14 +14,18 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.TestStoreSettings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
@@ -165,6 +170,26 @@ class StartupRestoreTest {
     FileSystemUtils.deleteRecursively(location);
 
     start("node");
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void existingStoreStartsWhileTheLocationHangs() throws Exception {
+    start("node");
+    var responds = new CompletableFuture<List<String>>();
+    InvocationHandler calls =
+        (_, method, _) -> method.getName().equals("toString") ? "the mount" : responds.join();
+    var frozen =
+        (ObjectStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, calls);
+    var settings = TestStoreSettings.in(home.resolve("node")).build();
+    var restore =
+        new StartupRestore(frozen, settings, Duration.ZERO, false)
+            .waitingAtMost(Duration.ofMillis(10));
+
+    assertThatNoException().isThrownBy(restore::prepare);
+    responds.complete(List.of());
   }
 
   @Test
