@@ -14,9 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +56,9 @@ final class BackupWriter {
 
   /** The files of this generation's last backup, so that unchanged ones are not hashed again. */
   private Map<String, FileEntry> previousFiles = Map.of();
+
+  /** Whether the last attempt failed after it began to upload. */
+  private boolean mayHaveLeftovers;
 
   private long sentBytes;
 
@@ -108,6 +112,14 @@ final class BackupWriter {
       long last = lastBackupNumber(generation.generation());
       previousFiles =
           last == 0 ? Map.of() : filesOf(BackupManifest.nameOf(generation.generation(), last));
+      Map<Path, FileEntry> files = describeCheckpoint();
+      if (mayHaveLeftovers) {
+        // They could fill a limited location, so that no backup would succeed and remove them.
+        stillOwner.orThrow();
+        removeOld(files.values());
+      }
+      mayHaveLeftovers = true;
+      upload(files);
       var manifest =
           new BackupManifest(
               keyring.isEnabled() ? BackupManifest.ENCRYPTED_FORMAT : BackupManifest.FORMAT,
@@ -116,13 +128,14 @@ final class BackupWriter {
               madeAt,
               before.durableSeq(),
               after.appliedSeq() + 1,
-              upload(),
+              List.copyOf(files.values()),
               keyring.isEnabled() ? keyring.newest().toString() : null);
       stillOwner.orThrow();
       if (!objects.putOrMatch(manifest.name(), UploadContent.of(manifest.encode()))) {
         throw new IOException("the backup " + manifest.name() + " was written by another node");
       }
-      removeOld();
+      removeOld(List.of());
+      mayHaveLeftovers = false;
       return manifest;
     } finally {
       deleteCheckpoint(checkpoint);
@@ -185,16 +198,21 @@ final class BackupWriter {
     }
   }
 
-  private List<FileEntry> upload() throws IOException {
-    Set<String> existing = new HashSet<>(objects.list(BackupManifest.filesFolder()));
-    List<FileEntry> parts = new ArrayList<>();
-    List<Path> files;
+  private Map<Path, FileEntry> describeCheckpoint() throws IOException {
+    Map<Path, FileEntry> files = new LinkedHashMap<>();
     try (var found = Files.list(checkpoint)) {
-      files = found.sorted().toList();
+      for (Path file : found.sorted().toList()) {
+        files.put(file, describe(file));
+      }
     }
-    for (Path file : files) {
-      FileEntry part = describe(file);
-      parts.add(part);
+    return files;
+  }
+
+  private void upload(Map<Path, FileEntry> files) throws IOException {
+    Set<String> existing = new HashSet<>(objects.list(BackupManifest.filesFolder()));
+    for (Map.Entry<Path, FileEntry> entry : files.entrySet()) {
+      Path file = entry.getKey();
+      FileEntry part = entry.getValue();
       if (existing.add(part.object())) {
         var content =
             new UploadContent(part.size(), () -> Files.newInputStream(file)).throttled(throttle);
@@ -206,7 +224,6 @@ final class BackupWriter {
         sentBytes += part.size();
       }
     }
-    return parts;
   }
 
   private FileEntry describe(Path file) throws IOException {
@@ -227,12 +244,15 @@ final class BackupWriter {
   /**
    * Deletes old manifests, then unreferenced files. While a retained manifest is unreadable all
    * files stay, since it may need any of them.
+   *
+   * @param next the files of a backup that has no manifest yet
    */
-  private void removeOld() throws IOException {
+  private void removeOld(Collection<FileEntry> next) throws IOException {
     List<String> manifests =
         objects.list(BackupManifest.folder()).stream().filter(BackupManifest::isName).toList();
     int old = Math.max(0, manifests.size() - keep);
     Set<String> needed = new HashSet<>();
+    next.forEach(file -> needed.add(file.object()));
     boolean allRead = true;
     for (String name : manifests.subList(old, manifests.size())) {
       try {

@@ -3,12 +3,14 @@ package dev.highwater.retention.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.queue.WatermarkSnapshot;
 import dev.highwater.retention.objectstore.CrashingObjectStore;
 import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
@@ -276,6 +278,25 @@ class BackupRestoreTest {
         }
       }
       assertThat(kills).isGreaterThan(20);
+    }
+  }
+
+  @Test
+  void whatAFailedBackupLeftIsRemovedBeforeTheNextUploads() throws Exception {
+    try (BackupTestNode node = start("node")) {
+      node.writeHooks(1);
+      BackupManifest kept = node.backUpOrFail();
+      String leftover = BackupManifest.filesFolder() + "leftover";
+      objects.putIfAbsent(leftover, UploadContent.of(new byte[1]));
+      objects.isFull = true;
+      node.writeHooks(1);
+
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertThatIOException().isThrownBy(node::backUp);
+      }
+
+      assertThat(objects.list(BackupManifest.filesFolder()))
+          .hasSameElementsAs(kept.files().stream().map(BackupManifest.FileEntry::object).toList());
     }
   }
 

@@ -14,6 +14,9 @@ public final class CrashingObjectStore implements ObjectStore {
   /** Names of what was put, in order. */
   public final List<String> put = new ArrayList<>();
 
+  /** While set, every put fails. */
+  public boolean isFull;
+
   public CrashingObjectStore(ObjectStore objects) {
     this.objects = objects;
   }
@@ -56,6 +59,9 @@ public final class CrashingObjectStore implements ObjectStore {
   public boolean putIfAbsent(String name, UploadContent content) throws IOException {
     return call(
         () -> {
+          if (isFull) {
+            throw new IOException("the quota is exceeded");
+          }
           put.add(name);
           return objects.putIfAbsent(name, content);
         });
