@@ -49,7 +49,7 @@ public record ReplayRequest(
     check(
         key.length() <= MAX_KEY_LENGTH, "key must have at most " + MAX_KEY_LENGTH + " characters");
     check(key.chars().allMatch(c -> c >= ' ' && c <= '~'), "key must be printable ASCII");
-    check(isValidRate(perSecond), "perSecond must be 1 to " + MAX_PER_SECOND);
+    check(isValidRate(perSecond), "rate must be 1 to " + MAX_PER_SECOND);
     check(from >= 0, "from must not be negative");
     check(to >= from, "to must not be before from");
     check(sinks.size() <= MAX_SINKS, "sinks must be at most " + MAX_SINKS);

@@ -267,6 +267,7 @@ class OperatorApiTest extends OperatorApiFixture {
     api.get(path).problem(404, "not_found");
     JsonNode limit = api.call("PUT", path, "{\"hooks-per-second\":5}").is(200).json();
     assertThat(limit.path("hooksPerSecond").asInt()).isEqualTo(5);
+    assertThat(api.call("PUT", path, limit.toString()).is(200).json()).isEqualTo(limit);
     assertThat(api.call("PUT", path, "{\"hooks\":5}").problem(400, "invalid_request"))
         .contains("hooks");
     api.delete(path).is(204);

@@ -14,6 +14,7 @@ import dev.highwater.source.registry.limit.TenantLimitChangeResult.NotFound;
 import dev.highwater.source.registry.limit.TenantLimitChangeResult.Refused;
 import dev.highwater.store.codec.TenantLimitValue;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,8 +64,14 @@ public final class TenantRateLimitOverrides implements TenantLimitResolver {
     }
     RateLimit limit;
     try {
-      limit =
-          documents.rateLimit(SourceDocument.parse(SourceDocument.withoutNulls(document)).flat());
+      var settings =
+          new HashMap<>(SourceDocument.parse(SourceDocument.withoutNulls(document)).flat());
+      // The API shows a rate without a limit as 0, and must take back what it shows.
+      settings
+          .entrySet()
+          .removeIf(
+              rate -> rate.getKey().matches("(?i).*per-?second") && "0".equals(rate.getValue()));
+      limit = documents.rateLimit(settings);
     } catch (InvalidDocumentException e) {
       return new Invalid(e.invalid().key(), e.invalid().problem());
     } catch (SourceConfigurationException e) {

@@ -69,7 +69,9 @@ class TenantRateLimitOverridesTest {
   void validatesLikeConfiguration() throws Exception {
     try (var rig = RegistryRig.fresh(home)) {
       assertThat(invalid(rig, "acme", "{}").problem()).contains("limits nothing");
-      assertThat(invalid(rig, "acme", "{'hooks-per-second': 0}").key())
+      assertThat(invalid(rig, "acme", "{'hooks-per-second': 0}").problem())
+          .contains("limits nothing");
+      assertThat(invalid(rig, "acme", "{'hooks-per-second': -1}").key())
           .isEqualTo("hooks-per-second");
       assertThat(invalid(rig, "acme", "{'hooks-per-secund': 1}").key())
           .isEqualTo("hooks-per-secund");
