@@ -22,7 +22,8 @@
       "source",
       "source :: signature",
       "sink",
-      "sink::pull"
+      "sink::pull",
+      "task"
     })
 package dev.highwater.dispatch;
 
