@@ -171,6 +171,10 @@ final class DirectoryObjectStore implements ObjectStore {
     Path folder = root.resolve(prefix.substring(0, prefix.lastIndexOf('/') + 1));
     if (!Files.isDirectory(folder)) {
       checkRootExists();
+      // A folder that cannot be read is not empty: its manifests may need every file.
+      if (!Files.notExists(folder)) {
+        throw new IOException(folder + " is no directory, or cannot be read");
+      }
       return List.of();
     }
     var collector = new NameCollector(prefix);

@@ -70,6 +70,15 @@ class DirectoryObjectStoreTest extends ObjectStoreContract {
   }
 
   @Test
+  void aFolderThatCannotBeReadIsNotEmpty() throws IOException {
+    Files.createSymbolicLink(directory.resolve("manifests"), Path.of("manifests"));
+
+    assertThatIOException()
+        .isThrownBy(() -> store().list("manifests/"))
+        .withMessageContaining("cannot be read");
+  }
+
+  @Test
   void missingDirectoryIsAnError() {
     var store = new DirectoryObjectStore(directory.resolve("volume"));
 
