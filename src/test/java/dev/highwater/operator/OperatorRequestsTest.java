@@ -136,6 +136,8 @@ class OperatorRequestsTest extends OperatorApiFixture {
           GET    | hooks                                         | application/json                  | {"q":"x"}                  | takes no body
           POST   | hooks/ID/redeliver                            | application/json                  | {"sink":"a"}               | put sink in the URL
           POST   | hooks/ID/redeliver                            | application/json                  | {"sinks": ["a"]}           | put sink in the URL
+          POST   | hooks/ID/redeliver                            | application/json                  | {sink:a}                   | put sink in the URL
+          DELETE | dead-letters/ID                               | multipart/form-data; boundary=x   | form-data; name="sink"     | put sink in the URL
           POST   | hooks/ID/give-up                              | application/x-www-form-urlencoded | {"sink":"a"}               | put sink in the URL
           DELETE | dead-letters/ID                               | application/x-www-form-urlencoded | sink=a                     | put sink in the URL
           DELETE | tenants/nobody/sources/a                      | application/json                  | {"backlog":"x"}            | put backlog in the URL

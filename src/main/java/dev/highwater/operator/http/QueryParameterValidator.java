@@ -111,7 +111,10 @@ final class QueryParameterValidator implements HandlerInterceptor {
             + new String(request.getInputStream().readNBytes(MAX_SEARCHED_BYTES), ISO_8859_1);
     for (String name : names) {
       // A replay takes its sinks in the body, by the plural.
-      var given = Pattern.compile("\"%1$ss?\"\\s*+:\\s*+(?!null)|&%1$ss?[=&]".formatted(name));
+      var given =
+          Pattern.compile(
+              "[{,]\\s*+[\"']?%1$ss?[\"']?\\s*+:\\s*+(?!null)|&%1$ss?[=&]|name=\"%1$ss?\""
+                  .formatted(name));
       if (request.getParameter(name) == null && given.matcher("&" + start).find()) {
         throw ApiException.invalid(
             "This operation takes no body; put " + name + " in the URL's query.");
