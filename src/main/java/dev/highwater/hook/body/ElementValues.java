@@ -23,13 +23,13 @@ public record ElementValues(BodyValues request, List<List<String>> lists) implem
    * them has it. Otherwise null.
    */
   public static @Nullable List<String> inSeveralRequests(LazyDecodedBody body, List<String> list) {
-    boolean hasLines = body.lists().hasLines();
-    if (list.isEmpty() || !(hasLines || body.lists().hasItems(List.of()))) {
+    boolean isArray = body.lists().hasItems(List.of());
+    if (list.isEmpty() || !(isArray || body.lists().hasLines())) {
       return null;
     }
-    List<String> item = hasLines ? List.of() : List.of(Batch.FIRST);
+    List<String> item = isArray ? List.of(Batch.FIRST) : List.of();
     List<String> path = Stream.concat(item.stream(), list.stream()).toList();
-    var requests = new Batch(body, _ -> {}, hasLines ? List.of() : List.of(item));
+    var requests = new Batch(body, _ -> {}, isArray ? List.of(item) : List.of());
     return requests.find(request -> request.select(path).isPresent()) == Batch.End.FOUND
         ? path
         : null;

@@ -442,6 +442,7 @@ class RequestSplitterTest {
   @ValueSource(
       strings = {
         "[{'ping':1},{'events':[{'type':'a'},{'type':'b'}]}]",
+        "[{'events':[{'type':'a'}]}]\n[{'events':[{'type':'b'}]}]",
         "[{'events':null},{'events':[{'type':'b'}]}]",
         "{'ping':1}\n{'events':[{'type':'a'},{'type':'b'}]}"
       })
