@@ -18,6 +18,7 @@ import dev.highwater.notification.KeySetTroubleDetector;
 import dev.highwater.notification.Moment;
 import dev.highwater.notification.NotificationProperties;
 import dev.highwater.notification.NotificationService;
+import dev.highwater.notification.OpenAnnouncements;
 import dev.highwater.notification.OpenFileDetector;
 import dev.highwater.notification.PausedReplayDetector;
 import dev.highwater.notification.ProblemMonitor;
@@ -55,6 +56,7 @@ import dev.highwater.source.certificate.KeySetFailures;
 import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
 import dev.highwater.task.TaskMonitor;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +89,7 @@ class NotificationConfiguration {
       SslBundles bundles,
       OutboundProxy proxy,
       TroubleLedger ledger,
+      OpenAnnouncements open,
       InstantSource wallClock,
       ClusterClock clock) {
     String version =
@@ -109,8 +112,14 @@ class NotificationConfiguration {
         files,
         http::obtain,
         ledger,
+        open,
         () -> ownConsole(environment),
         Moment.clock(clock.source(), System::nanoTime));
+  }
+
+  @Bean
+  OpenAnnouncements openAnnouncements(HighwaterProperties highwater) {
+    return new OpenAnnouncements(Path.of(highwater.dataDir()));
   }
 
   /** A port that listens on every address is reached by the node's name. */

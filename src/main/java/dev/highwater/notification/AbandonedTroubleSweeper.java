@@ -53,7 +53,7 @@ final class AbandonedTroubleSweeper {
   }
 
   /** Reads a {@link Trouble#key}. Returns null if its kind has no end. */
-  private @Nullable Notification endOf(String key, Moment now) {
+  @Nullable Notification endOf(String key, Moment now) {
     String[] words = key.split(" ", 3);
     String type = TroubleKind.endTypeOf(words[0]);
     if (type == null) {

@@ -37,6 +37,7 @@ public final class NotificationService {
   private final Supplier<String> ownConsole;
   private final TroubleTracker tracker;
   private final AbandonedTroubleSweeper sweeper;
+  private final OpenAnnouncements open;
   private final ConcurrentLinkedDeque<Notification> recent = new ConcurrentLinkedDeque<>();
   private volatile NotificationProperties properties;
   private volatile Map<String, NotificationQueue> queues = Map.of();
@@ -55,10 +56,12 @@ public final class NotificationService {
       WatchedFiles files,
       Supplier<SinkFactory> http,
       TroubleLedger ledger,
+      OpenAnnouncements open,
       Supplier<String> ownConsole,
       Supplier<Moment> clock) {
     this.ownConsole = ownConsole;
     this.node = node;
+    this.open = open;
     this.clock = clock;
     this.http = http;
     this.properties = properties;
@@ -110,7 +113,16 @@ public final class NotificationService {
     if (hasTargets()) {
       tracker.update(troubles, member, isMuted, now, properties.minInterval());
       sweeper.sweep(troubles, now).forEach(this::announce);
+      open.update(tracker.open(), troubles, now)
+          .forEach((key, problem) -> announceEnd(key, problem, now));
       queues.values().forEach(queue -> queue.sendNext(properties.maxPerMinute()));
+    }
+  }
+
+  private void announceEnd(String key, String problem, Moment now) {
+    Notification end = sweeper.endOf(key, now);
+    if (end != null) {
+      announce(end.about(problem, null));
     }
   }
 

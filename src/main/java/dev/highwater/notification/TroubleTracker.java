@@ -4,6 +4,7 @@ import dev.highwater.notification.TroubleLedger.Decision;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,6 +106,19 @@ final class TroubleTracker {
     tracked
         .values()
         .removeIf(entry -> !entry.active && !entry.reported && !entry.isQuiet(now, minInterval));
+  }
+
+  /** The ids of the announced problems whose end no other node would announce, by key. */
+  Map<String, String> open() {
+    Map<String, String> open = new HashMap<>();
+    tracked.forEach(
+        (key, entry) -> {
+          if (entry.announced
+              && (entry.trouble.kind().isPerNode() || shared.equals(TroubleLedger.ALONE))) {
+            open.put(key, entry.problem);
+          }
+        });
+    return open;
   }
 
   private void step(Tracked entry, Moment now, Duration minInterval) {

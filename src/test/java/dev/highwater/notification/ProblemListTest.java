@@ -19,6 +19,7 @@ import dev.highwater.queue.admission.QuarantineProperties;
 import dev.highwater.queue.admission.QuarantineQuota;
 import dev.highwater.retention.ErasureCleanupStatus;
 import dev.highwater.retention.backup.BackupTrouble;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,6 +65,7 @@ class ProblemListTest {
               throw new AssertionError("there is no target");
             },
             TroubleLedger.ALONE,
+            new OpenAnnouncements(Path.of("never-written")),
             () -> "",
             () -> Moments.at(now));
     var monitor =
