@@ -169,18 +169,26 @@ final class DirectoryObjectStore implements ObjectStore {
   private List<String> walk(String prefix) throws IOException {
     // Walk only the requested directory; its siblings may hold millions of objects.
     Path folder = root.resolve(prefix.substring(0, prefix.lastIndexOf('/') + 1));
-    if (!Files.isDirectory(folder)) {
+    if (!isFolder(folder)) {
       checkRootExists();
-      // A folder that cannot be read is not empty: its manifests may need every file.
-      if (!Files.notExists(folder)) {
-        throw new IOException(folder + " is no directory, or cannot be read");
-      }
       return List.of();
     }
     var collector = new NameCollector(prefix);
     Files.walkFileTree(folder, collector);
     Collections.sort(collector.names);
     return collector.names;
+  }
+
+  /** A folder that cannot be read must not pass for empty: its manifests may need every file. */
+  private boolean isFolder(Path path) throws IOException {
+    try {
+      return Files.readAttributes(path, BasicFileAttributes.class).isDirectory();
+    } catch (NoSuchFileException _) {
+      return false;
+    } catch (IOException e) {
+      checkRootExists();
+      throw new IOException(path + " cannot be read: " + e, e);
+    }
   }
 
   private final class NameCollector extends SimpleFileVisitor<Path> {
