@@ -61,7 +61,7 @@ final class CommittedWriteAppender implements CommittedWrite.Group {
   }
 
   @Override
-  public void addHook(Hook.Content content, List<Delivery> deliveries, int sinks)
+  public void addHook(Hook.Content content, List<Delivery> deliveries, int sinks, boolean inOrder)
       throws StoreException {
     long seq = nextSeq++;
     // A cluster's event index is in its database.
@@ -85,8 +85,9 @@ final class CommittedWriteAppender implements CommittedWrite.Group {
       if (delivery.state() == Delivery.State.DEAD) {
         change(Change.put(RowKind.DEAD, HookKeyCodec.dead(sink, delivery.due(), seq), bodyBytes));
       } else if (delivery.state() == Delivery.State.PENDING) {
-        var due = Change.put(RowKind.DUE, HookKeyCodec.due(sink, delivery.due(), seq), bodyBytes);
-        put(due, i < sinks && delivery.due() == at);
+        long dueAt = inOrder ? at : delivery.due();
+        var due = Change.put(RowKind.DUE, HookKeyCodec.due(sink, dueAt, seq), bodyBytes);
+        put(due, i < sinks && dueAt == at);
         dueRows.merge(sink, new NewlyDueCount(sink, 1, content.body().length), NewlyDueCount::plus);
       }
     }

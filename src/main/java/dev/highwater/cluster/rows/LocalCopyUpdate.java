@@ -66,7 +66,7 @@ public final class LocalCopyUpdate implements LocalWrite {
     DUPLICATED,
     /** Its deliveries keep their retry times. */
     CLAIMED,
-    /** Its deliveries are due at once, because due times decide the order. */
+    /** The same, but their due rows are at the time of import, which decides the order. */
     CLAIMED_IN_ORDER
   }
 
@@ -225,6 +225,7 @@ public final class LocalCopyUpdate implements LocalWrite {
       throws StoreException {
     long seq = group.nextSeq();
     long at = group.at();
+    boolean inOrder = copy.reason() == Reason.CLAIMED_IN_ORDER;
     List<Delivery> deliveries = new ArrayList<>();
     for (String sink : copy.sinks()) {
       int sinkId = Objects.requireNonNull(sinkIds.get(sink));
@@ -245,7 +246,7 @@ public final class LocalCopyUpdate implements LocalWrite {
       } else {
         // A failure may have used no attempt.
         boolean wasTried = row.attempts() > 0 || delivery.lastAttemptAt() != 0;
-        boolean awaitsRetry = copy.reason() == Reason.CLAIMED && wasTried;
+        boolean awaitsRetry = wasTried && (copy.reason() == Reason.CLAIMED || inOrder);
         delivery =
             delivery.with(Delivery.State.PENDING, awaitsRetry ? Math.max(at, delivery.due()) : at);
         if (delivery.due() > at) {
@@ -254,7 +255,7 @@ public final class LocalCopyUpdate implements LocalWrite {
       }
       deliveries.add(delivery);
     }
-    group.addHook(content, deliveries, copy.ownSinks());
+    group.addHook(content, deliveries, copy.ownSinks(), inOrder);
     if (has(deliveries, Delivery.State.STANDBY)) {
       markStandby(group, seq, content.id(), true);
     } else if (!has(deliveries, Delivery.State.PENDING) && !has(deliveries, Delivery.State.DEAD)) {

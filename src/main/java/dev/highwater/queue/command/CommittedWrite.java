@@ -32,8 +32,10 @@ public interface CommittedWrite {
      *
      * @param sinks how many of the deliveries are to the hook's own sinks. They come first, and
      *     replays have added the others
+     * @param inOrder whether the due rows join the end of their queues whatever the retry times
      */
-    void addHook(Hook.Content content, List<Delivery> deliveries, int sinks) throws StoreException;
+    void addHook(Hook.Content content, List<Delivery> deliveries, int sinks, boolean inOrder)
+        throws StoreException;
 
     void change(WriteCommand.Change change) throws StoreException;
 
