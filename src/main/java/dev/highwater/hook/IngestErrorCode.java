@@ -42,7 +42,10 @@ public enum IngestErrorCode {
       "backlog_full", 503, "This source's delivery backlog is full; the request was not stored."),
   QUARANTINE_FULL(
       "quarantine_full", 503, "The request does not fit into the quarantine of this source."),
-  DEAD_LETTERS_FULL("dead_letters_full", 503, "This source has reached its dead-letter limit."),
+  DEAD_LETTERS_FULL(
+      "dead_letters_full",
+      503,
+      "This source has reached its dead-letter limit, which is lower while the disk is nearly full."),
   PROVIDER_UNAVAILABLE(
       "provider_unavailable",
       503,
