@@ -1,6 +1,7 @@
 package dev.highwater.sink.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 
 import dev.highwater.sink.TestPort;
 import java.io.BufferedInputStream;
@@ -98,6 +99,7 @@ class ScriptedHttp1Server implements AutoCloseable {
   private final AtomicInteger accepted = new AtomicInteger();
   private final AtomicInteger peakConnections = new AtomicInteger();
   private volatile @Nullable ServerSocket server;
+  private volatile @Nullable Thread acceptor;
   private int port;
 
   ScriptedHttp1Server(Script script) {
@@ -146,7 +148,7 @@ class ScriptedHttp1Server implements AutoCloseable {
       socket.setReuseAddress(true);
       TestPort.bindAgain(socket, port);
       server = socket;
-      Thread.ofVirtual().name("peer").start(() -> accept(socket));
+      acceptor = Thread.ofVirtual().name("peer").start(() -> accept(socket));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -158,12 +160,16 @@ class ScriptedHttp1Server implements AutoCloseable {
       ServerSocket listening = server;
       if (listening != null) {
         listening.close();
+        // The port takes connections until that thread has left accept().
+        requireNonNull(acceptor).join();
       }
       for (Socket socket : open) {
         socket.close();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
