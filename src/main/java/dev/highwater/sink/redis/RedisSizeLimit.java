@@ -22,6 +22,8 @@ final class RedisSizeLimit {
   private static final String BULK = "proto-max-bulk-len";
   private static final String BUFFER = "client-query-buffer-limit";
 
+  private static final String CLIENTS = "maxmemory-clients";
+
   /** Neither limit can be set below 1 MiB. The buffer also holds the start of the next command. */
   private static final int ALWAYS_ACCEPTED_BYTES = 1_000_000;
 
@@ -55,16 +57,22 @@ final class RedisSizeLimit {
   private final Opener opener;
   private final long maxBytes;
   private final String setting;
+
+  /** The limit that a loss without an error points to. */
+  private final String silentSetting;
+
   private final Semaphore trials = new Semaphore(1, true);
 
   /** Written by the holder of {@link #trials}. */
   private volatile long acceptedBytes;
 
-  private RedisSizeLimit(Opener opener, long acceptedBytes, long maxBytes, String setting) {
+  private RedisSizeLimit(
+      Opener opener, long acceptedBytes, long maxBytes, String setting, String silentSetting) {
     this.opener = opener;
     this.acceptedBytes = acceptedBytes;
     this.maxBytes = maxBytes;
     this.setting = setting;
+    this.silentSetting = silentSetting;
   }
 
   /** Asks the server for its limits, which an ACL or a managed service may forbid. */
@@ -72,13 +80,23 @@ final class RedisSizeLimit {
       throws IOException, InterruptedException {
     long bulk = connection.execute(CommandType.CONFIG, "GET", BULK).at(1).number();
     if (bulk < 0) {
-      return new RedisSizeLimit(opener, ALWAYS_ACCEPTED_BYTES, Long.MAX_VALUE, BULK);
+      return new RedisSizeLimit(opener, ALWAYS_ACCEPTED_BYTES, Long.MAX_VALUE, BULK, BUFFER);
     }
     // The buffer holds the body with its line end.
     long buffer = connection.execute(CommandType.CONFIG, "GET", BUFFER).at(1).number() - 2;
-    return buffer > 0 && buffer < bulk
-        ? new RedisSizeLimit(opener, buffer, buffer, BUFFER)
-        : new RedisSizeLimit(opener, bulk, bulk, BULK);
+    boolean bufferIsLess = buffer > 0 && buffer < bulk;
+    long max = bufferIsLess ? buffer : bulk;
+    // All clients share this one, so only a trial shows what a body may take of it.
+    boolean evicts =
+        connection.execute(CommandType.CONFIG, "GET", CLIENTS).at(1)
+                instanceof RedisReply.Text(var limit)
+            && !limit.equals("0");
+    return new RedisSizeLimit(
+        opener,
+        evicts ? ALWAYS_ACCEPTED_BYTES : max,
+        max,
+        bufferIsLess ? BUFFER : BULK,
+        evicts ? CLIENTS : BUFFER);
   }
 
   /**
@@ -146,9 +164,12 @@ final class RedisSizeLimit {
       RedisReply reply = own.announce(bytes).get(REFUSAL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       return isLengthError(reply) ? tooLarge(bytes, BULK) : dropped(bytes);
     } catch (ExecutionException e) {
-      return dropped(bytes);
+      // The server reserves the announced length, for which it may already evict the client.
+      return silentSetting.equals(CLIENTS) && exceedsBuffer(bytes)
+          ? tooLarge(bytes, CLIENTS)
+          : dropped(bytes);
     } catch (TimeoutException lengthIsAllowed) {
-      return exceedsBuffer(bytes) ? tooLarge(bytes, BUFFER) : dropped(bytes);
+      return exceedsBuffer(bytes) ? tooLarge(bytes, silentSetting) : dropped(bytes);
     } catch (IOException e) {
       return e;
     }
@@ -196,9 +217,12 @@ final class RedisSizeLimit {
   }
 
   /** Transient, since the cause may be the network. */
-  private static IOException dropped(int bytes) {
+  private IOException dropped(int bytes) {
     return new RefusedSizeException(
         DeliveryOutcome.Transient.refusal(
-            "connection lost on a body of " + bytes + " bytes; check the server's " + BUFFER));
+            "connection lost on a body of "
+                + bytes
+                + " bytes; check the server's "
+                + silentSetting));
   }
 }

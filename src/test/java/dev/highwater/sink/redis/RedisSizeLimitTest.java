@@ -37,6 +37,7 @@ class RedisSizeLimitTest {
           -config | proto-max-bulk-len        | the body of 9000000 bytes exceeds the server's proto-max-bulk-len
           +config | proto-max-bulk-len        | the body of 9000000 bytes exceeds the server's proto-max-bulk-len
           +config | client-query-buffer-limit | the body of 9000000 bytes exceeds the server's client-query-buffer-limit
+          +config | maxmemory-clients         | the body of 9000000 bytes exceeds the server's maxmemory-clients
           -config | client-query-buffer-limit | the body of 9000000 bytes exceeds the server's client-query-buffer-limit
           """)
   void anOversizedBodyIsNamedAndSparesTheOthers(String permission, String limit, String detail)
@@ -50,7 +51,7 @@ class RedisSizeLimitTest {
                 "--port",
                 "PORT",
                 "--" + limit,
-                "2mb");
+                limit.equals("maxmemory-clients") ? "8mb" : "2mb");
         var admin =
             new RedisTestClient(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
