@@ -26,6 +26,11 @@ public final class Envelope {
     this.hook = hook;
   }
 
+  /** The bytes of its JSON. */
+  public int length() {
+    return hook.body().length;
+  }
+
   /** About the most memory that it takes. */
   public long heapBytes() {
     long bytes = hook.body().length;

@@ -7,6 +7,7 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.body.MaskedBody;
+import dev.highwater.hook.expression.Envelope;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.operator.http.ApiPage;
@@ -36,6 +37,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class HookPartsController {
   private static final int PAGE_SIZE = 20;
+
+  /** An envelope as UTF-16 text, and escaped in a response that is buffered for the audit log. */
+  private static final int COPIES = 10;
 
   private final HookSearch hooks;
   private final SourceDirectory sources;
@@ -107,7 +111,9 @@ final class HookPartsController {
     HookId stored = part.storedEnvelope();
     if (stored != null) {
       try {
-        return envelopes.load(stored).text(secretFields);
+        Envelope envelope = envelopes.load(stored);
+        ReadBudget.require((long) COPIES * envelope.length());
+        return envelope.text(secretFields);
       } catch (ExpressionException e) {
         if (e.isTransient()) {
           throw new StoreUnavailableException(String.valueOf(e.getMessage()));

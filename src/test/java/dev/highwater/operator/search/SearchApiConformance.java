@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.operator.TestApiClient;
+import dev.highwater.store.ReadBudget;
 import dev.highwater.store.UsedReadBudget;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -362,6 +364,28 @@ public abstract class SearchApiConformance {
     assertThat(found("source=batched")).containsExactly(alone);
     api().delete(erase + "event-id=m1").is(200);
     assertThat(found("source=batched")).isEmpty();
+  }
+
+  @Test
+  void showingALargeEnvelopeWaitsForTheReadBudget() {
+    String document =
+        """
+        {"type": "bearer", "secrets": ["canary"], "split": "e", "max-body": "8MB",
+         "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
+            .formatted(consumer().url("enclosing"));
+    api().post(pathOf("enclosing"), document).is(201);
+    String id = send("enclosing", "{\"e\":[1],\"text\":\"" + "x".repeat(4_000_000) + "\"}");
+    String parts = "/api/v1/hooks/" + id + "/parts";
+    api().get(parts).is(200);
+
+    try (var _ = ReadBudget.PROCESS.open(Duration.ofMinutes(1))) {
+      await()
+          .pollInSameThread()
+          .ignoreExceptions()
+          .untilAsserted(() -> ReadBudget.require(ReadBudget.PROCESS.capacity()));
+
+      api().get(parts).problem(503, "busy");
+    }
   }
 
   @Test
