@@ -103,7 +103,10 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
 
   private final WakeupSignal wakeup = new WakeupSignal();
 
-  /** When the writer began its running use of the store, in monotonic nanoseconds; else 0. */
+  /**
+   * When the writer began its running use of the store, or 0. By {@link System#nanoTime}: a reply
+   * can precede the end of that use, so a simulated clock could jump during it.
+   */
   private volatile long writeBegan;
 
   private volatile boolean started;
@@ -196,7 +199,7 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
    */
   long diskWaitNanos() {
     long began = writeBegan;
-    return Math.max(syncer.syncRunningNanos(), began == 0 ? 0 : nanoTime.getAsLong() - began);
+    return Math.max(syncer.syncRunningNanos(), began == 0 ? 0 : System.nanoTime() - began);
   }
 
   @Override
@@ -389,7 +392,7 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
           continue;
         }
         if (expiry.isDue()) {
-          writeBegan = nanoTime.getAsLong();
+          writeBegan = System.nanoTime();
           sweep();
           time.save(store, now.fenceCount());
           writeEnded();
@@ -408,7 +411,7 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
           List<PendingWrite> writes = collect(first, queue, began);
           if (!writes.isEmpty()) {
             boolean isSlow = writes.getLast().isSlow();
-            writeBegan = began;
+            writeBegan = System.nanoTime();
             groups.commit(writes, now, began);
             writeEnded();
             if (isSlow) {
@@ -434,7 +437,7 @@ public final class WriterService implements HookSubmitter, DurableMarkListener, 
   }
 
   private void writeEnded() {
-    long took = nanoTime.getAsLong() - writeBegan;
+    long took = System.nanoTime() - writeBegan;
     writeBegan = 0;
     if (took > settings.stallAfter().toNanos()) {
       log.warn(

@@ -295,7 +295,16 @@ class WritePipelineTest {
 
   @Test
   void aWriteThatHangsIsAStallToo() throws Exception {
-    try (var rig = WritePathRig.fresh(directory)) {
+    var usual = QueueProperties.defaults();
+    var settings =
+        new QueueProperties(
+            usual.maxGroup(),
+            usual.maxGroupBytes(),
+            usual.maxRecords(),
+            usual.maxBytes(),
+            usual.commitDeadline(),
+            ofSeconds(1));
+    try (var rig = WritePathRig.fresh(directory, settings)) {
       var began = new CompletableFuture<Boolean>();
       var thawed = new CompletableFuture<Boolean>();
       rig.disk.beforeWrites(
@@ -305,18 +314,15 @@ class WritePipelineTest {
           });
       var slow = rig.submit("slow");
       try {
-        began.join();
-        rig.clock.advanceMonotonic(ofSeconds(60));
+        await().until(began::isDone);
 
-        assertThat(rig.inspector.status().accepting()).isFalse();
+        await().until(() -> !rig.inspector.status().accepting());
         assertThat(get(rig.submit("new")))
             .isEqualTo(new Refused(IngestErrorCode.STORE_UNAVAILABLE));
       } finally {
         thawed.complete(true);
       }
       get(slow);
-      await().until(() -> rig.inspector.status().accepting());
-      rig.clock.advanceMonotonic(ofSeconds(60));
       await().until(() -> rig.inspector.status().accepting());
     }
   }
