@@ -27,6 +27,7 @@ public final class FormField {
   private final int valueStart;
   private final int valueBytes;
   private final Supplier<BytesWithCharset> decoder;
+  private String pathName;
   private @Nullable JsonDocument document;
 
   /** The sizes are those before decoding. */
@@ -37,6 +38,7 @@ public final class FormField {
       int valueBytes,
       Supplier<BytesWithCharset> decoder) {
     this.name = nameBytes > MAX_NAME_BYTES ? "" : nameDecoder.get();
+    this.pathName = name;
     this.nameDecoder = nameDecoder;
     this.valueStart = valueStart;
     this.valueBytes = valueBytes;
@@ -66,6 +68,15 @@ public final class FormField {
 
   int valueBytes() {
     return valueBytes;
+  }
+
+  /** The name with the indexes that its sender left out; empty if it is too long for a path. */
+  String pathName() {
+    return pathName;
+  }
+
+  void numberAs(String numbered) {
+    pathName = numbered;
   }
 
   boolean isNamed(String wanted) {
@@ -107,20 +118,25 @@ public final class FormField {
 
   /** This field as if one of its lines were its whole value. */
   FormField withValue(JsonDocument line) {
-    return new FormField(name.length(), () -> name, valueStart, line.text().length(), line::text);
+    var field =
+        new FormField(name.length(), () -> name, valueStart, line.text().length(), line::text);
+    field.numberAs(pathName);
+    return field;
   }
 
   /** The index that follows the path in the name, as in {@code a[1][b]}; null if none does. */
   @Nullable String indexAfter(List<String> path) {
     int at = 0;
     for (String step : path) {
-      String spelled = at == 0 ? step : name.startsWith("[", at) ? "[" + step + "]" : "." + step;
-      if (!name.startsWith(spelled, at)) {
+      String spelled =
+          at == 0 ? step : pathName.startsWith("[", at) ? "[" + step + "]" : "." + step;
+      if (!pathName.startsWith(spelled, at)) {
         return null;
       }
       at += spelled.length();
     }
-    Matcher index = (at == 0 ? LEADING_INDEX : LATER_INDEX).matcher(name).region(at, name.length());
+    Matcher index =
+        (at == 0 ? LEADING_INDEX : LATER_INDEX).matcher(pathName).region(at, pathName.length());
     return index.lookingAt() ? index.group(1) : null;
   }
 
@@ -129,6 +145,11 @@ public final class FormField {
    * if it is another name.
    */
   int stepsMatched(List<String> path) {
+    int steps = stepsMatched(name, path);
+    return steps > 0 || pathName.equals(name) ? steps : stepsMatched(pathName, path);
+  }
+
+  private static int stepsMatched(String name, List<String> path) {
     if (path.isEmpty() || !name.startsWith(path.getFirst())) {
       return 0;
     }

@@ -86,6 +86,7 @@ final class FormParser {
               () -> BytesWithCharset.narrow(unescape(body, value, end), charset)));
       at = end + 1;
     }
+    UnnumberedItems.number(fields);
     return fields;
   }
 
@@ -147,6 +148,7 @@ final class FormParser {
       }
       line = end + 1;
     }
+    UnnumberedItems.number(fields);
     return fields;
   }
 
