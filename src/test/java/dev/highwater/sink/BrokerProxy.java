@@ -1,5 +1,7 @@
 package dev.highwater.sink;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +35,7 @@ public final class BrokerProxy implements AutoCloseable {
   private volatile Duration delay = Duration.ZERO;
   private volatile @Nullable InetSocketAddress broker;
   private volatile @Nullable ServerSocket server;
+  private volatile @Nullable Thread acceptor;
   private final int port;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -161,9 +164,13 @@ public final class BrokerProxy implements AutoCloseable {
       ServerSocket listening = server;
       if (listening != null) {
         listening.close();
+        // The port takes connections until that thread has left accept().
+        requireNonNull(acceptor).join();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
     resetConnections();
   }
@@ -192,7 +199,7 @@ public final class BrokerProxy implements AutoCloseable {
       socket.setReuseAddress(true);
       TestPort.bindAgain(socket, wanted);
       server = socket;
-      start(() -> accept(socket));
+      acceptor = start(() -> accept(socket));
       return socket.getLocalPort();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -213,8 +220,8 @@ public final class BrokerProxy implements AutoCloseable {
     }
   }
 
-  private static void start(Runnable task) {
-    Thread.ofVirtual().name("test-proxy").start(task);
+  private static Thread start(Runnable task) {
+    return Thread.ofVirtual().name("test-proxy").start(task);
   }
 
   private final class ProxiedConnection {
