@@ -32,20 +32,27 @@ final class OidcTokenVerifier {
   private final AccessProperties.Oidc settings;
   private final OidcKeyCache keys;
   private final NimbusJwtDecoder decoder;
+  private final NimbusJwtDecoder userInfoDecoder;
 
   OidcTokenVerifier(AccessProperties.Oidc settings, OutboundProxy proxy, LongSupplier nanoTime) {
     this.settings = settings;
     keys = new OidcKeyCache(settings.issuer(), proxy, nanoTime);
+    var timestamps = new JwtTimestampValidator();
+    timestamps.setAllowEmptyExpiryClaim(false);
+    decoder = decoderWith(timestamps);
+    userInfoDecoder = decoderWith(new JwtTimestampValidator());
+  }
+
+  private NimbusJwtDecoder decoderWith(JwtTimestampValidator timestamps) {
     // Only RSA and EC signatures; a key that names its algorithm is used for no other.
-    decoder =
+    var built =
         NimbusJwtDecoder.withJwkSource(keys)
             .jwsAlgorithms(all -> all.addAll(List.of(SignatureAlgorithm.values())))
             .build();
-    var timestamps = new JwtTimestampValidator();
-    timestamps.setAllowEmptyExpiryClaim(false);
-    decoder.setJwtValidator(
+    built.setJwtValidator(
         new DelegatingOAuth2TokenValidator<>(
             timestamps, new JwtIssuerValidator(settings.issuer())));
+    return built;
   }
 
   /**
@@ -54,7 +61,7 @@ final class OidcTokenVerifier {
    * @throws OperatorAuthenticationException if it grants no role, or the issuer is unavailable
    */
   @Nullable AuthenticatedCaller find(String token) {
-    Jwt jwt = decode(token);
+    Jwt jwt = decode(token, decoder);
     return jwt != null
             && hasAudience(jwt)
             && !String.valueOf(jwt.getClaimAsString("nonce")).startsWith(CONSOLE_NONCE)
@@ -67,7 +74,13 @@ final class OidcTokenVerifier {
    * if it is opaque or signed for others.
    */
   Map<String, Object> claimsOf(String accessToken) {
-    Jwt jwt = decode(accessToken);
+    Jwt jwt = decode(accessToken, decoder);
+    return jwt == null ? Map.of() : jwt.getClaims();
+  }
+
+  /** The claims of a signed UserInfo response, which need not expire. Empty if it is invalid. */
+  Map<String, Object> claimsOfUserInfo(String response) {
+    Jwt jwt = decode(response.strip(), userInfoDecoder);
     return jwt == null ? Map.of() : jwt.getClaims();
   }
 
@@ -75,7 +88,7 @@ final class OidcTokenVerifier {
     return keys;
   }
 
-  private @Nullable Jwt decode(String token) {
+  private static @Nullable Jwt decode(String token, NimbusJwtDecoder decoder) {
     if (token.chars().filter(c -> c == '.').count() != 2) {
       return null;
     }

@@ -83,11 +83,16 @@ final class OidcUserReader {
     if (!response.indicatesSuccess() || response.getBody() == null) {
       return Map.of();
     }
+    Map<String, Object> claims = claimsIn(response.getBody());
+    return subject.equals(claims.get("sub")) ? claims : Map.of();
+  }
+
+  /** An issuer signs the response if the client is registered that way. */
+  private Map<String, Object> claimsIn(String userInfo) {
     try {
-      Map<String, Object> claims = JSONObjectUtils.parse(response.getBody());
-      return subject.equals(claims.get("sub")) ? claims : Map.of();
+      return JSONObjectUtils.parse(userInfo);
     } catch (java.text.ParseException _) {
-      return Map.of();
+      return tokens.claimsOfUserInfo(userInfo);
     }
   }
 }

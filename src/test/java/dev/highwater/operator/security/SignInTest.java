@@ -231,6 +231,23 @@ class SignInTest {
   }
 
   @Test
+  void findsRolesInASignedUserInfoOnlyIfItsSignatureHolds() throws Exception {
+    startNode(1);
+    var claims = new HashMap<String, Object>(Map.of("roles", "on-call"));
+    claims.put("exp", null);
+    String signed = issuer.token(claims);
+    issuer.documents.put("/userinfo", signed + "\n");
+    signIn(Map.of("name", "Kay"), Map.of());
+    assertThat(me()).isEqualTo("Kay OPERATOR");
+
+    String other = issuer.token(Map.of());
+    issuer.documents.put(
+        "/userinfo",
+        signed.substring(0, signed.lastIndexOf('.')) + other.substring(other.lastIndexOf('.')));
+    assertThat(signIn(Map.of("name", "Kay"), Map.of()).text()).contains("Kay has no role");
+  }
+
+  @Test
   void anEmailAddressGrantsARoleOnlyIfVerified() throws Exception {
     rolesClaim = "email";
     startNode(1);
