@@ -12,6 +12,7 @@ import io.nats.client.impl.Headers;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
@@ -57,23 +58,26 @@ final class NatsConnection {
 
   /** Connects to the first server address that accepts. */
   static NatsConnection open(
-      NatsConnectionKey endpoint, EgressDialer dialer, NatsSendBuffers buffers)
+      NatsConnectionKey endpoint, EgressDialer dialer, NatsSendBuffers buffers) throws Exception {
+    return endpoint
+        .servers()
+        .connect(server -> open(endpoint, server, dialer, buffers), NatsConnection::namesNoCause);
+  }
+
+  /** The client itself says only that it cannot connect. */
+  private static boolean namesNoCause(Exception failure) {
+    return failure.getClass() == IOException.class && failure.getCause() == null;
+  }
+
+  private static NatsConnection open(
+      NatsConnectionKey endpoint, BrokerUrl server, EgressDialer dialer, NatsSendBuffers buffers)
       throws IOException, InterruptedException {
-    IOException failure = new IOException("no server configured");
-    for (BrokerUrl server : endpoint.servers()) {
+    IOException failure = new UnknownHostException();
+    for (InetAddress address : dialer.resolve(server.host(), endpoint.egress())) {
       try {
-        for (InetAddress address : dialer.resolve(server.host(), endpoint.egress())) {
-          try {
-            return open(endpoint, server, address, dialer, buffers);
-          } catch (IOException e) {
-            failure = e;
-          }
-        }
+        return open(endpoint, server, address, dialer, buffers);
       } catch (IOException e) {
         failure = e;
-      }
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
       }
     }
     throw failure;

@@ -1,19 +1,19 @@
 package dev.highwater.sink.nats;
 
 import dev.highwater.sink.BrokerUrl;
+import dev.highwater.sink.HostRotation;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicy;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The key by which NATS sinks share a connection. At most one login method is set.
  *
- * @param servers at least one, all of one cluster, tried in order
+ * @param servers at least one, all of one cluster
  * @param credentials the contents of a credentials file
  */
 record NatsConnectionKey(
-    List<BrokerUrl> servers,
+    HostRotation<BrokerUrl> servers,
     @Nullable String username,
     @Nullable String password,
     @Nullable String token,

@@ -6,6 +6,7 @@ import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.sink.BrokerUrl;
+import dev.highwater.sink.HostRotation;
 import dev.highwater.sink.SharedSetting;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicy;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 record NatsSinkSettings(
     @Setting(
             title = "URL",
-            help = "Up to 16 `nats://` or `tls://` URLs; the first reachable is used.",
+            help =
+                "Up to 16 `nats://` or `tls://` URLs; the first reachable is used until it fails.",
             kind = Kind.URL,
             example = "tls://nats.example.com",
             maxEntries = 16,
@@ -96,7 +98,13 @@ record NatsSinkSettings(
 
   NatsConnectionKey endpoint(EgressPolicy egress, TlsBundles.@Nullable Bundle bundle) {
     return new NatsConnectionKey(
-        BrokerUrl.parseAll(SCHEMES, url), username, password, token, credentials, bundle, egress);
+        new HostRotation<>(BrokerUrl.parseAll(SCHEMES, url)),
+        username,
+        password,
+        token,
+        credentials,
+        bundle,
+        egress);
   }
 
   private static @Nullable String emptyToNull(@Nullable String text) {

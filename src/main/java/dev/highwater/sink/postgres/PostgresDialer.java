@@ -13,7 +13,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Objects;
 import java.util.Properties;
 import org.postgresql.PGProperty;
 import org.postgresql.jdbc.PgConnection;
@@ -36,28 +35,13 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
    */
   private static final HostSpec CONNECTED = new HostSpec("sink.invalid", 5432);
 
-  /** If every host fails, throws the failure of the first that is not merely a standby. */
   BatchWriter connect() throws Exception {
-    Exception failure = null;
-    for (UrlHost host : endpoint.hosts().inOrder()) {
-      try {
-        return connect(host);
-      } catch (IOException | SQLException e) {
-        boolean isAbandoned = Thread.currentThread().isInterrupted();
-        // A host that had only the rest of an attempt's time gets the whole of the next one's.
-        if (!isAbandoned || failure == null) {
-          endpoint.hosts().startAfter(host);
-        }
-        if (isAbandoned) {
-          throw e;
-        }
-        boolean wasStandby =
-            failure instanceof SQLException sql
-                && PostgresErrors.READ_ONLY.equals(sql.getSQLState());
-        failure = failure == null || wasStandby ? e : failure;
-      }
-    }
-    throw Objects.requireNonNull(failure);
+    return endpoint.hosts().connect(this::connect, PostgresDialer::isStandby);
+  }
+
+  private static boolean isStandby(Exception failure) {
+    return failure instanceof SQLException sql
+        && PostgresErrors.READ_ONLY.equals(sql.getSQLState());
   }
 
   private BatchWriter connect(UrlHost host)

@@ -1,7 +1,9 @@
 package dev.highwater.sink.postgres;
 
+import dev.highwater.sink.HostRotation;
 import dev.highwater.sink.PostgresUrl;
 import dev.highwater.sink.TlsBundles;
+import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.egress.EgressPolicy;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param password empty if there is none
  */
 record PostgresEndpoint(
-    HostRotation hosts,
+    HostRotation<UrlHost> hosts,
     String database,
     String user,
     String password,

@@ -6,6 +6,7 @@ import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
+import dev.highwater.sink.HostRotation;
 import dev.highwater.sink.PostgresUrl;
 import dev.highwater.sink.PostgresUrl.Tls;
 import dev.highwater.sink.SharedSetting;
@@ -58,7 +59,7 @@ record PostgresSinkSettings(
     PostgresUrl parsed = PostgresUrl.parse(url);
     String user = either(username, parsed.user());
     return new PostgresEndpoint(
-        new HostRotation(parsed.hosts()),
+        new HostRotation<>(parsed.hosts()),
         Objects.requireNonNullElse(parsed.database(), user),
         user,
         either(password, parsed.password()),

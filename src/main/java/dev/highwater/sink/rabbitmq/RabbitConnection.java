@@ -85,22 +85,10 @@ final class RabbitConnection {
    */
   static RabbitConnection open(
       RabbitConnectionKey endpoint, EgressDialer dialer, AtomicInteger learnedLimit)
-      throws IOException, TimeoutException {
-    Exception failure = null;
-    for (BrokerUrl server : endpoint.servers()) {
-      try {
-        return open(endpoint, server, dialer, learnedLimit);
-      } catch (IOException | TimeoutException e) {
-        failure = e;
-      }
-      if (Thread.currentThread().isInterrupted()) {
-        break;
-      }
-    }
-    if (failure instanceof TimeoutException slow) {
-      throw slow;
-    }
-    throw failure instanceof IOException io ? io : new IOException("no server configured");
+      throws Exception {
+    return endpoint
+        .servers()
+        .connect(server -> open(endpoint, server, dialer, learnedLimit), _ -> false);
   }
 
   private static RabbitConnection open(

@@ -1,18 +1,18 @@
 package dev.highwater.sink.rabbitmq;
 
 import dev.highwater.sink.BrokerUrl;
+import dev.highwater.sink.HostRotation;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicy;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The key by which RabbitMQ sinks share a connection.
  *
- * @param servers at least one, all of one cluster, tried in order
+ * @param servers at least one, all of one cluster
  */
 record RabbitConnectionKey(
-    List<BrokerUrl> servers,
+    HostRotation<BrokerUrl> servers,
     String virtualHost,
     String username,
     String password,

@@ -7,6 +7,7 @@ import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.sink.BrokerUrl;
+import dev.highwater.sink.HostRotation;
 import dev.highwater.sink.SharedSetting;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicy;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 record RabbitSinkSettings(
     @Setting(
             title = "URL",
-            help = "Up to 16; the first reachable is used. The path is the virtual host.",
+            help =
+                "Up to 16; the first reachable is used until it fails. The path is the virtual host.",
             kind = Kind.URL,
             example = "amqps://rabbit.example.com/shop",
             maxEntries = 16,
@@ -76,7 +78,12 @@ record RabbitSinkSettings(
     List<BrokerUrl> servers = BrokerUrl.parseAll(SCHEMES, url);
     String path = servers.getFirst().path();
     return new RabbitConnectionKey(
-        servers, path.isEmpty() ? "/" : path, username, password, bundle, egress);
+        new HostRotation<>(servers),
+        path.isEmpty() ? "/" : path,
+        username,
+        password,
+        bundle,
+        egress);
   }
 
   @Override

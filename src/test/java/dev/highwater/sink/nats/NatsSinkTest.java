@@ -265,6 +265,17 @@ class NatsSinkTest {
   }
 
   @Test
+  void theAttemptAfterASilentServerBeginsWithTheNext() throws Exception {
+    try (FakeServer silent = new FakeServer(socket -> socket.getInputStream().readAllBytes());
+        FakeServer server = fake((subject, reply) -> message(reply, ACK))) {
+      String urls = "nats://127.0.0.1:" + silent.port() + ",nats://127.0.0.1:" + server.port();
+      try (Sink sink = sink(settings(server.port(), "url", urls, "timeout", "1s"))) {
+        await().until(() -> deliver(sink) instanceof DeliveryOutcome.Delivered);
+      }
+    }
+  }
+
+  @Test
   void disconnectsOnOversizedInboundMessage() throws Exception {
     try (FakeServer server = fake((subject, reply) -> "MSG " + reply + " 1 2147483000\r\n");
         Sink sink = sink(settings(server.port()))) {

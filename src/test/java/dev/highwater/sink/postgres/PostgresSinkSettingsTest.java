@@ -42,7 +42,7 @@ class PostgresSinkSettingsTest {
     PostgresEndpoint to = settings.endpoint(EgressPolicy.ANY, null);
 
     String hosts =
-        to.hosts().inOrder().stream()
+        to.hosts().all().stream()
             .map(h -> h.name() + ":" + h.port())
             .collect(Collectors.joining(","));
     assertThat(

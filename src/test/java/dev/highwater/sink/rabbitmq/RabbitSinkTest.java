@@ -288,6 +288,31 @@ class RabbitSinkTest {
   }
 
   @Test
+  void theAttemptAfterASilentServerBeginsWithTheNext() throws Exception {
+    String queue = server.newQueue(Map.of());
+    try (BrokerProxy silent = new BrokerProxy(server.address())) {
+      silent.responseMode(BrokerProxy.ResponseMode.HOLD_BOTH);
+      String urls = "amqp://127.0.0.1:" + silent.port() + ",amqp://127.0.0.1:" + proxy.port();
+      try (Sink sink = sink("url", urls, "routing-key", queue, "timeout", "1s")) {
+        await().until(() -> deliver(sink, 1) instanceof DeliveryOutcome.Delivered);
+      }
+    }
+  }
+
+  @Test
+  void aServerThatIsDownDoesNotHideAWrongPassword() throws Exception {
+    try (BrokerProxy down = new BrokerProxy(server.address())) {
+      down.stop();
+      String dead = "amqp://127.0.0.1:" + down.port();
+      String urls = dead + ",amqp://127.0.0.1:" + proxy.port() + "," + dead;
+      try (Sink sink = sink("url", urls, "password", "wrong", "routing-key", "q")) {
+        assertThat(deliver(sink, 1))
+            .isEqualTo(transientBecause("the broker refuses the credentials"));
+      }
+    }
+  }
+
+  @Test
   void oversizedFrameIsTransient() throws Exception {
     try (FakeServer peer =
             new FakeServer(
