@@ -38,10 +38,11 @@ final class NatsErrorListener implements ErrorListener {
   private final AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 
   private volatile boolean connected;
+  private volatile boolean isAborted;
 
-  /** The server and the URL disagree about TLS. The message is safe to show. */
-  static final class TlsMismatchException extends IOException {
-    private TlsMismatchException(String message) {
+  /** A failure to connect, with a message that is safe to show. */
+  static final class ExplainedException extends IOException {
+    private ExplainedException(String message) {
       super(message);
     }
   }
@@ -81,7 +82,7 @@ final class NatsErrorListener implements ErrorListener {
   }
 
   IOException tlsNotOffered() {
-    var mismatch = new TlsMismatchException("the server does not offer TLS; use nats:// in url");
+    var mismatch = new ExplainedException("the server does not offer TLS; use nats:// in url");
     failed(mismatch);
     return mismatch;
   }
@@ -98,8 +99,9 @@ final class NatsErrorListener implements ErrorListener {
   /** The client has returned from connecting, which it also does when {@link #abort} closed it. */
   void connected() throws IOException {
     connected = true;
-    if (failure.get() instanceof AuthenticationException refused) {
-      throw refused;
+    IOException cause = failure.get();
+    if (isAborted && cause != null) {
+      throw cause;
     }
   }
 
@@ -116,10 +118,10 @@ final class NatsErrorListener implements ErrorListener {
   public void exceptionOccurred(Connection connection, Exception e) {
     String message = String.valueOf(e.getMessage());
     if (message.contains("SSL required by server")) {
-      failed(new TlsMismatchException("the server requires TLS; use tls:// in url"));
+      failed(new ExplainedException("the server requires TLS; use tls:// in url"));
     } else if (!server.tls() && message.contains("Failed to read initial info")) {
       failed(
-          new TlsMismatchException(
+          new ExplainedException(
               "the server sent no greeting; if it has handshake_first, use tls:// in url"));
     } else if (ConnectionErrors.describeCause(e) != null) {
       failed(new IOException(e));
@@ -129,6 +131,7 @@ final class NatsErrorListener implements ErrorListener {
   /** A refused client waits out its connect timeout, which can be longer than the attempt's. */
   private void abort(Connection client, IOException cause) {
     failure.set(cause);
+    isAborted = true;
     try {
       client.close();
     } catch (InterruptedException e) {
@@ -161,6 +164,10 @@ final class NatsErrorListener implements ErrorListener {
             || text.contains("authentication expired")
             || text.contains("authentication revoked"))) {
       abort(connection, new AuthenticationException("credentials refused"));
+    } else if (!connected && text.contains("connections exceeded")) {
+      abort(
+          connection,
+          new ExplainedException("the connection limit of the server or account is reached"));
     } else if (text.contains(SUBSCRIBE_FORBIDDEN)) {
       // The reply inbox is the only subscription.
       isSubscribeDenied = true;

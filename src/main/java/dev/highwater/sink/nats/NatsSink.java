@@ -62,6 +62,8 @@ final class NatsSink implements Sink {
           NatsHeaders.of(event, BrokerDedupeId.forNats(spec.name(), attempt), settings.stream());
       long bytes = (long) headers.serializedLength() + event.body().length;
       if (bytes > loan.connection().maxMessageBytes()) {
+        // A redelivery must learn of a limit that was raised.
+        loan.discard();
         return DeliveryOutcome.Permanent.tooLarge("larger than the server's max_payload");
       }
       if (!loan.connection().tryKeepBuffer(bytes)) {
@@ -96,10 +98,14 @@ final class NatsSink implements Sink {
 
   private static DeliveryOutcome outcomeOf(Message reply) {
     try {
+      var ack = new PublishAck(reply);
+      // NATS 2.10 notes an id before it stores the message, and keeps it if it then does not.
+      if (ack.isDuplicate() && ack.getSeqno() == 0) {
+        return DeliveryOutcome.Transient.refusal(
+            "the stream knows the id, but has no such message");
+      }
       return new DeliveryOutcome.Delivered(
-          new PublishAck(reply).isDuplicate()
-              ? "acked by the stream as a duplicate"
-              : "acked by the stream");
+          ack.isDuplicate() ? "acked by the stream as a duplicate" : "acked by the stream");
     } catch (JetStreamApiException e) {
       return refused(e.getApiErrorCode());
     } catch (IOException | RuntimeException e) {
@@ -113,7 +119,8 @@ final class NatsSink implements Sink {
       case 10054 ->
           DeliveryOutcome.Permanent.tooLarge("larger than the stream's maximum message size");
       case 10060 -> failed("the subject belongs to another stream");
-      case 10077 -> failed(FULL);
+      // The limit of the account, the server or the stream.
+      case 10002, 10023, 10077 -> failed(FULL);
       case 10097 -> new DeliveryOutcome.Permanent("the headers exceed the stream's limit");
       default ->
           failed(code > 0 ? "refused by the stream (error " + code + ")" : "not a JetStream ack");
@@ -127,8 +134,8 @@ final class NatsSink implements Sink {
       case AuthenticationException refused -> failed("the server refuses the credentials");
       case NatsErrorListener.ForbiddenException forbidden ->
           failed("the user may not " + forbidden.action());
-      case NatsErrorListener.TlsMismatchException mismatch ->
-          failed(String.valueOf(mismatch.getMessage()));
+      case NatsErrorListener.ExplainedException explained ->
+          failed(String.valueOf(explained.getMessage()));
       case null -> failed("connection lost");
       default -> {
         String detail = ConnectionErrors.describeCause(cause);

@@ -8,6 +8,8 @@ import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.TestTls;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.source.certificate.TestPki;
+import io.nats.client.Connection;
+import io.nats.client.Nats;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -58,6 +60,24 @@ class NatsLoginTest {
     }
     assertThat(deliver("nats://my_service:" + server.port(), "right", true))
         .isEqualTo("connection refused");
+  }
+
+  @Test
+  void namesTheConnectionLimit() throws Exception {
+    Files.writeString(
+        directory.resolve("nats.conf"),
+        "accounts { A { limits { max_connections: 1 }, users: [{user: highwater, password: right}] } }");
+    try (var server =
+        new ServerProcess(
+            directory, "nats-server", "-a", "127.0.0.1", "-p", "PORT", "-c", "nats.conf")) {
+      Connection other = Nats.connect("nats://highwater:right@127.0.0.1:" + server.port());
+      try {
+        assertThat(deliver("nats://my_service:" + server.port(), "right", true))
+            .isEqualTo("the connection limit of the server or account is reached");
+      } finally {
+        other.close();
+      }
+    }
   }
 
   /** The front is silent until the handshake, as with {@code handshake_first} since NATS 2.10. */

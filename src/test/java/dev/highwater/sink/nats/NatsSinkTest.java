@@ -251,8 +251,12 @@ class NatsSinkTest {
         "{\"stream\":\"S\",\"seq\":1} | acked by the stream",
         "{\"error\":{\"code\":503,\"err_code\":10077,\"description\":\"canary\"}} | the stream is"
             + " full, or cannot write",
-        "{\"error\":{\"code\":503,\"err_code\":10023,\"description\":\"canary\"}} | refused by the"
-            + " stream (error 10023)",
+        "{\"error\":{\"code\":503,\"err_code\":10002,\"description\":\"canary\"}} | the stream is"
+            + " full, or cannot write",
+        "{\"error\":{\"code\":503,\"err_code\":10008,\"description\":\"canary\"}} | refused by the"
+            + " stream (error 10008)",
+        "{\"stream\":\"S\",\"seq\":0,\"duplicate\": true} | the stream knows the id, but has no"
+            + " such message",
         "canary | not a JetStream ack",
         "{} | not a JetStream ack",
         "'' | not a JetStream ack"
