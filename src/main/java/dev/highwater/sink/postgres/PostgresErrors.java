@@ -138,7 +138,8 @@ final class PostgresErrors {
       case NO_UNIQUE_KEY -> "the table has no unique constraint on delivery_id";
       case "53100" -> "the server's disk is full";
       case "53300" -> "too many connections";
-      case "55P03" -> "another transaction holds a lock on the table or the row";
+      case "55P03" ->
+          "another transaction holds a lock on the table or the row, or waits for a synchronous standby";
       case "57014" -> "the statement was cancelled";
       case "57P01", "57P02", "57P03" -> "the server is stopping or starting, or ended the session";
       case "P0001" -> "a trigger raised an exception";

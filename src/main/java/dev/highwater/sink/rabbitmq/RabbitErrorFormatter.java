@@ -38,7 +38,10 @@ final class RabbitErrorFormatter {
           when signal.getReason() instanceof AMQP.Connection.Close c ->
           switch (c.getReplyCode()) {
             case AMQP.ACCESS_REFUSED -> "the broker refuses the credentials";
-            case AMQP.NOT_ALLOWED -> "the virtual host does not exist, or the user may not use it";
+            case AMQP.NOT_ALLOWED ->
+                c.getReplyText().contains("connection limit")
+                    ? "the broker's connection limit for the user, virtual host or node is reached"
+                    : "the virtual host does not exist, or the user may not use it";
             case AMQP.CONNECTION_FORCED -> "the broker closed the connection";
             default -> "the broker refuses the connection";
           };
