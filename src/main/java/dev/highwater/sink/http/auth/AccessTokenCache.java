@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * does not cancel it for other waiters.
  *
  * <p>After two consecutive failed fetches, fetching backs off from one second, doubling to a
- * minute. Attempts that need a token meanwhile fail at once with the last error. A sink whose
- * consumer has rejected two tokens in a row backs off in the same way, and goes on sending the last
- * one.
+ * minute. Attempts without an unexpired token meanwhile fail at once with the last error. A sink
+ * whose consumer has rejected two tokens in a row backs off in the same way, and goes on sending
+ * the last one.
  */
 final class AccessTokenCache {
   private static final int MAX_DOUBLINGS = 6;
@@ -69,25 +69,38 @@ final class AccessTokenCache {
      */
     private @Nullable CachedToken rejected;
 
+    /** The lock guards it. Whether that token was sent again, with no success since. */
+    private boolean isRejectedAgain;
+
     /** Returns a valid token, waiting for a fetch if needed. */
     @SuppressWarnings("ReferenceEquality")
     AccessToken await(Duration timeout)
         throws TokenUnavailableException, TimeoutException, InterruptedException {
       FutureTask<AccessToken> task;
+      CachedToken fallback;
       lock.lock();
       try {
         CachedToken cached = current;
         // A consumer may answer 401 to some hooks only, so a rejected token beats none.
         if (cached != null
-            && nanos.getAsLong() - cached.expiresAtNanos < 0
-            && (cached != rejected || rejections.isWaiting())) {
+            && isUnexpired(cached)
+            && (cached != rejected || rejections.isWaiting() || failures.isWaiting())) {
           return cached.token;
         }
+        // If the token really is revoked, the issuer's error must show.
+        fallback = isRejectedAgain ? null : cached;
         task = runningFetch();
       } finally {
         lock.unlock();
       }
-      return result(task, timeout);
+      try {
+        return result(task, timeout);
+      } catch (TokenUnavailableException e) {
+        if (fallback != null && isUnexpired(fallback)) {
+          return fallback.token;
+        }
+        throw e;
+      }
     }
 
     /** Resets the backoff after the consumer accepted the token. */
@@ -108,14 +121,21 @@ final class AccessTokenCache {
     void refused(AccessToken token) {
       lock.lock();
       try {
-        if (current != null && current != rejected && current.token.equals(token)) {
-          rejected = current;
-          rejections.record();
+        if (current != null && current.token.equals(token)) {
+          isRejectedAgain = current == rejected;
+          if (!isRejectedAgain) {
+            rejected = current;
+            rejections.record();
+          }
         }
       } finally {
         lock.unlock();
       }
     }
+  }
+
+  private boolean isUnexpired(CachedToken cached) {
+    return nanos.getAsLong() - cached.expiresAtNanos < 0;
   }
 
   /** The caller holds the lock. */

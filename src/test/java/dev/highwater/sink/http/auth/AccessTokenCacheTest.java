@@ -83,8 +83,21 @@ class AccessTokenCacheTest {
   void anotherSinkKeepsItsTokenWhileTheIssuerIsDown() throws Exception {
     tokens.refused(tokens.await(WAIT));
     broken = true;
+    tokens.refused(tokens.await(WAIT));
     fails();
     assertThat(cache.new User().await(WAIT).value()).isEqualTo("t1");
+  }
+
+  @Test
+  void oneRejectedHookStopsNoOtherWhileTheIssuerIsDown() throws Exception {
+    AccessToken token = tokens.await(WAIT);
+    broken = true;
+    for (int i = 0; i < 5; i++) {
+      tokens.refused(token);
+      assertThat(tokens.await(WAIT)).isEqualTo(token);
+      tokens.accepted(token);
+    }
+    assertThat(fetches).hasValue(3);
   }
 
   @Test
