@@ -55,48 +55,75 @@ final class RedisSizeLimit {
   private record Trial(@Nullable RedisReply reply, @Nullable IOException failure) {}
 
   private final Opener opener;
-  private final long maxBytes;
-  private final String setting;
-
-  /** The limit that a loss without an error points to. */
-  private final String silentSetting;
-
   private final Semaphore trials = new Semaphore(1, true);
+  private volatile ServerLimits limits;
 
   /** Written by the holder of {@link #trials}. */
-  private volatile long acceptedBytes;
+  private volatile long acceptedBytes = ALWAYS_ACCEPTED_BYTES;
 
-  private RedisSizeLimit(
-      Opener opener, long acceptedBytes, long maxBytes, String setting, String silentSetting) {
-    this.opener = opener;
-    this.acceptedBytes = acceptedBytes;
-    this.maxBytes = maxBytes;
-    this.setting = setting;
-    this.silentSetting = silentSetting;
+  /**
+   * What the server says of itself.
+   *
+   * @param setting names {@code maxBytes}
+   * @param clientsBytes the memory that all clients share, or 0 for no limit
+   */
+  private record ServerLimits(long maxBytes, String setting, long clientsBytes) {
+    static final ServerLimits UNKNOWN = new ServerLimits(Long.MAX_VALUE, BULK, 0);
+
+    /** Asks the server, which an ACL or a managed service may forbid. */
+    static ServerLimits of(RedisConnection connection) throws IOException, InterruptedException {
+      long bulk = configOf(connection, BULK).number();
+      if (bulk < 0) {
+        return UNKNOWN;
+      }
+      // The buffer holds the body with its line end.
+      long buffer = configOf(connection, BUFFER).number() - 2;
+      return buffer > 0 && buffer < bulk
+          ? new ServerLimits(buffer, BUFFER, clientsBytesOf(connection))
+          : new ServerLimits(bulk, BULK, clientsBytesOf(connection));
+    }
+
+    private static long clientsBytesOf(RedisConnection connection)
+        throws IOException, InterruptedException {
+      RedisReply limit = configOf(connection, CLIENTS);
+      if (limit instanceof RedisReply.Text(var text) && text.matches("[0-9]{1,3}%")) {
+        long percent = Long.parseLong(text.replace("%", ""));
+        return Math.max(0, configOf(connection, "maxmemory").number()) / 100 * percent;
+      }
+      return Math.max(0, limit.number());
+    }
+
+    private static RedisReply configOf(RedisConnection connection, String name)
+        throws IOException, InterruptedException {
+      return connection.execute(CommandType.CONFIG, "GET", name).at(1);
+    }
+
+    /** The setting under which the body can never fit; null if there is none. */
+    @Nullable String exceededBy(int bytes) {
+      return bytes > maxBytes
+          ? setting
+          : clientsBytes > 0 && bytes >= clientsBytes ? CLIENTS : null;
+    }
+
+    /** If not, only a trial shows whether the server takes a body. */
+    boolean areCertain() {
+      return maxBytes < Long.MAX_VALUE && clientsBytes == 0;
+    }
+
+    /** The limit that a loss without an error points to. */
+    String silentSetting() {
+      return clientsBytes > 0 ? CLIENTS : BUFFER;
+    }
   }
 
-  /** Asks the server for its limits, which an ACL or a managed service may forbid. */
+  private RedisSizeLimit(Opener opener, ServerLimits limits) {
+    this.opener = opener;
+    this.limits = limits;
+  }
+
   static RedisSizeLimit of(RedisConnection connection, Opener opener)
       throws IOException, InterruptedException {
-    long bulk = connection.execute(CommandType.CONFIG, "GET", BULK).at(1).number();
-    if (bulk < 0) {
-      return new RedisSizeLimit(opener, ALWAYS_ACCEPTED_BYTES, Long.MAX_VALUE, BULK, BUFFER);
-    }
-    // The buffer holds the body with its line end.
-    long buffer = connection.execute(CommandType.CONFIG, "GET", BUFFER).at(1).number() - 2;
-    boolean bufferIsLess = buffer > 0 && buffer < bulk;
-    long max = bufferIsLess ? buffer : bulk;
-    // All clients share this one, so only a trial shows what a body may take of it.
-    boolean evicts =
-        connection.execute(CommandType.CONFIG, "GET", CLIENTS).at(1)
-                instanceof RedisReply.Text(var limit)
-            && !limit.equals("0");
-    return new RedisSizeLimit(
-        opener,
-        evicts ? ALWAYS_ACCEPTED_BYTES : max,
-        max,
-        bufferIsLess ? BUFFER : BULK,
-        evicts ? CLIENTS : BUFFER);
+    return new RedisSizeLimit(opener, ServerLimits.of(connection));
   }
 
   /**
@@ -108,10 +135,15 @@ final class RedisSizeLimit {
   @Nullable RedisReply appendIfUntried(
       CommandArgs<byte[], byte[]> arguments, int bytes, long deadline)
       throws IOException, InterruptedException, TimeoutException {
-    if (bytes > maxBytes) {
-      throw tooLarge(bytes, setting);
+    ServerLimits known = limits;
+    if (bytes > ALWAYS_ACCEPTED_BYTES && known.exceededBy(bytes) != null) {
+      known = askAgain(deadline);
+      String setting = known.exceededBy(bytes);
+      if (setting != null) {
+        throw tooLarge(bytes, setting);
+      }
     }
-    if (bytes <= acceptedBytes) {
+    if (bytes <= acceptedBytes || known.areCertain()) {
       return null;
     }
     if (!trials.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -146,6 +178,22 @@ final class RedisSizeLimit {
     }
   }
 
+  /** An operator who has raised a limit expects a redelivery to pass. */
+  private ServerLimits askAgain(long deadline) throws InterruptedException, TimeoutException {
+    ServerLimits current =
+        DeadlineRunner.run(THREAD, this::limitsNow, Duration.ofNanos(deadline - System.nanoTime()));
+    limits = current;
+    return current;
+  }
+
+  private ServerLimits limitsNow() throws InterruptedException {
+    try (RedisConnection own = opener.open()) {
+      return ServerLimits.of(own);
+    } catch (IOException _) {
+      return limits;
+    }
+  }
+
   private Trial attempt(CommandArgs<byte[], byte[]> arguments, int bytes)
       throws InterruptedException {
     try (RedisConnection own = opener.open()) {
@@ -160,16 +208,17 @@ final class RedisSizeLimit {
 
   /** The server's reset often overtakes its error reply, so ask again without the body. */
   private IOException causeOfLoss(int bytes) throws InterruptedException {
+    if (limits.clientsBytes() > 0) {
+      // Alone it would fit, so other clients had the memory.
+      return dropped(bytes);
+    }
     try (RedisConnection own = opener.open()) {
       RedisReply reply = own.announce(bytes).get(REFUSAL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       return isLengthError(reply) ? tooLarge(bytes, BULK) : dropped(bytes);
     } catch (ExecutionException e) {
-      // The server reserves the announced length, for which it may already evict the client.
-      return silentSetting.equals(CLIENTS) && exceedsBuffer(bytes)
-          ? tooLarge(bytes, CLIENTS)
-          : dropped(bytes);
+      return dropped(bytes);
     } catch (TimeoutException lengthIsAllowed) {
-      return exceedsBuffer(bytes) ? tooLarge(bytes, silentSetting) : dropped(bytes);
+      return exceedsBuffer(bytes) ? tooLarge(bytes, BUFFER) : dropped(bytes);
     } catch (IOException e) {
       return e;
     }
@@ -223,6 +272,6 @@ final class RedisSizeLimit {
             "connection lost on a body of "
                 + bytes
                 + " bytes; check the server's "
-                + silentSetting));
+                + limits.silentSetting()));
   }
 }

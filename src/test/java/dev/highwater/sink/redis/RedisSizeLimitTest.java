@@ -1,5 +1,6 @@
 package dev.highwater.sink.redis;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,8 +15,10 @@ import dev.highwater.sink.TestTls;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -68,6 +71,59 @@ class RedisSizeLimitTest {
       assertThat(outcomes).hasOnlyElementsOfType(DeliveryOutcome.Delivered.class);
       admin.execute("SELECT", "2");
       assertThat(admin.execute("XLEN", "hooks")).isEqualTo(39L);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"proto-max-bulk-len, 2mb, 64mb", "maxmemory-clients, 2%, 50%"})
+  void aBodyPassesOnceItsLimitIsRaised(String limit, String low, String high) throws Exception {
+    try (var server =
+            new ServerProcess(directory, "redis-server", "--bind", "127.0.0.1", "--port", "PORT");
+        var admin =
+            new RedisTestClient(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+        Sink sink = sink(server.port())) {
+      admin.execute("ACL", "SETUSER", "hooks", "on", ">right", "~*", "+@all");
+      admin.execute("CONFIG", "SET", "maxmemory", "100mb", limit, low);
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[3_000_000])).detail())
+          .isEqualTo("the body of 3000000 bytes exceeds the server's " + limit);
+
+      admin.execute("CONFIG", "SET", limit, high);
+
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[3_000_000])))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
+    }
+  }
+
+  @Test
+  void aBodyThatFitsIsRetriedWhileOtherClientsHaveTheMemory() throws Exception {
+    List<Socket> others = new ArrayList<>();
+    try (var server =
+            new ServerProcess(directory, "redis-server", "--bind", "127.0.0.1", "--port", "PORT");
+        var admin =
+            new RedisTestClient(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+        Sink sink = sink(server.port())) {
+      admin.execute("ACL", "SETUSER", "hooks", "on", ">right", "~*", "+@all");
+      admin.execute("CONFIG", "SET", "maxmemory-clients", "16mb");
+      byte[] blocking =
+          ("*3\r\n$5\r\nBLPOP\r\n$300000\r\n" + "k".repeat(300_000) + "\r\n$1\r\n0\r\n")
+              .getBytes(US_ASCII);
+      for (int i = 0; i < 12; i++) {
+        others.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+        others.getLast().getOutputStream().write(blocking);
+      }
+      await().until(() -> admin.executeForText("INFO", "clients").contains("blocked_clients:12"));
+
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[14_000_000])))
+          .isEqualTo(
+              DeliveryOutcome.Transient.refusal(
+                  "connection lost on a body of 14000000 bytes; check the server's"
+                      + " maxmemory-clients"));
+    } finally {
+      for (Socket other : others) {
+        other.close();
+      }
     }
   }
 
