@@ -96,6 +96,10 @@ final class DeliveryScan {
     return true;
   }
 
+  boolean hasReadAPage() {
+    return pages > 0;
+  }
+
   /** The order of the list is not promised to be exact, so one old delivery does not end it. */
   private static boolean isBefore(GitHubClient.Page page, long time) {
     return !page.deliveries().isEmpty()

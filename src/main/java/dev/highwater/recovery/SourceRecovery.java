@@ -31,6 +31,12 @@ final class SourceRecovery {
 
   private static final long MAX_RETRY_MILLIS = Duration.ofHours(12).toMillis();
 
+  /** How often a page is tried before what the earlier ones showed is acted on. */
+  private static final int MAX_PAGE_FAILURES = 4;
+
+  /** A limit ends within an hour, so a longer wait means that others use it up. */
+  private static final Duration MAX_LIMITED = Duration.ofHours(2);
+
   private final RecoverySettings settings;
   private final GitHubClient github;
   private final ReceivedEvents received;
@@ -49,6 +55,9 @@ final class SourceRecovery {
 
   private long nextStepAt;
   private int failuresInARow;
+
+  /** When a rate limit first stopped the current check or request; 0 if none has. */
+  private long limitedSince;
 
   SourceRecovery(
       GitHubClient github, ReceivedEvents received, RecoveryValue stored, InstantSource clock) {
@@ -113,14 +122,15 @@ final class SourceRecovery {
   }
 
   /**
-   * Starts over as soon as the rate limit allows. With {@code retry}, unrecovered deliveries get
-   * all their attempts back.
+   * Starts over as soon as the rate limit allows, unless an earlier run met that limit, perhaps
+   * with other credentials. With {@code retry}, unrecovered deliveries get all their attempts back.
    */
   void checkNow(boolean retry) {
     if (retry) {
       reopenAll();
     }
     nextStepAt = 0;
+    storedLimit = 0;
     due.clear();
   }
 
@@ -142,31 +152,52 @@ final class SourceRecovery {
       failuresInARow = 0;
     } catch (GitHubApiException e) {
       if (e.kind() == Kind.RATE_LIMITED) {
-        log.info(
-            "Recovery of source {} waits for GitHub's rate limit until {}",
-            received.source(),
-            Instant.ofEpochMilli(limitedUntil()));
+        limited();
       } else {
         failed(e);
       }
     }
   }
 
-  private void failed(GitHubApiException e) {
-    String message = String.valueOf(e.getMessage());
+  private void limited() {
+    long now = clock.millis();
+    limitedSince = limitedSince == 0 ? now : Math.min(limitedSince, now);
+    if (now - limitedSince >= MAX_LIMITED.toMillis()) {
+      report(
+          "GitHub's rate limit has stopped every check for hours; use credentials that nothing else uses");
+    }
+    log.info(
+        "Recovery of source {} waits for GitHub's rate limit until {}",
+        received.source(),
+        Instant.ofEpochMilli(limitedUntil()));
+  }
+
+  private void report(String message) {
     if (!message.equals(error)) {
       log.warn("Recovery of source {} failed; will retry: {}", received.source(), message);
     }
     error = message;
+  }
+
+  private void failed(GitHubApiException e) throws StoreException {
+    report(String.valueOf(e.getMessage()));
     due.clear();
+    long now = clock.millis();
     long wait = settings.interval().toMillis();
-    if (e.kind() == Kind.UNREACHABLE || e.kind() == Kind.SERVER_ERROR) {
-      wait = Math.min(wait, FOLLOW_UP_MILLIS << Math.min(failuresInARow, 12));
+    long soon = Math.min(wait, FOLLOW_UP_MILLIS << Math.min(failuresInARow++, 12));
+    boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.SERVER_ERROR;
+    if (scan != null && scan.hasReadAPage() && (!mayPass || failuresInARow >= MAX_PAGE_FAILURES)) {
+      // An old page must not keep new failures waiting. The position stays, so it is read again.
+      scan.finish(now);
+      scan = null;
+      plan(now);
+      wait = due.isEmpty() ? wait : soon;
+    } else if (mayPass) {
+      wait = soon;
     } else {
       scan = null;
     }
-    failuresInARow++;
-    nextStepAt = clock.millis() + wait;
+    nextStepAt = now + wait;
   }
 
   /** Returns the wait before the next step. */
@@ -183,6 +214,7 @@ final class SourceRecovery {
     position = scan.finish(now);
     scan = null;
     checkedAt = now;
+    limitedSince = 0;
     plan(now);
     if (due.isEmpty()) {
       refusal = missed.pending().isEmpty() ? "" : refusal;
@@ -260,6 +292,7 @@ final class SourceRecovery {
       request(delivery);
     }
     due.remove();
+    limitedSince = 0;
     error = refusal;
     return due.isEmpty()
         ? Math.min(FOLLOW_UP_MILLIS, settings.interval().toMillis())

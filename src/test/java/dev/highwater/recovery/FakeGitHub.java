@@ -33,6 +33,7 @@ final class FakeGitHub implements ProviderApiClient {
   private record Attempt(String guid, Instant at, boolean redelivery, int status) {}
 
   volatile boolean mayRedeliver = true;
+  volatile boolean failsLaterPages;
   final List<String> redelivered = new CopyOnWriteArrayList<>();
   final List<URI> calls = new CopyOnWriteArrayList<>();
 
@@ -85,6 +86,9 @@ final class FakeGitHub implements ProviderApiClient {
 
   private Response page(URI url) {
     String[] query = url.getQuery().split("cursor=v1_", -1);
+    if (failsLaterPages && query.length == 2) {
+      return new Response(502, Map.of(), new byte[0]);
+    }
     int next = query.length == 2 ? Integer.parseInt(query[1]) : attempts.size() - 1;
     List<Map<String, Object>> items = new ArrayList<>();
     for (; next >= 0 && items.size() < 100; next--) {

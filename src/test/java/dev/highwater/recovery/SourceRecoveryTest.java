@@ -310,16 +310,53 @@ class SourceRecoveryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 403, 429})
-  void waitsForThePrimaryLimitEvenAfterARestartOrARequestToCheck(int status) throws Exception {
+  void waitsForThePrimaryLimitUnlessCheckedAfterARestart(int status) throws Exception {
     github.respondOnce(
         status,
         "[]",
         Map.of(
             "x-ratelimit-remaining", "0", "x-ratelimit-reset", Long.toString(now / 1000 + 1800)));
     step();
-    restart();
     recovery.checkNow(false);
     assertThat(recovery.nextStepAt() - now).isEqualTo(1_801_000);
+    restart();
+    assertThat(recovery.nextStepAt() - now).isEqualTo(1_801_000);
+
+    // The restart may have brought another account's token.
+    recovery.checkNow(false);
+    assertThat(recovery.nextStepAt()).isLessThanOrEqualTo(now);
+  }
+
+  @Test
+  void aRateLimitThatLastsIsAnErrorUntilACheckEnds() throws Exception {
+    for (int hour = 0; hour < 3; hour++) {
+      assertThat(recovery.snapshot().error()).isEmpty();
+      github.respondOnce(429, "{}", Map.of("retry-after", "3600"));
+      step();
+    }
+    assertThat(recovery.snapshot().error()).contains("rate limit");
+
+    step();
+    assertThat(recovery.snapshot().error()).isEmpty();
+  }
+
+  @Test
+  void anOldPageThatKeepsFailingHoldsNoNewFailureBack() throws Exception {
+    github.failed("old");
+    for (int i = 0; i < 100; i++) {
+      github.add("fine-" + i, Duration.ZERO, false, 201);
+    }
+    github.failsLaterPages = true;
+    github.failed("first");
+    runMinutes(10);
+    github.failed("second");
+    runMinutes(20);
+    assertThat(github.redelivered).containsExactly("first", "second");
+    assertThat(recovery.snapshot().error()).contains("502");
+
+    github.failsLaterPages = false;
+    runMinutes(10);
+    assertThat(github.redelivered).containsExactly("first", "second", "old");
   }
 
   @Test
