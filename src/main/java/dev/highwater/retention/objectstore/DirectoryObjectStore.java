@@ -174,7 +174,8 @@ final class DirectoryObjectStore implements ObjectStore {
       return List.of();
     }
     var collector = new NameCollector(prefix);
-    Files.walkFileTree(folder, collector);
+    // With the dot, a folder that is a symbolic link is entered.
+    Files.walkFileTree(folder.resolve("."), collector);
     Collections.sort(collector.names);
     return collector.names;
   }
@@ -201,7 +202,7 @@ final class DirectoryObjectStore implements ObjectStore {
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      String name = root.relativize(file).toString().replace('\\', '/');
+      String name = root.relativize(file).normalize().toString().replace('\\', '/');
       if (attributes.isRegularFile() && name.startsWith(prefix)) {
         names.add(name);
       }
@@ -217,7 +218,7 @@ final class DirectoryObjectStore implements ObjectStore {
       Path folder = file.getParent();
       if (why instanceof NoSuchFileException
           && folder != null
-          && !folder.equals(root)
+          && !folder.normalize().equals(root.normalize())
           && Files.isDirectory(folder)) {
         return FileVisitResult.CONTINUE;
       }

@@ -17,9 +17,9 @@ public sealed interface StorageLocation {
    */
   record Bucket(String name, String prefix) implements StorageLocation {}
 
-  /** The bucket names and prefixes that every S3 server accepts without escaping. */
+  /** The bucket names and prefixes that S3 servers handle alike. Google's allow an underscore. */
   Pattern S3 =
-      Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/([A-Za-z0-9!_.*'()/-]*))?");
+      Pattern.compile("s3://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])(?:/([A-Za-z0-9!_.*'()=/-]*))?");
 
   /**
    * Parses a location.
@@ -30,7 +30,9 @@ public sealed interface StorageLocation {
     if (text.startsWith("s3:")) {
       var parts = S3.matcher(text);
       if (!parts.matches()) {
-        throw new IllegalArgumentException(text + " is not of the form s3://bucket/prefix");
+        throw new IllegalArgumentException(
+            text
+                + " is not of the form s3://bucket/prefix; a bucket has 3 to 63 lower-case letters, digits or ._-, and a prefix has letters, digits or /!_.*'()=-");
       }
       String prefix = parts.group(2) == null ? "" : parts.group(2).replaceAll("^/+|/+$", "");
       return new Bucket(parts.group(1), prefix.isEmpty() ? "" : prefix + "/");

@@ -39,6 +39,14 @@ class DirectoryObjectStoreTest extends ObjectStoreContract {
     assertThat(read("life")).isEqualTo("faster");
   }
 
+  @Test
+  void listsALocationThatIsASymbolicLink(@TempDir Path elsewhere) throws IOException {
+    store().putIfAbsent("a/b", text("kept"));
+    Path link = Files.createSymbolicLink(elsewhere.resolve("link"), directory);
+
+    assertThat(new DirectoryObjectStore(link).list("")).containsExactly("a/b");
+  }
+
   /** Heartbeats are replaced while a reader lists the archive. */
   @Test
   void listingToleratesConcurrentDeletion() throws Exception {

@@ -1,8 +1,10 @@
 package dev.highwater.retention.objectstore;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.highwater.net.OutboundProxy;
+import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +39,17 @@ class S3ObjectStoreTest extends ObjectStoreContract {
   private static ObjectStore open(String bucket) {
     return StorageLocation.of("s3://" + bucket + "/node/0/")
         .open(SERVER.access(), OutboundProxy.NONE);
+  }
+
+  @Test
+  void aPrefixMayHaveAnEqualsSign() throws IOException {
+    try (ObjectStore other =
+        StorageLocation.of("s3://" + bucket + "/env=prod")
+            .open(SERVER.access(), OutboundProxy.NONE)) {
+      other.putIfAbsent("a/b", text("kept"));
+
+      assertThat(other.list("")).containsExactly("a/b");
+    }
   }
 
   @Override

@@ -19,6 +19,8 @@ class StorageLocationTest {
     assertThat(StorageLocation.of("s3://mine/")).isEqualTo(new StorageLocation.Bucket("mine", ""));
     assertThat(StorageLocation.of("s3://mine/a/0/"))
         .isEqualTo(new StorageLocation.Bucket("mine", "a/0/"));
+    assertThat(StorageLocation.of("s3://my_own/env=prod"))
+        .isEqualTo(new StorageLocation.Bucket("my_own", "env=prod/"));
   }
 
   @ParameterizedTest
