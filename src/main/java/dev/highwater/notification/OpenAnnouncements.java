@@ -44,12 +44,17 @@ public final class OpenAnnouncements implements AutoCloseable {
       read();
     }
     Map<String, String> ended = new HashMap<>();
+    boolean hadAny = !inherited.isEmpty();
     inherited.keySet().removeAll(announced.keySet());
     if (!inherited.isEmpty() && !now.isBefore(endsAt)) {
       ended.putAll(inherited);
       // A muted one lasts without being announced again.
       current.forEach(trouble -> ended.remove(trouble.key()));
       inherited.keySet().removeAll(ended.keySet());
+    }
+    if (hadAny && inherited.isEmpty()) {
+      // After a kill, the next run would end them again.
+      write(Map.of());
     }
     Map<String, String> all = new HashMap<>(inherited);
     all.putAll(announced);
@@ -75,13 +80,19 @@ public final class OpenAnnouncements implements AutoCloseable {
   @Override
   public void close() {
     Map<String, String> last = open;
+    if (last != null) {
+      write(last);
+    }
+  }
+
+  private void write(Map<String, String> troubles) {
     try {
-      if (last != null && last.isEmpty()) {
+      if (troubles.isEmpty()) {
         Files.deleteIfExists(file);
-      } else if (last != null) {
+      } else {
         Files.write(
             file,
-            last.entrySet().stream().map(one -> one.getKey() + "\t" + one.getValue()).toList());
+            troubles.entrySet().stream().map(one -> one.getKey() + "\t" + one.getValue()).toList());
       }
     } catch (IOException e) {
       log.warn("Cannot write {}, so its problems get no end: {}", file, e.toString());

@@ -45,6 +45,18 @@ class OpenAnnouncementsTest {
   }
 
   @Test
+  void anEndIsNotRepeatedAfterAKill() {
+    var killed = new OpenAnnouncements(directory);
+    killed.update(Map.of(), List.of(), Moments.START);
+    assertThat(killed.update(Map.of(), List.of(), LATER)).isEqualTo(OPEN);
+
+    try (var open = new OpenAnnouncements(directory)) {
+      open.update(Map.of(), List.of(), Moments.START);
+      assertThat(open.update(Map.of(), List.of(), LATER)).isEmpty();
+    }
+  }
+
+  @Test
   void aTroubleThatIsAnnouncedAgainIsLeftToThisRun() {
     try (var open = new OpenAnnouncements(directory)) {
       open.update(OPEN, List.of(BACKUP), Moments.START);
