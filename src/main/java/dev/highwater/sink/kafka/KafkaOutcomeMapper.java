@@ -90,6 +90,8 @@ final class KafkaOutcomeMapper {
       case InvalidRecordException invalid ->
           DeliveryOutcome.Transient.refusal(
               "the topic refuses the record; a compacted topic needs a key");
+      case KafkaException other when sharedABatchWithAnInvalidRecord(other) ->
+          DeliveryOutcome.Transient.refusal("the topic refuses another record of the same batch");
       case InvalidTimestampException time ->
           failed("the broker refuses the record's timestamp; check its clock and this node's");
       case TopicAuthorizationException topic -> failed("not authorized to write to the topic");
@@ -131,10 +133,16 @@ final class KafkaOutcomeMapper {
       case OutOfOrderSequenceException gap -> true;
       case UnsupportedVersionException old -> true;
       case IllegalStateException closed -> true;
-      case KafkaException other -> other.getClass() == KafkaException.class;
+      case KafkaException other ->
+          other.getClass() == KafkaException.class && !sharedABatchWithAnInvalidRecord(other);
       case null -> false;
       default -> false;
     };
+  }
+
+  /** The client has no class for it. */
+  private static boolean sharedABatchWithAnInvalidRecord(KafkaException failure) {
+    return String.valueOf(failure.getMessage()).contains("because it was part of a batch");
   }
 
   private static DeliveryOutcome failed(String detail) {

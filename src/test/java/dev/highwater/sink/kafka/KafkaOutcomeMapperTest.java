@@ -36,6 +36,20 @@ class KafkaOutcomeMapperTest {
                 "the record is larger than the topic's segment.bytes"));
   }
 
+  @Test
+  void anInvalidNeighbourInTheBatchIsNoOutageAndKeepsTheProducer() {
+    var thrown =
+        new KafkaException(
+            "Failed to append record because it was part of a batch which had one more more"
+                + " invalid records");
+
+    assertThat(outcomes.of(thrown))
+        .isEqualTo(
+            DeliveryOutcome.Transient.refusal(
+                "the topic refuses another record of the same batch"));
+    assertThat(KafkaOutcomeMapper.isFatal(thrown)).isFalse();
+  }
+
   static Stream<Arguments> transientFailures() {
     return Stream.of(
         Arguments.of(
