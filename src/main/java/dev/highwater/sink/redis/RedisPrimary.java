@@ -1,11 +1,14 @@
 package dev.highwater.sink.redis;
 
+import dev.highwater.sink.ConnectionErrors;
+import dev.highwater.sink.egress.EgressResolver;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,15 @@ final class RedisPrimary {
 
   /** Set before this is shared. */
   private @Nullable Thread watcher;
+
+  /** Behind NAT, a working sentinel announces an address that the node cannot reach. */
+  static final class UnreachableException extends IOException {
+    private UnreachableException(RedisNode node, IOException cause) {
+      super(
+          "the announced primary %s:%d is unreachable: %s"
+              .formatted(node.host(), node.port(), ConnectionErrors.describe(cause)));
+    }
+  }
 
   private RedisPrimary(RedisConnection connection, RedisSizeLimit sizeLimit) {
     this.connection = connection;
@@ -53,7 +65,7 @@ final class RedisPrimary {
       throws IOException, InterruptedException {
     try {
       RedisNode node = locator.locate().primary();
-      RedisPrimary primary = open(endpoint, dialer, node);
+      RedisPrimary primary = openAnnounced(endpoint, dialer, node);
       primary.watcher =
           Thread.ofVirtual()
               .name("highwater-redis-watch")
@@ -62,6 +74,18 @@ final class RedisPrimary {
     } catch (IOException | InterruptedException | RuntimeException e) {
       locator.close();
       throw e;
+    }
+  }
+
+  private static RedisPrimary openAnnounced(
+      RedisConnectionKey endpoint, RedisDialer dialer, RedisNode node)
+      throws IOException, InterruptedException {
+    try {
+      return open(endpoint, dialer, node);
+    } catch (RedisRefusedException | EgressResolver.RefusedAddressException | SSLException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new UnreachableException(node, e);
     }
   }
 

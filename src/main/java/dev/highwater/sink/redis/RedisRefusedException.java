@@ -21,7 +21,15 @@ final class RedisRefusedException extends IOException {
   static final String OUT_OF_MEMORY = "the server is out of memory";
 
   private static final Set<String> DURING_FAILOVER =
-      Set.of(READ_ONLY, CLUSTER_DOWN, "MOVED", "ASK", "TRYAGAIN", "LOADING", "MASTERDOWN");
+      Set.of(
+          READ_ONLY,
+          CLUSTER_DOWN,
+          "MOVED",
+          "ASK",
+          "TRYAGAIN",
+          "LOADING",
+          "MASTERDOWN",
+          "NOREPLICAS");
 
   private final String code;
 

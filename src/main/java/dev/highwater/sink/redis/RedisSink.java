@@ -177,6 +177,7 @@ final class RedisSink implements Sink {
   private static String describe(IOException failure) {
     String detail =
         failure instanceof RedisRefusedException
+                || failure instanceof RedisPrimary.UnreachableException
             ? failure.getMessage()
             : ConnectionErrors.describeCause(failure);
     return detail == null ? "connection lost" : detail;

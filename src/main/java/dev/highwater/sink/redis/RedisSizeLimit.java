@@ -24,8 +24,14 @@ final class RedisSizeLimit {
 
   private static final String CLIENTS = "maxmemory-clients";
 
-  /** Neither limit can be set below 1 MiB. The buffer also holds the start of the next command. */
+  /**
+   * The limits for one client cannot be below 1 MiB. The buffer also holds the start of the next
+   * command.
+   */
   private static final int ALWAYS_ACCEPTED_BYTES = 1_000_000;
+
+  /** The server raises a lower {@code maxmemory-clients} to this. */
+  private static final int MIN_CLIENTS_BYTES = 128 * 1024;
 
   /** A refusal takes one round trip. */
   private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(2);
@@ -59,7 +65,7 @@ final class RedisSizeLimit {
   private volatile ServerLimits limits;
 
   /** Written by the holder of {@link #trials}. */
-  private volatile long acceptedBytes = ALWAYS_ACCEPTED_BYTES;
+  private volatile long acceptedBytes;
 
   /**
    * What the server says of itself.
@@ -88,9 +94,13 @@ final class RedisSizeLimit {
       RedisReply limit = configOf(connection, CLIENTS);
       if (limit instanceof RedisReply.Text(var text) && text.matches("[0-9]{1,3}%")) {
         long percent = Long.parseLong(text.replace("%", ""));
-        return Math.max(0, configOf(connection, "maxmemory").number()) / 100 * percent;
+        return atLeastTheFloor(configOf(connection, "maxmemory").number() / 100 * percent);
       }
-      return Math.max(0, limit.number());
+      return atLeastTheFloor(limit.number());
+    }
+
+    private static long atLeastTheFloor(long clientsBytes) {
+      return clientsBytes <= 0 ? 0 : Math.max(clientsBytes, MIN_CLIENTS_BYTES);
     }
 
     private static RedisReply configOf(RedisConnection connection, String name)
@@ -105,20 +115,28 @@ final class RedisSizeLimit {
           : clientsBytes > 0 && bytes >= clientsBytes ? CLIENTS : null;
     }
 
+    /** What needs no trial. */
+    long safeBytes() {
+      return clientsBytes == 0
+          ? ALWAYS_ACCEPTED_BYTES
+          : Math.min(ALWAYS_ACCEPTED_BYTES, clientsBytes / 4);
+    }
+
     /** If not, only a trial shows whether the server takes a body. */
     boolean areCertain() {
       return maxBytes < Long.MAX_VALUE && clientsBytes == 0;
     }
 
-    /** The limit that a loss without an error points to. */
+    /** What a loss without an error points to. */
     String silentSetting() {
-      return clientsBytes > 0 ? CLIENTS : BUFFER;
+      return clientsBytes > 0 ? CLIENTS : BUFFER + " and " + CLIENTS;
     }
   }
 
   private RedisSizeLimit(Opener opener, ServerLimits limits) {
     this.opener = opener;
     this.limits = limits;
+    this.acceptedBytes = limits.safeBytes();
   }
 
   static RedisSizeLimit of(RedisConnection connection, Opener opener)
@@ -136,7 +154,7 @@ final class RedisSizeLimit {
       CommandArgs<byte[], byte[]> arguments, int bytes, long deadline)
       throws IOException, InterruptedException, TimeoutException {
     ServerLimits known = limits;
-    if (bytes > ALWAYS_ACCEPTED_BYTES && known.exceededBy(bytes) != null) {
+    if (known.exceededBy(bytes) != null) {
       known = askAgain(deadline);
       String setting = known.exceededBy(bytes);
       if (setting != null) {

@@ -213,6 +213,44 @@ class RedisFailoverTest {
   }
 
   @Test
+  void namesAnAnnouncedAddressThatIsUnreachable() throws Exception {
+    Server primary = server("");
+    String url = sentinel("127.0.0.2", primary).url();
+    Sink sink =
+        sink(
+            EgressPolicy.ANY,
+            "url",
+            url,
+            "sentinel-master",
+            "main",
+            "sentinel-password",
+            "watch",
+            "timeout",
+            "1s");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(detail(sink))
+                    .isEqualTo(
+                        "the announced primary 127.0.0.2:%s is unreachable: connection refused",
+                        primary.port()));
+  }
+
+  @Test
+  void waitsForAReplicaOfANewPrimary() throws Exception {
+    Server primary = server("min-replicas-to-write 1");
+    Sink sink = sentinelSink(sentinel("127.0.0.1", primary).url());
+    var attempt = new FutureTask<>(() -> detail(sink));
+    Thread.ofVirtual().start(attempt);
+    primary.awaitInfo("errorstat_NOREPLICAS", "INFO", "errorstats");
+
+    replicaOf(primary);
+
+    assertThat(attempt.get()).isEqualTo("appended to the stream");
+  }
+
+  @Test
   void checksAnAnnouncedAddressAndNamesSentinelMistakes() throws Exception {
     Server primary = server("bind 127.0.0.1 127.0.0.2");
     String url = sentinel("127.0.0.2", primary).url();

@@ -128,6 +128,25 @@ class RedisSizeLimitTest {
   }
 
   @Test
+  void aBodyUnderOneMegabyteIsNoOutageUnderASmallLimitForClients() throws Exception {
+    try (var server =
+            new ServerProcess(directory, "redis-server", "--bind", "127.0.0.1", "--port", "PORT");
+        var admin =
+            new RedisTestClient(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+        Sink sink = sink(server.port())) {
+      admin.execute("ACL", "SETUSER", "hooks", "on", ">right", "~*", "+@all");
+      admin.execute("CONFIG", "SET", "maxmemory-clients", "500000");
+
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[499_000])))
+          .isInstanceOfSatisfying(
+              DeliveryOutcome.Transient.class, lost -> assertThat(lost.isRefusal()).isTrue());
+      assertThat(sink.deliver(TestAttempts.of(2, new byte[990_000])))
+          .isInstanceOf(DeliveryOutcome.Permanent.class);
+    }
+  }
+
+  @Test
   void aLinkThatBreaksOnLongTransfersIsNoSizeLimit() throws Exception {
     try (var server =
             new ServerProcess(directory, "redis-server", "--bind", "127.0.0.1", "--port", "PORT");
@@ -145,7 +164,7 @@ class RedisSizeLimitTest {
           .isEqualTo(
               DeliveryOutcome.Transient.refusal(
                   "connection lost on a body of 3000000 bytes; check the server's"
-                      + " client-query-buffer-limit"));
+                      + " client-query-buffer-limit and maxmemory-clients"));
 
       link.breakAfter(Long.MAX_VALUE);
       assertThat(sink.deliver(TestAttempts.of(1, new byte[3_000_000])))
