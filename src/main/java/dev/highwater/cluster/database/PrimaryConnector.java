@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens connections to whichever host is the primary. Thread-safe.
@@ -25,6 +27,11 @@ import org.postgresql.PGConnection;
  * password, and one silent host can use up its timeout for all of them.
  */
 final class PrimaryConnector {
+  private static final Logger log = LoggerFactory.getLogger(PrimaryConnector.class);
+
+  /** A host that is down must not hold up the start for long, once another has answered. */
+  private static final String SURVEY_TIMEOUT_SECONDS = "1";
+
   /** The driver's default. */
   private static final int PREPARE_THRESHOLD = 5;
 
@@ -37,7 +44,18 @@ final class PrimaryConnector {
 
   private final DatabaseUrl url;
   private final Properties properties = new Properties();
-  private volatile int lastPrimary;
+
+  /** Null until the first connection. */
+  private volatile @Nullable Primary last;
+
+  private record Primary(int index, @Nullable Timeline timeline) {
+    boolean isBefore(Primary other) {
+      return index != other.index
+          && timeline != null
+          && other.timeline != null
+          && timeline.isBefore(other.timeline);
+    }
+  }
 
   /**
    * Validates the settings without connecting.
@@ -73,18 +91,31 @@ final class PrimaryConnector {
     }
   }
 
-  /** Tries each host once, starting with the last known primary. */
+  /**
+   * Tries each host once, starting with the last known primary. A former primary that was not
+   * demoted takes writes too, and nodes that used it would split the cluster.
+   */
   Connection connect() throws SQLException {
     Set<String> reasons = new TreeSet<>();
     String state = DatabaseException.CANNOT_CONNECT;
-    int first = lastPrimary;
+    Primary known = last;
+    int first = known == null ? 0 : known.index();
     for (int i = 0; i < url.hosts().size(); i++) {
       int index = (first + i) % url.hosts().size();
       String host = url.hosts().get(index);
       try {
-        Connection connection = connectTo(host);
-        lastPrimary = index;
-        return connection;
+        Connection connection = connectTo(host, properties);
+        var found = new Primary(index, url.hosts().size() > 1 ? Timeline.of(connection) : null);
+        if (known == null) {
+          known = newestAfter(found);
+          last = known;
+        }
+        if (!found.isBefore(known)) {
+          last = found;
+          return prepared(connection);
+        }
+        connection.close();
+        reasons.add(host + " (a former primary; restart this node if it is the right one again)");
       } catch (SQLException e) {
         reasons.add(host + " (" + reason(e) + ")");
         if (isRejection(e)) {
@@ -95,10 +126,39 @@ final class PrimaryConnector {
     throw new SQLException("cannot connect to " + String.join(" or ", reasons), state);
   }
 
-  private Connection connectTo(String host) throws SQLException {
+  /** Asks the hosts that come later in the URL whether one of them has replaced this one. */
+  private Primary newestAfter(Primary found) {
+    var quick = new Properties();
+    quick.putAll(properties);
+    quick.setProperty("connectTimeout", SURVEY_TIMEOUT_SECONDS);
+    quick.setProperty("socketTimeout", SURVEY_TIMEOUT_SECONDS);
+    Primary newest = found;
+    for (int index = found.index() + 1;
+        found.timeline() != null && index < url.hosts().size();
+        index++) {
+      try (Connection connection = connectTo(url.hosts().get(index), quick)) {
+        var other = new Primary(index, Timeline.of(connection));
+        if (newest.isBefore(other)) {
+          log.warn(
+              "The database has two primaries. This node uses {}, which was promoted later; stop {} or make it a standby",
+              url.hosts().get(index),
+              url.hosts().get(newest.index()));
+          newest = other;
+        }
+      } catch (SQLException _) {
+        // A standby, or down.
+      }
+    }
+    return newest;
+  }
+
+  private static Connection connectTo(String host, Properties properties) throws SQLException {
     PostgresTimeZone.useUtc();
-    Connection connection =
-        Objects.requireNonNull(new Driver().connect("jdbc:postgresql://" + host + "/", properties));
+    return Objects.requireNonNull(
+        new Driver().connect("jdbc:postgresql://" + host + "/", properties));
+  }
+
+  private Connection prepared(Connection connection) throws SQLException {
     try {
       // Prepared statements are session state.
       PGConnection session = connection.unwrap(PGConnection.class);

@@ -46,6 +46,29 @@ class DatabaseTest {
   }
 
   @Test
+  void neverUsesAFormerPrimaryThatStillTakesWrites() throws Exception {
+    try (var former = TestPostgres.startPrivate()) {
+      String url = former.createDatabase().url();
+      try (var promoted = former.startStandby(false)) {
+        promoted.promote();
+        String port = Integer.toString(promoted.address().getPort());
+        String both = url.replaceFirst("(//[^/]+)", "$1,127.0.0.1:" + port);
+
+        try (var database = open(both)) {
+          assertThat(select(database, "inet_server_port()")).isEqualTo(port);
+
+          promoted.stop();
+          assertThatThrownBy(database::connect).hasMessageContaining("a former primary");
+        }
+        try (var restarted = open(both)) {
+          assertThat(select(restarted, "inet_server_port()"))
+              .isEqualTo(Integer.toString(former.address().getPort()));
+        }
+      }
+    }
+  }
+
+  @Test
   void readsUriAndPasswordFromFiles(@TempDir Path directory) throws Exception {
     Path url =
         Files.writeString(directory.resolve("url"), server.url().replace("jdbc:", "") + "\n");
