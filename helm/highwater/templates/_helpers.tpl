@@ -70,6 +70,24 @@ regions, so many large bodies would trigger full collections.
 {{- printf "-Xmx%dm %s-XX:+ExitOnOutOfMemoryError %s" $heap $regions (.Values.javaOptions | default "") | trim -}}
 {{- end }}
 
+{{/* A value of `config`, from (list . "a" "b-c"), however its names are spelt; empty if it is not set. */}}
+{{- define "highwater.setting" -}}
+{{- $found := (first .).Values.config -}}
+{{- range $step := rest . -}}
+{{- $level := kindIs "map" $found | ternary $found dict -}}
+{{- $found = "" -}}
+{{- range $key, $value := $level -}}
+{{- if eq (regexReplaceAll "[-_]" (lower $key) "") (replace "-" "" $step) }}{{ $found = $value }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- $found | default "" -}}
+{{- end }}
+
+{{/* The path under which the operator port serves its routes; empty by default. */}}
+{{- define "highwater.operatorPath" -}}
+{{- include "highwater.setting" (list . "management" "server" "base-path") | trimSuffix "/" -}}
+{{- end }}
+
 {{/* Whether a port uses TLS. The operator port inherits the public port's settings unless it has its own. */}}
 {{- define "highwater.publicScheme" -}}
 {{- $ssl := dig "server" "ssl" dict (.Values.config | default dict) -}}
@@ -96,8 +114,7 @@ regions, so many large bodies would trigger full collections.
 {{- end }}
 
 {{- define "highwater.needsClientCertificate" -}}
-{{- $ssl := dig "server" "ssl" dict (.Values.config | default dict) -}}
-{{- eq (lower (toString (get $ssl "client-auth"))) "need" -}}
+{{- eq (lower (include "highwater.setting" (list . "server" "ssl" "client-auth"))) "need" -}}
 {{- end }}
 
 {{/* Settings from `cluster` and `encryption`. Both are absent after `helm upgrade --reuse-values` from an older chart. */}}
@@ -128,7 +145,7 @@ encryption:
 {{- fail "cluster.url would put a password in a ConfigMap: use cluster.secret" }}
 {{- end }}
 {{- range $kind := list "archive" "backup" }}
-{{- $to := dig "highwater" $kind "to" "" ($.Values.config | default dict) | default "" }}
+{{- $to := include "highwater.setting" (list $ "highwater" $kind "to") }}
 {{- if and (gt (int (include "highwater.replicas" $)) 1) (hasPrefix "s3:" $to) (not (contains "${" $to)) }}
 {{- fail (printf "each pod needs its own config.highwater.%s.to: end it with /${POD_NAME}" $kind) }}
 {{- end }}

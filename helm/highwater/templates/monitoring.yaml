@@ -26,7 +26,7 @@ spec:
       app.kubernetes.io/component: operator
   endpoints:
     - port: operator
-      path: /actuator/prometheus
+      path: {{ include "highwater.operatorPath" $ }}/actuator/prometheus
       scheme: {{ include "highwater.operatorScheme" $ | lower }}
       interval: {{ .serviceMonitor.interval }}
       {{- with .serviceMonitor.tlsConfig }}

@@ -2,6 +2,7 @@
 {{- include "highwater.checkStorage" . -}}
 {{- $name := include "highwater.name" . -}}
 {{- $operatorScheme := include "highwater.operatorScheme" . -}}
+{{- $operatorPath := include "highwater.operatorPath" . -}}
 {{- $shutdown := include "highwater.shutdown" . | fromYaml -}}
 {{- $secrets := dict "database" (.Values.cluster).secret "encryption" (.Values.encryption).secret -}}
 apiVersion: apps/v1
@@ -58,12 +59,12 @@ spec:
             - name: operator
               containerPort: 8081
           # The store opens before the ports do, which can be slow after a crash.
-          startupProbe: {{- include "highwater.probe" (list "/livez" "operator" $operatorScheme 2 5 300 .Values.startupProbe) | nindent 12 }}
-          livenessProbe: {{- include "highwater.probe" (list "/livez" "operator" $operatorScheme 10 5 6 .Values.livenessProbe) | nindent 12 }}
+          startupProbe: {{- include "highwater.probe" (list (print $operatorPath "/livez") "operator" $operatorScheme 2 5 300 .Values.startupProbe) | nindent 12 }}
+          livenessProbe: {{- include "highwater.probe" (list (print $operatorPath "/livez") "operator" $operatorScheme 10 5 6 .Values.livenessProbe) | nindent 12 }}
           # Probes the public port, unless it requires a client certificate.
           {{- $ready := list (printf "%s/readyz" (include "highwater.basePath" .)) "hooks" (include "highwater.publicScheme" .) }}
           {{- if eq (include "highwater.needsClientCertificate" .) "true" }}
-          {{- $ready = list "/readyz" "operator" $operatorScheme }}
+          {{- $ready = list (print $operatorPath "/readyz") "operator" $operatorScheme }}
           {{- end }}
           readinessProbe: {{- include "highwater.probe" (concat $ready (list 2 2 2 .Values.readinessProbe)) | nindent 12 }}
           {{- if $shutdown.preStop }}

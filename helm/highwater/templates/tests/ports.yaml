@@ -43,7 +43,7 @@ spec:
             echo "$2:$3 returns $status"
             [ "$status" = 200 ]
           }
-          ask {{ include "highwater.operatorScheme" . }} {{ $name }}-operator 8081
+          ask {{ include "highwater.operatorScheme" . }} {{ $name }}-operator 8081{{ with include "highwater.operatorPath" . }} {{ squote . }}{{ end }}
           ask {{ include "highwater.publicScheme" . }} {{ $name }} {{ .Values.service.port }}{{ with include "highwater.basePath" . }} {{ squote . }}{{ end }}
       resources:
         requests:

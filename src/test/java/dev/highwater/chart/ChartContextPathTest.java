@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,5 +27,32 @@ class ChartContextPathTest {
             "\"/hooks/readyz\"",
             "\"/livez\"")
         .doesNotContain("\"/webhooks\"", "\"/readyz\"");
+  }
+
+  @Test
+  void theOperatorPortsProbesAndMetricsFollowItsBasePath() {
+    var objects =
+        Chart.shipped()
+            .render(
+                Chart.CLUSTER_VALUES,
+                Map.of(
+                    "config.management.server.basePath",
+                    "/ops",
+                    "config.management.server.ssl.enabled",
+                    "false",
+                    "config.server.ssl.clientAuth",
+                    "need",
+                    "config.highwater.backup",
+                    "null",
+                    "monitoring.serviceMonitor.enabled",
+                    "true",
+                    "operator.tokensSecret",
+                    "tokens",
+                    "operator.scrapeKey",
+                    "scrape"));
+
+    assertThat(objects.toString())
+        .contains("\"/ops/livez\"", "\"/ops/readyz\"", "\"/ops/actuator/prometheus\"")
+        .doesNotContain("\"/livez\"", "\"/readyz\"");
   }
 }
