@@ -1,10 +1,10 @@
 // The engine page: the write path, the last hour in steps of seconds, and draining.
 
-import { get, post, remove } from './api.js';
+import { Refused, get, post, remove } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { count, measure, number, span, time } from './format.js';
-import { every, look, node } from './node.js';
+import { every, look } from './node.js';
 import { card, facts, head, state } from './parts.js';
 import { redraw } from './problems.js';
 import { ask } from './question.js';
@@ -15,13 +15,33 @@ import { timeChart } from './time-chart.js';
  * @typedef {{ at: string, accepted: number, refused: number, delivered: number, failed: number,
  *   ackHalf?: number, ackMost?: number, backlog: number, deadLetters: number }} Sample
  * @typedef {{ accepting: boolean, durableSeq: number, durableAt: string, gap: number, waitingRecords: number,
- *   groups: number, syncs: number, fences: number, drainingSince?: string, time: string }} Queue
+ *   groups: number, syncs: number, fences: number, drainingSince?: string, time: string, member?: string }} Queue
  * @typedef {{ empty: boolean, receiving: number, due: number, behind: number, paused: number, kept: number,
  *   deadLetters: number, quarantined: number, unarchived: boolean }} Drain
  */
 
 /** An hour of samples. */
 const MAX_SAMPLES = 720;
+
+/** How often a call is repeated until a load balancer sends it to the member that is meant. */
+const MAX_TRIES = 20;
+
+/**
+ * @template T
+ * @param {() => Promise<T>} call one that names its member
+ * @returns {Promise<T>}
+ */
+async function atMember(call) {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await call();
+    } catch (problem) {
+      if (!(problem instanceof Refused) || problem.status !== 409 || tries === MAX_TRIES) {
+        throw problem;
+      }
+    }
+  }
+}
 
 /**
  * @param {HTMLElement} view
@@ -37,7 +57,7 @@ export async function engine(view, { signal }) {
 
   async function refresh() {
     const [queue, history] = await Promise.all([get('queue', {}, signal), get('history', { since: samples.at(-1)?.at }, signal)]);
-    const drain = queue.drainingSince ? await get('drain', {}, signal).catch(() => undefined) : undefined;
+    const drain = queue.drainingSince ? await atMember(() => get('drain', { member: queue.member }, signal)).catch(() => undefined) : undefined;
     const known = Date.parse(samples.at(-1)?.at ?? '1970');
     seconds = history.seconds;
     samples = [...samples, ...history.samples.filter((/** @type {Sample} */ { at }) => Date.parse(at) > known)].slice(-MAX_SAMPLES);
@@ -104,28 +124,31 @@ const queueFacts = (queue) =>
  * @param {() => Promise<unknown>} refresh
  */
 function drainCard(queue, drain, refresh) {
-  const effect = `It stops accepting hooks, even after a restart, and ${node.about?.member ? 'hands over' : 'delivers'} its backlog.`;
+  const { member } = queue;
+  const which = member ? `node ${member}` : 'this node';
+  const subject = member ? `Node ${member}` : 'This node';
+  const effect = `It stops accepting hooks, even after a restart, and ${member ? 'hands over' : 'delivers'} its backlog.`;
   async function begin() {
     const text = `${effect} You can cancel at any time.`;
-    if (await ask({ title: 'Drain this node?', text, action: 'Drain', act: () => post('drain') })) {
+    if (await ask({ title: `Drain ${which}?`, text, action: 'Drain', act: () => atMember(() => post('drain', undefined, { member })) })) {
       await refresh();
     }
   }
   if (!queue.drainingSince) {
-    return card('Draining', h('p', { class: 'pad soft' }, `Drain a node before you remove it. ${effect}`), operatorButton('Drain this node', 'Drain this node', begin, 'drain'));
+    return card('Draining', h('p', { class: 'pad soft' }, `Drain a node before you remove it. ${effect}`), operatorButton(`Drain ${which}`, `Drain ${which}`, begin, 'drain'));
   }
   const since = span(Date.parse(queue.time) - Date.parse(queue.drainingSince));
   return card(
-    drain?.empty ? 'This node is drained and can be removed' : 'This node is being drained',
+    drain?.empty ? `${subject} is drained and can be removed` : `${subject} is being drained`,
     h('p', { class: 'pad' }, `Out of service for ${since}: hooks that still reach it get 503, and not every provider retries. `, drain && remains(drain)),
-    cancelDrainButton(refresh),
+    cancelDrainButton(member, refresh),
   );
 }
 
-/** @param {() => Promise<unknown>} refresh */
-export function cancelDrainButton(refresh) {
+/** @param {string | undefined} member @param {() => Promise<unknown>} refresh */
+export function cancelDrainButton(member, refresh) {
   async function cancel() {
-    await remove('drain');
+    await atMember(() => remove('drain', { member }));
     say('Drain cancelled.');
     await refresh();
   }

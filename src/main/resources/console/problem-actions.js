@@ -54,7 +54,7 @@ export function fixButtons(problem) {
       return null;
     case 'draining':
       // A drain is cancelled, and its progress shown, only by the node itself.
-      return (!problem.node || problem.node === node.about?.member) && [cancelDrainButton(refreshProblems), link('See progress', '#/engine', problem)];
+      return (!problem.node || problem.node === node.about?.member) && [cancelDrainButton(node.about?.member, refreshProblems), link('See progress', '#/engine', problem)];
     case 'reload':
     case 'reload_held':
       return reloadButton('Reload', refreshProblems);

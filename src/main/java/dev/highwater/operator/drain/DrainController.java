@@ -2,8 +2,11 @@ package dev.highwater.operator.drain;
 
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IntakeResult;
+import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.peers.ClusterInspector;
+import dev.highwater.operator.peers.ClusterStatus;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.queue.WriteQueueStatus;
@@ -18,6 +21,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -30,8 +34,10 @@ final class DrainController {
 
   private final DrainService drain;
   private final DrainInspector inspector;
+  private final ClusterInspector cluster;
 
-  DrainController(DrainService drain, DrainInspector inspector) {
+  DrainController(DrainService drain, DrainInspector inspector, ClusterInspector cluster) {
+    this.cluster = cluster;
     this.drain = drain;
     this.inspector = inspector;
   }
@@ -190,11 +196,16 @@ final class DrainController {
     }
   }
 
-  /** Returns the work remaining on the node, whether or not it is draining. */
+  /**
+   * Returns the work remaining on the node, whether or not it is draining.
+   *
+   * @param member the member that is meant, behind a load balancer; any other answers 409
+   */
   @OpenApiName("getDrain")
   @GetMapping
   @RequiresRole(Role.VIEWER)
-  DrainView get() throws StoreException {
+  DrainView get(@RequestParam(required = false) @Nullable String member) throws StoreException {
+    requireThisNode(member);
     return DrainView.of(inspector.inspect());
   }
 
@@ -202,22 +213,40 @@ final class DrainController {
    * Starts a drain. Readiness fails immediately, and hooks get 503 after a grace period. Delivery
    * continues, in a cluster at the other nodes. The drain lasts across restarts until it is
    * cancelled.
+   *
+   * @param member the member that is meant, behind a load balancer; any other answers 409
    */
   @OpenApiName("beginDrain")
   @PostMapping
   @RequiresRole(Role.OPERATOR)
-  DrainView start() throws StoreException {
+  DrainView start(@RequestParam(required = false) @Nullable String member) throws StoreException {
+    requireThisNode(member);
     throwIfRejected(drain.start());
-    return get();
+    return get(null);
   }
 
-  /** Cancels the drain, so the node accepts hooks again. */
+  /**
+   * Cancels the drain, so the node accepts hooks again.
+   *
+   * @param member the member that is meant, behind a load balancer; any other answers 409
+   */
   @OpenApiName("endDrain")
   @DeleteMapping
   @RequiresRole(Role.OPERATOR)
   @ResponseStatus(HttpStatus.NO_CONTENT)
-  void cancel() {
+  void cancel(@RequestParam(required = false) @Nullable String member) {
+    requireThisNode(member);
     throwIfRejected(drain.cancel());
+  }
+
+  private void requireThisNode(@Nullable String member) {
+    String own = cluster.find().map(ClusterStatus::node).orElse(null);
+    if (member != null && !member.equals(own)) {
+      throw ApiException.conflict(
+          "The request reached "
+              + (own == null ? "a node that is in no cluster" : "the member " + own)
+              + ". Use the address of the member that you mean.");
+    }
   }
 
   private static void throwIfRejected(IntakeResult.@Nullable Refused refusal) {

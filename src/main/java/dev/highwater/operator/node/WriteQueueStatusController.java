@@ -1,6 +1,8 @@
 package dev.highwater.operator.node;
 
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.peers.ClusterInspector;
+import dev.highwater.operator.peers.ClusterStatus;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.queue.WriteQueueStatusReader;
@@ -14,9 +16,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class WriteQueueStatusController {
   private final WriteQueueStatusReader queue;
+  private final ClusterInspector cluster;
 
-  WriteQueueStatusController(WriteQueueStatusReader queue) {
+  WriteQueueStatusController(WriteQueueStatusReader queue, ClusterInspector cluster) {
     this.queue = queue;
+    this.cluster = cluster;
   }
 
   /** Returns the state of the write path, including whether hooks are accepted. */
@@ -24,6 +28,6 @@ final class WriteQueueStatusController {
   @GetMapping("/api/v1/queue")
   @RequiresRole(Role.VIEWER)
   WriteQueueStatusView queue() {
-    return WriteQueueStatusView.of(queue);
+    return WriteQueueStatusView.of(queue, cluster.find().map(ClusterStatus::node).orElse(null));
   }
 }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the current time by the clock that dates hooks
  * @param clockOffsetSeconds how far the timestamps that schedule work are ahead of the clock after
  *     it stepped, negative if behind; absent if neither
+ * @param member the node's label in its cluster; absent with wal: local
  */
 @OpenApiName("QueueView")
 record WriteQueueStatusView(
@@ -46,8 +47,9 @@ record WriteQueueStatusView(
     long syncs,
     long fences,
     Instant time,
-    @Nullable Long clockOffsetSeconds) {
-  static WriteQueueStatusView of(WriteQueueStatusReader queue) {
+    @Nullable Long clockOffsetSeconds,
+    @Nullable String member) {
+  static WriteQueueStatusView of(WriteQueueStatusReader queue, @Nullable String member) {
     WriteQueueStatus status = queue.status();
     WriteQueueStatus.FenceReport fence = status.fence();
     WriteQueueStatus.Drain drain = status.drain();
@@ -68,6 +70,7 @@ record WriteQueueStatusView(
         status.syncs(),
         status.fences(),
         queue.time(),
-        queue.clockOffsetSeconds());
+        queue.clockOffsetSeconds(),
+        member);
   }
 }
