@@ -31,7 +31,7 @@ export function eraseButton({ id, seq }) {
         mustAnswer: false,
         act: async () => {
           const result = await (id ? remove(path('hooks', id)) : remove('hooks', { seq }));
-          unconfirmed = result?.unconfirmed ?? [];
+          unconfirmed = result?.unconfirmedMembers ?? [];
           return result;
         },
       });
@@ -44,7 +44,11 @@ export function eraseButton({ id, seq }) {
         // Reloads the list with its filter.
         dispatchEvent(new Event('hashchange'));
       }
-      say(unconfirmed.length > 0 ? `Hook erased. Not yet confirmed by ${unconfirmed.join(', ')}.` : 'Hook erased.');
+      if (unconfirmed.length > 0) {
+        say(`Hook erased, but not yet confirmed by ${unconfirmed.join(', ')}, which may still deliver it.`, 'bad');
+      } else {
+        say('Hook erased.');
+      }
     },
     options,
   );

@@ -18,6 +18,12 @@ export async function limits(view, { signal }) {
     swap(
       place,
       rows.length ? table('Limits', columns(refresh), rows) : empty('No tenants yet.'),
+      tenants.length > SHOWN &&
+        h(
+          'p',
+          { class: 'pad soft' },
+          `These are the first ${SHOWN} of ${number(tenants.length)} tenants. Use the API for the others.`,
+        ),
     );
   }
 
@@ -105,7 +111,8 @@ async function change({ name, tag, holds }, refresh) {
       {
         name: 'burst',
         label: 'Burst',
-        value: holds?.burst ?? '1s',
+        value: holds?.burst ?? '',
+        placeholder: '10s',
         hint: 'For example, 2s allows two seconds of traffic at once.',
       },
     ],
