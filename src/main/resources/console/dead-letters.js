@@ -178,8 +178,10 @@ function sinkCard({ tenant, source, sink }, isOpen, pageSignal, refresh) {
  * @param {Refresh} refresh
  */
 async function discardAll(ref, letters, refresh) {
-  const until = new Date().toISOString();
+  // What dies while the dialog is open was not confirmed, and only the node's clock can tell.
+  const { time: until } = await get('queue');
   let gone = 0;
+  let more = true;
   const sure = await ask({
     title: `Discard ${count(letters, 'dead letter')} of ${nameOf(ref)}?`,
     text: 'They will not be delivered to this sink. This cannot be undone.',
@@ -187,8 +189,8 @@ async function discardAll(ref, letters, refresh) {
     danger: true,
     tells: false,
     mustAnswer: false,
-    act: async () => {
-      for (let more = true; more; ) {
+    act: async (/** @type {unknown} */ _, /** @type {AbortSignal} */ closed) => {
+      while (more && !closed.aborted) {
         const step = await remove('dead-letters', { ...ref, until });
         gone += step.letters;
         more = step.more;
@@ -196,7 +198,7 @@ async function discardAll(ref, letters, refresh) {
     },
   });
   if (sure) {
-    say(`${count(gone, 'dead letter')} of ${nameOf(ref)} discarded.`);
+    say(`${more ? 'Stopped. ' : ''}${count(gone, 'dead letter')} of ${nameOf(ref)} discarded.`);
     await refresh();
   }
 }

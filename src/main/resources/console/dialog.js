@@ -69,6 +69,9 @@ export const valuesOf = (form) => Object.fromEntries(new FormData(form));
  * Asks once. Answers with the values of the fields, or null where somebody thought better of it.
  * With "act" the dialog stays until that has gone well, and shows why it did not. Where "tells" is
  * true nothing is asked, and there is only one way out.
+ *
+ * Cancelling cannot take back a call that is under way, so the answer then waits for "act". One that
+ * makes many calls must stop when its second argument, a signal, is aborted.
  */
 export function ask({ title, text, fields = [], action, danger, act, tells, mustAnswer }) {
   return new Promise((resolve) => {
@@ -101,18 +104,23 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
     const dialog = h('dialog', { 'aria-labelledby': 'question' }, form);
     const asker = document.activeElement?.dataset.key;
 
-    function end(values) {
+    const closed = new AbortController();
+
+    function close() {
+      closed.abort();
       dialog.close();
       dialog.remove();
       // A page that has refreshed itself meanwhile has another button in the place of the one pressed.
       if (asker && document.activeElement === document.body) {
         document.querySelector(`[data-key="${CSS.escape(asker)}"]`)?.focus({ preventScroll: true });
       }
-      resolve(values);
     }
 
     function cancel() {
-      end(null);
+      close();
+      if (!go.ariaDisabled) {
+        resolve(null);
+      }
     }
 
     async function submit(event) {
@@ -126,9 +134,15 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
       dialog.dataset.acting = '';
       wrong.textContent = '';
       try {
-        await act?.(values);
-        end(values);
+        await act?.(values, closed.signal);
+        close();
+        resolve(values);
       } catch (problem) {
+        if (closed.signal.aborted) {
+          say(problem.message, 'bad');
+          resolve(null);
+          return;
+        }
         wrong.textContent = problem.message;
         go.ariaDisabled = null;
         delete dialog.dataset.acting;

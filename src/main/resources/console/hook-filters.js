@@ -3,6 +3,7 @@
 import { get } from './api.js';
 import { field } from './dialog.js';
 import { h } from './dom.js';
+import { nodeNow } from './node.js';
 
 /** @type {Record<string, number>} */
 const UNITS = { m: 60_000, h: 3_600_000, d: 86_400_000 };
@@ -13,7 +14,7 @@ const UNITS = { m: 60_000, h: 3_600_000, d: 86_400_000 };
  */
 export function sinceOf(period) {
   const [, amount, unit] = period?.match(/^(\d{1,5})([mhd])$/) ?? [];
-  return unit ? new Date(Date.now() - Number(amount) * UNITS[unit]).toISOString() : undefined;
+  return unit ? new Date(nodeNow() - Number(amount) * UNITS[unit]).toISOString() : undefined;
 }
 
 /**

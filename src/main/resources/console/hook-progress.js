@@ -2,6 +2,7 @@
 
 import { h } from './dom.js';
 import { span, timeText } from './format.js';
+import { nodeNow } from './node.js';
 import { visible } from './visible.js';
 
 /**
@@ -45,7 +46,7 @@ export const deliveryPill = (progress) => (progress === 'dead' ? pill('bad', 'De
 
 /** @param {string} due */
 function nextTry(due) {
-  const wait = Date.parse(due) - Date.now();
+  const wait = Date.parse(due) - nodeNow();
   if (wait < 1000) {
     return 'next try is due';
   }

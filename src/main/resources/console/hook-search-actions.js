@@ -75,7 +75,6 @@ async function replay(criteria, { rows, hasMore }, signal) {
   let skipped = 0;
   /** @type {BatchNote[]} at most one for each page */
   const batches = [];
-  let isOpen = true;
   const selectsEvents = Object.entries(criteria).some(([name, value]) => value && name.startsWith('event-'));
   await ask({
     title: `Replay ${count(rows.length, 'hook')}${hasMore ? ' and all older matches' : ''}?`,
@@ -87,8 +86,8 @@ async function replay(criteria, { rows, hasMore }, signal) {
     danger: false,
     tells: false,
     mustAnswer: false,
-    act: async () => {
-      while (cursor && isOpen && !signal.aborted) {
+    act: async (/** @type {unknown} */ _, /** @type {AbortSignal} */ closed) => {
+      while (cursor && !closed.aborted && !signal.aborted) {
         const page = await post('hooks/redeliver', undefined, { ...criteria, cursor });
         queued += page.hooks;
         skipped += page.skipped;
@@ -99,7 +98,6 @@ async function replay(criteria, { rows, hasMore }, signal) {
       say(`${cursor ? 'Stopped. ' : ''}Queued ${count(queued, 'hook')} for delivery.${note}${batchText(batches)}`);
     },
   });
-  isOpen = false;
 }
 
 /** @param {BatchNote[]} notes */

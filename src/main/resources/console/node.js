@@ -37,6 +37,20 @@ function aboutNothing(problem) {
   return {};
 }
 
+let clock = { measuredAt: 0, lead: 0 };
+
+/** The time by the clock that dates hooks, from which the browser's can be far off. */
+export const nodeNow = () => Date.now() + clock.lead;
+
+async function measureClock(signal) {
+  if (Math.abs(Date.now() - clock.measuredAt) >= EVERY_UNSEEN) {
+    const { time } = await get('queue', {}, signal).catch(() => ({}));
+    if (time) {
+      clock = { measuredAt: Date.now(), lead: Date.parse(time) - Date.now() };
+    }
+  }
+}
+
 let asked = 0;
 let answered = 0;
 
@@ -46,7 +60,7 @@ export async function look() {
   const signal = AbortSignal.timeout(TIMEOUT);
   try {
     node.about ??= await get('node', {}, signal).catch(aboutNothing);
-    const problems = await get('problems', {}, signal);
+    const [problems] = await Promise.all([get('problems', {}, signal), measureClock(signal)]);
     if (mine > answered) {
       Object.assign(node, { problems, silentSince: null });
     }

@@ -78,22 +78,22 @@ const reasonOf = (code) => reasons[code] ?? code;
 async function purge(source, list) {
   const { tenant, source: name } = refOf(source);
   let gone = 0;
+  let cursor;
   const sure = await ask({
     title: `Delete all quarantined requests for ${source}?`,
     text: 'The senders received a success response and will not retry. This cannot be undone.',
     action: 'Delete all',
     danger: true,
-    act: async () => {
-      let cursor;
+    act: async (_, closed) => {
       do {
         const step = await remove('quarantine', { tenant, source: name, cursor });
         gone += step.requests;
         cursor = step.next;
-      } while (cursor);
+      } while (cursor && !closed.aborted);
     },
   });
   if (sure) {
-    say(`${count(gone, 'request')} of ${source} deleted.`);
+    say(`${cursor ? 'Stopped. ' : ''}${count(gone, 'request')} of ${source} deleted.`);
     await list.reload();
   }
 }

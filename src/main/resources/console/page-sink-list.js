@@ -4,7 +4,7 @@ import { get } from './api.js';
 import { h, swap } from './dom.js';
 import { bytes, number, span, time } from './format.js';
 import { filteredPage, sinkName } from './names.js';
-import { every } from './node.js';
+import { every, nodeNow } from './node.js';
 import { empty, facts, head, pages } from './parts.js';
 import { refreshProblems } from './problem-actions.js';
 import { problemList } from './problem-list.js';
@@ -100,6 +100,6 @@ function part(sink, refresh) {
 
 /** @param {string} due */
 function relative(due) {
-  const late = Date.now() - Date.parse(due);
+  const late = nodeNow() - Date.parse(due);
   return late > 0 ? `${span(late)} ago` : `in ${span(-late)}`;
 }

@@ -5,7 +5,7 @@ import { h, swap } from './dom.js';
 import { failureGroups } from './failure-groups.js';
 import { count, span, time } from './format.js';
 import { icon } from './icons.js';
-import { watch } from './node.js';
+import { nodeNow, watch } from './node.js';
 import { fixButtons, muteButton, refreshProblems } from './problem-actions.js';
 import { prose } from './problem-text.js';
 import { amountOf, isCurrent, problemPage, redraw, toneOf } from './problems.js';
@@ -41,7 +41,7 @@ export function headline(current, signal) {
 }
 
 /** @param {Problem} problem */
-export const ageOf = ({ since }) => span(Date.now() - Date.parse(since));
+export const ageOf = ({ since }) => span(nodeNow() - Date.parse(since));
 
 /**
  * The problem's failing deliveries or dead letters, with their buttons. Each read of them is audited,

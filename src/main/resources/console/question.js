@@ -8,7 +8,7 @@ import { ask as untyped } from './dialog.js';
  * @property {string | string[]} text
  * @property {string} action the text of the button that confirms
  * @property {Record<string, unknown>[]} [fields]
- * @property {(values: Record<string, string>) => Promise<unknown>} [act]
+ * @property {(values: Record<string, string>, closed: AbortSignal) => Promise<unknown>} [act]
  */
 
 export const ask = /** @type {(question: Question) => Promise<Record<string, string> | null>} */ (untyped);

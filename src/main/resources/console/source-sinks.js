@@ -4,7 +4,7 @@ import { get, path } from './api.js';
 import { h } from './dom.js';
 import { count, span, time } from './format.js';
 import { filteredPage, sinkPage } from './names.js';
-import { every } from './node.js';
+import { every, nodeNow } from './node.js';
 import { card, empty } from './parts.js';
 import { liveBadges, redraw } from './problems.js';
 import { visible } from './visible.js';
@@ -25,7 +25,7 @@ const REFRESH_MILLIS = 10_000;
 const fact = (name, value) => (value ? [h('dt', {}, name), h('dd', {}, value)] : null);
 
 /** @param {string} at */
-const ago = (at) => [time(at), h('span', { class: 'soft' }, ` (${span(Date.now() - Date.parse(at))} ago)`)];
+const ago = (at) => [time(at), h('span', { class: 'soft' }, ` (${span(nodeNow() - Date.parse(at))} ago)`)];
 
 /** @param {string[]} conditions */
 const filterText = (conditions) =>

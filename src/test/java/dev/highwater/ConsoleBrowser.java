@@ -73,6 +73,11 @@ final class ConsoleBrowser implements AutoCloseable {
     driver.executeScript("location.hash = arguments[0]", "#/" + page);
   }
 
+  /** Runs a script in the page, to make the browser misbehave. */
+  void run(String script) {
+    driver.executeScript(script);
+  }
+
   /** Waits until the page contains the text. */
   void awaitText(String text) {
     await(text)

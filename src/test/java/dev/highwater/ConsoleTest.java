@@ -47,6 +47,39 @@ class ConsoleTest extends ConsoleFixture {
   }
 
   @Test
+  void discardsByTheNodesClockAndStopsWhenCancelled() throws Exception {
+    try (var browser = browser()) {
+      sendWhileDown("shop", 300);
+      browser.go("dead-letters", "300 dead letters");
+      browser.run(
+          """
+          const RealDate = Date, realFetch = fetch;
+          window.Date = class extends RealDate {
+            constructor(...time) { super(...(time.length ? time : [Date.now()])); }
+            static now() { return RealDate.now() - 3600000; }
+          };
+          const held = new Promise((release) => { window.release = release; });
+          window.fetch = async (url, options) => {
+            if (options.method === 'DELETE') await held;
+            return realFetch(url, options);
+          };""");
+
+      browser.press("Discard the dead letters of shop/orders");
+      browser.press("Discard");
+      browser.press("Cancel");
+      browser.run("release()");
+      browser.awaitText("Stopped. 256 dead letters of shop/orders discarded.");
+
+      browser.press("Discard the dead letters of shop/orders");
+      browser.press("Discard");
+      browser.awaitText("44 dead letters of shop/orders discarded.");
+      assertThat(browser.browserErrors()).isEmpty();
+    } finally {
+      down = "";
+    }
+  }
+
+  @Test
   void probesARecoveredSinkOnRequest() throws Exception {
     try (var browser = browser()) {
       List<String> ids = sendWhileDown("ledger", 30);
@@ -220,6 +253,9 @@ class ConsoleTest extends ConsoleFixture {
           .containsAnyOf("This node is being drained", "This node is drained and can be removed");
       assertThat(get(at("local.server.port") + "/readyz").statusCode()).isEqualTo(503);
       assertThat(browser.accessibilityViolations()).isEmpty();
+
+      assertThat(post(operatorUrl() + "/api/v1/drain?member=other", "").statusCode())
+          .isEqualTo(409);
 
       browser.go("", "The node is being drained");
       browser.press("Cancel drain");
