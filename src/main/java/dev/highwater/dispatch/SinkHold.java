@@ -12,6 +12,14 @@ public sealed interface SinkHold {
   record Queued(long waiting) implements SinkHold {}
 
   /**
+   * A key's first delivery waits longer than the sink's settings now would, and others behind it.
+   *
+   * @param hook the one with the most behind it
+   * @param waiting the deliveries behind all such hooks
+   */
+  record FormerWait(HookId hook, Instant until, long waiting) implements SinkHold {}
+
+  /**
    * An ordered sink has failing deliveries, which block their keys.
    *
    * @param hook the one that has blocked others longest

@@ -76,7 +76,7 @@ public final class SinkHoldScanner {
    * One read of a sink.
    *
    * @param failed the sink's count of failed attempts before it
-   * @param hasFailingHead whether a hold may begin without another failure
+   * @param hasFailingHead whether a hold may begin or end without another failure
    * @param blocker the seq of the hook that the hold names, or 0
    */
   private record Reading(
@@ -174,6 +174,8 @@ public final class SinkHoldScanner {
       Map<Long, Long> kept = new HashMap<>();
       boolean hasFailingHead = false;
       long queued = 0;
+      Delivery overlong = null;
+      long behindOverlong = 0;
       var heads = sink.isSerial() ? serialHead(handle, sink, id) : keyHeads(handle, id);
       for (Map.Entry<Long, Long> head : longestQueues(heads)) {
         byte[] row = handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(head.getKey(), id));
@@ -190,6 +192,9 @@ public final class SinkHoldScanner {
           if (since != null) {
             blockers.add(new Blocker(delivery, since, head.getValue()));
           }
+        } else if (sink.isKeyed() && head.getValue() > 0 && waitsTooLong(sink, delivery)) {
+          overlong = overlong == null ? delivery : overlong;
+          behindOverlong += head.getValue();
         }
       }
       failureStamps.put(sink, kept);
@@ -209,12 +214,24 @@ public final class SinkHoldScanner {
           return new Reading(blocked, false, failed, true, seq, round);
         }
       }
+      HookId waiter = overlong == null ? null : idOf(handle, overlong.seq(), readings.get(sink));
+      if (overlong != null && waiter != null) {
+        var wait =
+            new SinkHold.FormerWait(
+                waiter, history.get().instantOf(overlong.due()), behindOverlong);
+        return new Reading(wait, false, failed, true, overlong.seq(), round);
+      }
       SinkHold hold = sink.pull().isPull() && queued > 0 ? new SinkHold.Queued(queued) : null;
       return new Reading(hold, false, failed, hasFailingHead, 0, round);
     } catch (UnreadableValueException _) {
       // Dispatch meets the same row, and reports it.
       return new Reading(null, paused, failed, false, 0, round);
     }
+  }
+
+  /** The rows behind it are parked, so unlike on a serial sink none of them looks overdue. */
+  private boolean waitsTooLong(SinkStats sink, Delivery head) {
+    return head.due() - stamp.getAsLong() > sink.longestWait() + MIN_BLOCK.toMillis();
   }
 
   /** With debounce, the hooks behind a failing one normally replace it when their burst ends. */
@@ -298,8 +315,12 @@ public final class SinkHoldScanner {
   /** The store reads the whole body even for an id, so a lasting hold reads its hook once. */
   private static @Nullable HookId idOf(StoreHandle handle, long seq, @Nullable Reading last)
       throws StoreException {
-    if (last != null && last.blocker() == seq && last.hold() instanceof SinkHold.Blocked known) {
-      return known.hook();
+    SinkHold known = last != null && last.blocker() == seq ? last.hold() : null;
+    if (known instanceof SinkHold.Blocked blocked) {
+      return blocked.hook();
+    }
+    if (known instanceof SinkHold.FormerWait wait) {
+      return wait.hook();
     }
     HookHead head = HookReader.headIfSound(handle, seq);
     return head == null ? null : head.content().id();

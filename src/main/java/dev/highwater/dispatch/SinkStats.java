@@ -44,7 +44,7 @@ public final class SinkStats {
   private volatile boolean paused;
   private volatile boolean serial;
   private volatile boolean keyed;
-  private volatile boolean delaying;
+  private volatile long longestWait;
   private volatile long longestBurst;
   private volatile @Nullable ReadFailure readFailure;
 
@@ -163,11 +163,16 @@ public final class SinkStats {
 
   /** Whether {@code delay} or {@code debounce} makes its hooks wait. */
   public boolean isDelaying() {
-    return delaying;
+    return longestWait > 0;
   }
 
-  public void delaying(boolean value) {
-    delaying = value;
+  /** The most milliseconds that they add. */
+  public long longestWait() {
+    return longestWait;
+  }
+
+  public void longestWait(long millis) {
+    longestWait = millis;
   }
 
   /** How many milliseconds a hook can wait before it replaces a failing one; 0 without debounce. */

@@ -96,6 +96,8 @@ public final class HeldSinkDetector implements TroubleDetector {
         if (blocked.waiting() > 0) {
           found.add(blocked(sink, blocked));
         }
+      } else if (hold instanceof SinkHold.FormerWait former) {
+        found.add(behindFormerWait(sink, former));
       } else if (waitsForOldLeases(sink, hold)) {
         found.add(behindOldLeases(sink, timeOfStamp.apply(sink.pull().leasedAt())));
       } else if (isLate
@@ -217,6 +219,18 @@ public final class HeldSinkDetector implements TroubleDetector {
             .withSince(blocked.since())
             .withCount(blocked.waiting())
             .withLink("#/hooks/" + blocked.hook()));
+  }
+
+  private static Trouble behindFormerWait(SinkStats sink, SinkHold.FormerWait wait) {
+    return stalled(
+        sink,
+        Diagnosis.of(
+                "Sink " + nameOf(sink) + " is stalled behind a waiting hook",
+                "The sink delivers in order, and later hooks wait for %s, which keeps a former delay or debounce until %s."
+                    .formatted(wait.hook(), wait.until()),
+                "Retry that hook now, or end all such waits with `replay SOURCE --kind stored --was waiting`.")
+            .withCount(wait.waiting())
+            .withLink("#/hooks/" + wait.hook()));
   }
 
   private static Trouble stalled(SinkStats sink, Diagnosis diagnosis) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.store.StoreException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("fast")
 class QueuedHoldTest extends KeyedOrderFixture {
@@ -36,5 +39,33 @@ class QueuedHoldTest extends KeyedOrderFixture {
     consumer.release();
 
     assertThat(scanner.holdOf(sink)).isEqualTo(new SinkHold.Queued(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "24, true", "48, false"})
+  void aKeyIsHeldIfItsHeadWaitsLongerThanTheSettingsNowAllow(int hoursNow, boolean isHeld)
+      throws StoreException {
+    ordered("delay", "2d");
+    rig.start();
+    accept("a", "b", "a", "a");
+    eventually().untilAsserted(() -> assertThat(rig.rows.parked()).hasSize(2));
+    var sink = new SinkStats(SHOP, stats().sink());
+    sink.keyed(true);
+    sink.addPending(4, 0);
+    sink.longestWait(Duration.ofHours(hoursNow).toMillis());
+    var scanner =
+        new SinkHoldScanner(
+            rig.store,
+            rig.configured,
+            () -> List.of(sink),
+            rig::marks,
+            rig.stamp::get,
+            () -> ClockHistory.NONE,
+            () -> 0);
+
+    scanner.scan();
+
+    assertThat(scanner.holdOf(sink) instanceof SinkHold.FormerWait wait ? wait.waiting() : 0)
+        .isEqualTo(isHeld ? 2 : 0);
   }
 }

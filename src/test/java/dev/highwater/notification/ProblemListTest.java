@@ -220,7 +220,7 @@ class ProblemListTest {
         .contains("delivering again")
         .doesNotContain("delay");
 
-    shopSink.delaying(true);
+    shopSink.longestWait(60_000);
     assertThat(after(SECOND, node).getFirst().action())
         .contains(
             "delay or debounce (sinks: out)", "replay default/shop --kind stored --was waiting")

@@ -601,7 +601,7 @@ public final class DeliveryLane {
     stats.running(usage.running() + (offers == null ? 0 : offers.leased()));
     stats.serial(isSerial());
     stats.keyed(isKeyed());
-    stats.delaying(newest().longestWait() > 0);
+    stats.longestWait(newest().longestWait());
     stats.longestBurst(newest().debounces() ? newest().longestWait() : 0);
     stats.waitInPlace(isSerial() ? newest().delay() : 0);
     boolean isEmpty = stats.pending() == 0;
