@@ -223,7 +223,11 @@ public final class ListSplitter {
         name = json.currentName();
         json.nextToken();
       }
-      if (!name.equals(path.get(depth)) && !decoded(name).equals(path.get(depth))) {
+      if (path.get(depth).equals(Batch.FIRST)
+          && !name.equals(Batch.FIRST)
+          && JsonPathNavigator.isIndex(name)) {
+        checkLaterItem(json, depth + 1);
+      } else if (!name.equals(path.get(depth)) && !decoded(name).equals(path.get(depth))) {
         json.skipChildren();
       } else if (seen) {
         // Parsers differ on which of the two counts, and the other would never be delivered.
@@ -237,22 +241,32 @@ public final class ListSplitter {
 
   /**
    * A path through the index 0 means every item, and only the first one's list would be split. An
-   * item with another list of objects would be delivered if it came alone, so it counts too.
+   * object would be delivered if it came alone, so it counts too, unless its lists are empty.
    */
   private void checkLaterItem(JsonParser json, int depth) {
+    boolean isStructure = json.currentToken().isStructStart();
     SplitText item = text.slice(startOf(json), endOfValue(json));
     Result own = new ListSplitter(item, charset, path.subList(depth, path.size())).read(false);
-    if (!(own instanceof Whole(var reason))
-        || (reason != UnsplitReason.NO_LIST && reason != UnsplitReason.EMPTY_LIST)
-        || hasListOfObjects(item)) {
+    boolean isEmpty =
+        own.equals(new Whole(UnsplitReason.EMPTY_LIST))
+            ? !hasListWithItems(item)
+            : !isStructure || hasNoMembers(item);
+    if (!isEmpty) {
       failure = UnsplitReason.SEVERAL_LISTS;
     }
   }
 
-  private static boolean hasListOfObjects(SplitText value) {
+  private static boolean hasNoMembers(SplitText structure) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), structure.reader())) {
+      json.nextToken();
+      return json.nextToken().isStructEnd();
+    }
+  }
+
+  private static boolean hasListWithItems(SplitText value) {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), value.reader())) {
       for (JsonToken before = null; json.nextToken() != null; before = json.currentToken()) {
-        if (before == JsonToken.START_ARRAY && json.isExpectedStartObjectToken()) {
+        if (before == JsonToken.START_ARRAY && !json.hasToken(JsonToken.END_ARRAY)) {
           return true;
         }
       }

@@ -234,6 +234,32 @@ class RequestSplitterTest {
     assertThat(BodyPath.parse(path).isAmbiguousInPart(LazyDecodedBody.of(part))).isEqualTo(isMixed);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[{'events':[1]},{'events':{'id':2}}]",
+        "[{'events':[1]},{'events':{'0':{},'2':{}}}]",
+        "[{'events':[1]},{'type':'closed'}]",
+        "[{'events':[1]},{'events':[],'deleted':['a']}]",
+        "{'0':{'events':[1]},'2':{'events':[2]}}"
+      })
+  void aLaterItemOfAnyShapeKeepsARequestWhole(String batches) {
+    assertThat(split(source("batches.0.events"), json("{'batches':" + batches + "}")))
+        .isEqualTo(new RequestSplitter.Whole(UnsplitReason.SEVERAL_LISTS));
+  }
+
+  @Test
+  void aFilterForPartsDropsNeitherALoneObjectNorLinesInAForm() {
+    Source source = source("events");
+    String lone = "{'events':{'t':'paid'}}";
+    String lines = "events=" + URLEncoder.encode("{\"t\":\"new\"}\n{\"t\":\"paid\"}", UTF_8);
+
+    assertThat(passes(source, "t", "paid", "application/json", lone)).isTrue();
+    assertThat(passes(source, "t", "new", "application/json", lone)).isFalse();
+    assertThat(passes(source, "t", "paid", "application/json", "{'events':[]}")).isFalse();
+    assertThat(passes(source, "t", "paid", "application/x-www-form-urlencoded", lines)).isTrue();
+  }
+
   @Test
   void aPathThroughTheFirstItemSplitsOnlyIfNoOtherItemHasEvents() {
     Source source = source("entry.0.messaging");
