@@ -7,6 +7,7 @@ import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,15 @@ public record HookFilter(List<Rule> rules) {
       String text = value.text();
       return text != null
           && (values.contains(value)
-              || patterns.stream().anyMatch(pattern -> pattern.matches(text)));
+              || matches(text)
+              // Java writes a large or small decimal with an exponent, and senders rarely do.
+              || (value.scalar() instanceof Double number
+                  && text.contains("E")
+                  && matches(BigDecimal.valueOf(number).stripTrailingZeros().toPlainString())));
+    }
+
+    private boolean matches(String text) {
+      return patterns.stream().anyMatch(pattern -> pattern.matches(text));
     }
   }
 

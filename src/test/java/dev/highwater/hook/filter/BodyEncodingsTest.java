@@ -270,6 +270,16 @@ class BodyEncodingsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1700000000*, 1700000000.25", "0.000*, 0.0005"})
+  void aPatternSeesADecimalWithoutAnExponent(String pattern, String sent) {
+    HookFilter filter =
+        FilterSettings.extractFrom(Map.of("filter[0].body", "n", "filter[0].matches", pattern))
+            .filter();
+
+    assertThat(filter.matches(Headers.none(), view("", "{\"n\":" + sent + "}"))).isTrue();
+  }
+
   @Test
   void aDocumentThatAConsumerCouldReadDifferentlyIsNotOfferedForVerification() throws IOException {
     String twoDocuments =
