@@ -66,6 +66,8 @@ public final class RequestSecrets {
   public static RequestSecrets of(
       SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {
     var secrets = new RequestSecrets(source, configured, hook, true);
+    // Not for sinks, whose consumers may verify the token that has it.
+    EncodedCatchToken.formsIn(hook).forEach(secrets::addValue);
     if (hook.verification() == VerificationStatus.FAILED) {
       // A sender that does not sign may send the secret itself.
       source.signatureHeaders().stream()
@@ -116,11 +118,7 @@ public final class RequestSecrets {
                 hook.headers().all(SecretLocations.RECORDED_HEADER))
             .flatMap(Collection::stream)
             .flatMap(name -> hook.headers().all(name).stream())
-            .flatMap(
-                value ->
-                    Stream.concat(
-                        basicPasswordIn(value).stream(),
-                        Stream.of(value.substring(value.indexOf(' ') + 1))))
+            .flatMap(value -> secretsWithin(hook, value))
             .filter(secret -> secret.length() >= ConfiguredSecrets.MIN_LENGTH)
             .distinct()
             .limit(MAX_TOKENS);
@@ -197,11 +195,18 @@ public final class RequestSecrets {
         }
       }
     } else {
-      // The part after a scheme such as Bearer.
-      text.add(value.substring(value.indexOf(' ') + 1));
-      // Relays repeat a Basic password in clear text, as PHP does in php-auth-pw.
-      basicPasswordIn(value).ifPresent(text::add);
+      secretsWithin(hook, value).forEach(text::add);
     }
+  }
+
+  private static Stream<String> secretsWithin(Hook.Content hook, String value) {
+    return Stream.of(
+            SecretLocations.afterPrefixes(hook.headers(), value),
+            // Relays repeat a Basic password in clear text, as PHP does in php-auth-pw.
+            basicPasswordIn(value).stream(),
+            // The part after a scheme such as Bearer.
+            Stream.of(value.substring(value.indexOf(' ') + 1)))
+        .flatMap(secrets -> secrets);
   }
 
   private static Optional<String> basicPasswordIn(String authorization) {
@@ -245,7 +250,8 @@ public final class RequestSecrets {
   private static boolean isRecord(String header) {
     return header.equalsIgnoreCase(SecretLocations.RECORDED_HEADER)
         || header.equalsIgnoreCase(SecretLocations.RECORDED_PARAMETER)
-        || header.equalsIgnoreCase(SecretLocations.RECORDED_FIELD);
+        || header.equalsIgnoreCase(SecretLocations.RECORDED_FIELD)
+        || header.equalsIgnoreCase(SecretLocations.RECORDED_PREFIX);
   }
 
   private boolean isSecret(String header, String value) {

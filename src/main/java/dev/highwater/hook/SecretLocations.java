@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the query parameters with the secret itself
  * @param fields the body fields with the secret itself, as {@link #fieldOf} names them
  * @param signatureHeaders in lower case; not secret, but they show which scheme a hook used
+ * @param prefixes what stands before the secret within its header, such as {@code key=}
  * @param verifies false if the source checks nothing
  */
 public record SecretLocations(
@@ -27,6 +28,7 @@ public record SecretLocations(
     Set<String> parameters,
     Set<String> fields,
     Set<String> signatureHeaders,
+    Set<String> prefixes,
     boolean verifies) {
 
   /** For a source that has no secrets or no longer exists. */
@@ -65,12 +67,15 @@ public record SecretLocations(
 
   private static final Pattern OTHER_KEY = Pattern.compile("idempotency|partition|routing");
 
+  private static final Pattern ENTRY_END = Pattern.compile("[,;&| \t]");
+
   /** Stored with a hook. Sinks drop the prefix, also those of a release that does not know them. */
   static final String RECORDED_HEADER = "highwater-secret-header";
 
   static final String RECORDED_PARAMETER = "highwater-secret-parameter";
 
   static final String RECORDED_FIELD = "highwater-secret-field";
+  static final String RECORDED_PREFIX = "highwater-secret-prefix";
 
   /** Bounds the work for a sender that adds such records itself. Ours are the last. */
   private static final int MAX_RECORDED_FIELDS = 8;
@@ -80,12 +85,13 @@ public record SecretLocations(
     headers = Set.copyOf(headers);
     parameters = Set.copyOf(parameters);
     signatureHeaders = Set.copyOf(signatureHeaders);
+    prefixes = Set.copyOf(prefixes);
   }
 
   /** For a source without a secret in the body. */
   public SecretLocations(
       Set<String> headers, Set<String> parameters, Set<String> signatureHeaders, boolean verifies) {
-    this(headers, parameters, Set.of(), signatureHeaders, verifies);
+    this(headers, parameters, Set.of(), signatureHeaders, Set.of(), verifies);
   }
 
   /**
@@ -130,6 +136,26 @@ public record SecretLocations(
         .limit(MAX_RECORDED_FIELDS)
         .forEach(name -> all.add(HeaderCharsetConverter.text(SecretText.decode(name))));
     return all;
+  }
+
+  /** What follows a recorded prefix in a secret header's value, and may be repeated alone. */
+  static Stream<String> afterPrefixes(Headers hook, String value) {
+    return hook.all(RECORDED_PREFIX).reversed().stream()
+        .limit(MAX_RECORDED_FIELDS)
+        .map(SecretText::decode)
+        .flatMap(prefix -> Stream.ofNullable(after(prefix, value)))
+        .flatMap(rest -> Stream.of(rest, ENTRY_END.split(rest, 2)[0]));
+  }
+
+  private static @Nullable String after(String prefix, String value) {
+    for (int at = value.indexOf(prefix);
+        at >= 0 && at < value.length();
+        at = value.indexOf(prefix, at + 1)) {
+      if (at == 0 || ENTRY_END.matcher(value).region(at - 1, at).matches()) {
+        return value.substring(at + prefix.length());
+      }
+    }
+    return null;
   }
 
   /** Whether expressions are refused if they name this header, whatever their source. */
@@ -202,6 +228,9 @@ public record SecretLocations(
     }
     for (String name : fields) {
       recorded = recorded.plus(RECORDED_FIELD, encode(name));
+    }
+    for (String prefix : prefixes) {
+      recorded = recorded.plus(RECORDED_PREFIX, encode(prefix));
     }
     return recorded;
   }

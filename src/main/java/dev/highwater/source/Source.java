@@ -106,6 +106,7 @@ public record Source(
         own.parameters(),
         own.fields(),
         own.signatureHeaders(),
+        own.prefixes(),
         !type.equals(ProviderSignatureSchemes.NONE));
   }
 

@@ -58,6 +58,36 @@ class RequestSecretsTest {
     assertThat(secrets.stripped().target()).isEqualTo("/webhooks/shop" + kept);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          key=         | key=%s
+          Token token= | Token token=%s
+          key=         | monkey=account-1234567, key=%s,v=1
+          """)
+  void aTokenAfterItsSchemesPrefixIsSecretByItself(String prefix, String format) {
+    String token = "Zq7Xw9Lm2Pk8Vt4Ns6Hd1Bf3";
+    var source =
+        new SecretLocations(Set.of("x-auth"), Set.of(), Set.of(), Set.of(), Set.of(prefix), true);
+    var sent =
+        hook(
+            VERIFIED,
+            "/webhooks/shop",
+            "x-auth",
+            format.formatted(token),
+            "x-copy",
+            token,
+            "x-account",
+            "account-1234567");
+    var stored = sent.with(source.recordIn(sent.headers()));
+
+    assertThat(RequestSecrets.tokensOf(stored)).contains(token);
+    assertThat(RequestSecrets.forSinks(source, stored).stripped().headers())
+        .isEqualTo(Headers.of("x-account", "account-1234567"));
+  }
+
   @Test
   void thePasswordOfAConfiguredLoginIsMaskedAlone() {
     var configured = new ConfiguredSecrets(List.of("alice:a-long-password"));

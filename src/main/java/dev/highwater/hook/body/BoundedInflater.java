@@ -2,6 +2,7 @@ package dev.highwater.hook.body;
 
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -31,6 +32,7 @@ final class BoundedInflater {
   private final byte[] chunk = new byte[CHUNK];
   private final CRC32 crc = new CRC32();
   private final byte @Nullable [] into;
+  private ObjIntConsumer<byte[]> reader = (_, _) -> {};
   private long left;
   private long written;
   private int at;
@@ -64,6 +66,12 @@ final class BoundedInflater {
     var inflater = new BoundedInflater(body, limit, output);
     format.accept(inflater);
     return Arrays.copyOf(output, (int) Math.min(limit, inflater.written));
+  }
+
+  /** Also passes each piece of the output, with its length, to the reader. */
+  BoundedInflater readBy(ObjIntConsumer<byte[]> pieces) {
+    reader = pieces;
+    return this;
   }
 
   /** The inflated size; {@link Long#MAX_VALUE} if it exceeds the limit. */
@@ -118,6 +126,7 @@ final class BoundedInflater {
           return false; // truncated, or needs a preset dictionary
         }
         crc.update(chunk, 0, read);
+        reader.accept(chunk, read);
         if (into != null && written < into.length) {
           System.arraycopy(
               chunk, 0, into, (int) written, (int) Math.min(read, into.length - written));

@@ -3,6 +3,7 @@ package dev.highwater.hook.body;
 import dev.highwater.hook.Headers;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +58,15 @@ public enum ContentEncoding {
    * @return {@link Long#MAX_VALUE} if it exceeds the limit; -1 if the body is malformed
    */
   public long inflatedLength(byte[] body, long limit) {
+    return inflatedLength(body, limit, (_, _) -> {});
+  }
+
+  /** The same, while a reader gets each piece of the output with its length. */
+  long inflatedLength(byte[] body, long limit, ObjIntConsumer<byte[]> reader) {
     if (this == NONE || body.length == 0) {
       return body.length;
     }
-    BoundedInflater inflation = inflated(() -> BoundedInflater.upTo(body, limit));
+    BoundedInflater inflation = inflated(() -> BoundedInflater.upTo(body, limit).readBy(reader));
     return inflation == null ? -1 : inflation.length(limit);
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.CredentialMasker;
+import dev.highwater.hook.EncodedCatchToken;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
@@ -144,18 +145,16 @@ public final class MaskedBody {
     byte[] bytes =
         extent == Extent.VALUES ? plain : new BodyDecoder(hook.headers(), hook.body()).inflate();
     if (bytes == null) {
-      return this;
+      return mayInflateTo(tokens) ? withheld(fields, hook) : this;
     }
     // Any other charset spells a token as ASCII does.
     BytesWithCharset text = BytesWithCharset.of(bytes, UTF_8);
     boolean converts = !text.charset().equals(UTF_8) && bytes.length <= MAX_CONVERTED_BYTES;
-    var spans = new SecretSpans(converts ? text.decode().getBytes(UTF_8) : bytes);
-    spans.addCopiesInAnySpelling(tokens);
+    SecretSpans spans = copiesIn(converts ? text.decode().getBytes(UTF_8) : bytes, tokens);
     if (converts && spans.isEmpty()) {
       // It may be binary data that only starts like UTF-16.
       converts = false;
-      spans = new SecretSpans(bytes);
-      spans.addCopiesInAnySpelling(tokens);
+      spans = copiesIn(bytes, tokens);
     }
     if (spans.isEmpty()) {
       return this;
@@ -166,6 +165,21 @@ public final class MaskedBody {
     byte[] masked =
         converts ? new String(spans.masked(), UTF_8).getBytes(text.charset()) : spans.masked();
     return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
+  }
+
+  private SecretSpans copiesIn(byte[] bytes, List<String> tokens) {
+    var spans = new SecretSpans(bytes);
+    spans.addCopiesInAnySpelling(tokens);
+    spans.addEncodedCopies(EncodedCatchToken.formsIn(hook));
+    return spans;
+  }
+
+  /** For a body that is too large or damaged to be inflated here, which its reader may manage. */
+  private boolean mayInflateTo(List<String> tokens) {
+    ContentEncoding encoding = ContentEncoding.of(hook.headers(), hook.body());
+    return encoding != null
+        && InflatedWindows.mayHave(
+            encoding, hook.body(), window -> !copiesIn(window, tokens).isEmpty());
   }
 
   /** Masks a hook's {@linkplain RequestSecrets#tokensOf tokens} in one value from its body. */

@@ -3,6 +3,7 @@ package dev.highwater.hook.body;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.hook.EncodedCatchToken;
 import dev.highwater.hook.RequestSecrets;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -33,8 +34,7 @@ final class SecretSpans {
   private static final Pattern NUMBER = Pattern.compile("[-+.\\deE]+");
   private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
-  /** The quote goes around the mask, where that replaces a JSON number. */
-  private record Span(int from, int to, String quote) {}
+  private record Span(int from, int to, String mask) {}
 
   private final byte[] bytes;
   private final String text;
@@ -80,9 +80,21 @@ final class SecretSpans {
     }
   }
 
+  /** The quote goes around the mask, where that replaces a JSON number. */
   private void add(int from, int to, String quote) {
     if (from < to && !isOverBound()) {
-      spans.add(new Span(from, to, quote));
+      spans.add(new Span(from, to, quote + RequestSecrets.HIDDEN + quote));
+    }
+  }
+
+  /** Adds each occurrence of {@link EncodedCatchToken#formsIn}. The node chose those. */
+  void addEncodedCopies(List<String> forms) {
+    for (String form : forms) {
+      for (int at = text.indexOf(form);
+          at >= 0 && !isOverBound();
+          at = text.indexOf(form, at + form.length())) {
+        spans.add(new Span(at, at + form.length(), EncodedCatchToken.MASK));
+      }
     }
   }
 
@@ -181,7 +193,7 @@ final class SecretSpans {
         merged.add(span);
       } else {
         Span last = merged.removeLast();
-        merged.add(new Span(last.from(), Math.max(last.to(), span.to()), last.quote()));
+        merged.add(new Span(last.from(), Math.max(last.to(), span.to()), last.mask()));
       }
     }
     int growth = merged.stream().mapToInt(s -> maskOf(s).length - (s.to() - s.from())).sum();
@@ -195,7 +207,7 @@ final class SecretSpans {
   }
 
   private static byte[] maskOf(Span span) {
-    return (span.quote() + RequestSecrets.HIDDEN + span.quote()).getBytes(UTF_8);
+    return span.mask().getBytes(UTF_8);
   }
 
   static String unescapeJson(String escaped) {

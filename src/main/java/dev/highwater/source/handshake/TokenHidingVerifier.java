@@ -34,7 +34,8 @@ record TokenHidingVerifier(RequestVerifier verifier, SecretHeadersAndParameters 
     }
     return new TokenHidingVerifier(
         verifier,
-        new SecretHeadersAndParameters(headers, parameters, fields, own.signatureHeaders()));
+        new SecretHeadersAndParameters(
+            headers, parameters, fields, own.signatureHeaders(), own.prefixes()));
   }
 
   @Override

@@ -48,17 +48,19 @@ final class MultiSchemeVerifier implements RequestVerifier {
     Set<String> parameters = new HashSet<>();
     Set<String> fields = new HashSet<>();
     Set<String> signatures = new HashSet<>();
+    Set<String> prefixes = new HashSet<>();
     for (Candidate candidate : candidates) {
       SignatureScheme scheme = candidate.variant().scheme();
       scheme.secretHeaders().forEach(name -> headers.add(name.toLowerCase(Locale.ROOT)));
       parameters.addAll(scheme.secretParameters());
       fields.addAll(scheme.secretFields());
+      prefixes.addAll(scheme.secretPrefixes());
       scheme
           .location()
           .headerNames()
           .forEach(name -> signatures.add(name.toLowerCase(Locale.ROOT)));
     }
-    return new SecretHeadersAndParameters(headers, parameters, fields, signatures);
+    return new SecretHeadersAndParameters(headers, parameters, fields, signatures, prefixes);
   }
 
   @Override

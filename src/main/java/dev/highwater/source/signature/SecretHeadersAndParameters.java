@@ -9,9 +9,14 @@ import java.util.Set;
  * @param headers in lower case
  * @param fields see {@link dev.highwater.hook.SecretLocations#fieldOf}
  * @param signatureHeaders in lower case; not secret, but wrong once the body changes
+ * @param prefixes what stands before the secret within its header
  */
 public record SecretHeadersAndParameters(
-    Set<String> headers, Set<String> parameters, Set<String> fields, Set<String> signatureHeaders) {
+    Set<String> headers,
+    Set<String> parameters,
+    Set<String> fields,
+    Set<String> signatureHeaders,
+    Set<String> prefixes) {
   static final SecretHeadersAndParameters NONE = new SecretHeadersAndParameters(Set.of(), Set.of());
 
   public SecretHeadersAndParameters {
@@ -19,9 +24,10 @@ public record SecretHeadersAndParameters(
     parameters = Set.copyOf(parameters);
     fields = Set.copyOf(fields);
     signatureHeaders = Set.copyOf(signatureHeaders);
+    prefixes = Set.copyOf(prefixes);
   }
 
   public SecretHeadersAndParameters(Set<String> headers, Set<String> parameters) {
-    this(headers, parameters, Set.of(), Set.of());
+    this(headers, parameters, Set.of(), Set.of(), Set.of());
   }
 }

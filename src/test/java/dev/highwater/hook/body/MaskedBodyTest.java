@@ -10,6 +10,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.MaskedBody.Extent;
@@ -183,6 +184,49 @@ class MaskedBodyTest {
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
     assertThat(MaskedBody.maskValue("u?t=" + copy, RequestSecrets.tokensOf(hook)))
         .isEqualTo("u?t=(hidden)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 131_060, 5_000_000})
+  void aBodyTooLargeToInflateIsWithheldOnlyIfItHasAToken(int position) throws IOException {
+    String[] headers = {
+      "content-encoding", "gzip", "authorization", "Bearer a-token-of-some-length"
+    };
+    String around = " ".repeat(position) + "%s" + " ".repeat(5_000_000 - position);
+
+    var with = hook(VERIFIED, gzip(around.formatted("a-token-of-some-length")), headers);
+    var without = hook(VERIFIED, gzip(around.formatted("other")), headers);
+
+    assertThat(MaskedBody.of(Set.of(), with).withoutTokens().extent())
+        .isEqualTo(MaskedBody.Extent.WHOLE);
+    assertThat(MaskedBody.of(Set.of(), without).withoutTokens().encoded())
+        .isEqualTo(without.body());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "ab", "abc"})
+  void masksACatchUrlInTheClaimsOfATokenAndKeepsThemReadable(String host) {
+    String url = "/in/0123456789abcdefghijklmnopqrstuvwxyzABCDE_-";
+    String claims = "{\"aud\":\"https://" + host + url + "\",\"jti\":\"7\"}";
+    String jwt =
+        "eyJhIjoxfQ."
+            + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(UTF_8))
+            + ".c2ln";
+    var hook = hook(VERIFIED, jwt.getBytes(UTF_8), "x-jwt", jwt).withTarget(url);
+
+    var shown = LazyDecodedBody.of(MaskedBody.of(Set.of(), hook).withoutTokens().readable());
+
+    assertThat(shown.select(List.of("aud")).text())
+        .matches("https://\\w+/in/\\w{0,2}-\\(hidden\\).{2,4}");
+    assertThat(shown.select(List.of("jti")).text()).isEqualTo("7");
+    assertThat(RequestSecrets.of(SecretLocations.RECORDED, hook).masked().headers().first("x-jwt"))
+        .isEqualTo("(hidden)");
+    assertThat(
+            RequestSecrets.forSinks(SecretLocations.RECORDED, hook)
+                .stripped()
+                .headers()
+                .first("x-jwt"))
+        .isEqualTo(jwt);
   }
 
   @Test

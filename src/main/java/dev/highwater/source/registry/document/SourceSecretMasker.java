@@ -73,7 +73,7 @@ public final class SourceSecretMasker {
                 headers.add(value.toString().strip().toLowerCase(Locale.ROOT));
               }
             });
-    return new SecretLocations(headers, Set.of(), fields, Set.of(), true);
+    return new SecretLocations(headers, Set.of(), fields, Set.of(), Set.of(), true);
   }
 
   /** Any text may repeat the source's URL, as the audience of a token does. */

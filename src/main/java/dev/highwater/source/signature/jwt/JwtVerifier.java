@@ -68,7 +68,7 @@ public final class JwtVerifier implements RequestVerifier {
             ? Set.of(name.toLowerCase(Locale.ROOT))
             : Set.of();
     return format.isSignature() && !header.contains("authorization")
-        ? new SecretHeadersAndParameters(Set.of(), Set.of(), Set.of(), header)
+        ? new SecretHeadersAndParameters(Set.of(), Set.of(), Set.of(), header, Set.of())
         : new SecretHeadersAndParameters(header, Set.of());
   }
 

@@ -97,6 +97,19 @@ public record SignatureScheme(
     };
   }
 
+  /** Returns what may stand before the secret within those headers. */
+  public List<String> secretPrefixes() {
+    if (secretHeaders().isEmpty()) {
+      return List.of();
+    }
+    return switch (notation) {
+      case SignatureSyntax.Plain(String prefix) -> prefix.isEmpty() ? List.of() : List.of(prefix);
+      case SignatureSyntax.Credentials _ -> List.of();
+      case SignatureSyntax.Entries(_, char assignment, _) ->
+          checks.stream().map(check -> check.label() + assignment).toList();
+    };
+  }
+
   /** Returns the query parameters that carry the secret itself. */
   public List<String> secretParameters() {
     return sendsSecret() && location instanceof SignatureLocation.Query(String name)
