@@ -593,6 +593,25 @@ class SkewedClocksTest extends TwoNodeFixture {
     assertErased(erased);
   }
 
+  @Test
+  @Order(19)
+  void aJumpOfTheDatabasesClockExpiresNoDeadLetter() throws StoreException {
+    consumer.respondWith("once", 500);
+    String old = b.send("once", "old");
+    String recent = b.send("once", "recent");
+    String inState = "hw_delivery WHERE hook_id = ?::uuid AND state = " + SqlConstants.DEAD;
+    List.of(old, recent).forEach(id -> awaitCount(1, inState, id));
+    database.execute("UPDATE hw_delivery SET due = 1 WHERE hook_id = ?::uuid", old);
+    stepDatabase(Duration.ofDays(8), a, b);
+
+    b.set("highwater.dispatch.max-dead-letter-age=7d").restart();
+
+    awaitCount(0, inState, old);
+    b.set("highwater.dispatch.max-dead-letter-age").restart();
+    stepDatabase(Duration.ZERO, a, b);
+    assertThat(database.number("SELECT count(*) FROM " + inState, recent)).isOne();
+  }
+
   private long storedSkewOfB() throws StoreException {
     try (StoreHandle handle = b.bean(Store.class).acquire()) {
       byte[] value = handle.get(ColumnFamily.DEFAULT, ClusterKeyCodec.clock());

@@ -30,6 +30,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.task.BackgroundTask;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -141,9 +142,15 @@ class ClusterReplayConfiguration {
       DeadLetterService letters,
       WriteQueueStatusReader queue,
       ClusterClock clock,
+      InstantSource wallClock,
       DispatchProperties limits) {
-    // The writer's timestamps are ahead of the database's rows after its clock was set back.
+    // The writer's timestamps are ahead of the database's rows after its clock was set back. A
+    // jump forward must not give up hooks, so the node's own clock can delay an expiry.
     return new DeadLetterExpiry(
-        letters, queue, clock::millis, limits.maxDeadLetterAge(), System::nanoTime);
+        letters,
+        queue,
+        () -> Math.min(clock.millis(), wallClock.millis()),
+        limits.maxDeadLetterAge(),
+        System::nanoTime);
   }
 }
