@@ -18,19 +18,24 @@ public record QuarantineDetector(QuarantineQuota quota, Predicate<SourceRef> exi
   }
 
   private Trouble held(SourceRef source) {
-    return Trouble.unannounced(
-        TroubleKind.QUARANTINED,
-        source,
-        null,
-        Diagnosis.of(
-                "Source " + source + " has requests in quarantine",
-                "They failed verification and are not delivered. Their sender will not retry them.",
-                !exists.test(source)
-                    ? "Configure the source again and release them, or purge them."
-                    : "Once the secret or the setting that they fail is right, release them with `replay %s --kind quarantine`. Purge those that remain."
-                        .formatted(source))
-            // Every member has a copy of each.
-            .withClusterCount(quota.usage(source).rows())
-            .withLink("#/quarantine?source=" + source));
+    return new Trouble(
+            TroubleKind.QUARANTINED,
+            source,
+            null,
+            "Source "
+                + source
+                + " has requests in quarantine. They are not delivered, and their sender will not retry them.",
+            "Source " + source + " has no requests in quarantine any more.")
+        .listed(
+            Diagnosis.of(
+                    "Source " + source + " has requests in quarantine",
+                    "They failed verification and are not delivered. Their sender will not retry them.",
+                    !exists.test(source)
+                        ? "Configure the source again and release them, or purge them."
+                        : "Once the secret or the setting that they fail is right, release them with `replay %s --kind quarantine`. Purge those that remain."
+                            .formatted(source))
+                // Every member has a copy of each.
+                .withClusterCount(quota.usage(source).rows())
+                .withLink("#/quarantine?source=" + source));
   }
 }

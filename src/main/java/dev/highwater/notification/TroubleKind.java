@@ -42,7 +42,7 @@ public enum TroubleKind {
   /** Another reason within {@link #REJECTIONS}, whose problem it shares. */
   WORSE_REJECTIONS("rejections", CRITICAL, "rejections.worsened", null),
   FLAGGED("flagged", WARNING, "flagged.started", "flagged.ended"),
-  QUARANTINED("quarantined", WARNING, null, null),
+  QUARANTINED("quarantined", WARNING, "quarantine.first", "quarantine.emptied"),
   REMOVED_SOURCE("source_removed", WARNING, "source.missing", "source.recovered"),
   KEY_SET("jwks", WARNING, "jwks.failed", "jwks.recovered"),
   PAUSED_REPLAY("replay_paused", WARNING, "replay.paused", null),

@@ -189,6 +189,10 @@ class ProblemListTest {
         .extracting(Problem::id, Problem::count)
         .containsExactly(tuple("quarantined.default.shop", 2L));
 
+    assertThat(new QuarantineDetector(quota, _ -> true).detect(Moments.START))
+        .allMatch(Trouble::isAnnounced)
+        .hasSize(1);
+
     quota.release(SHOP, 2, 2_000);
     assertThat(after(SECOND, node)).isEmpty();
   }
