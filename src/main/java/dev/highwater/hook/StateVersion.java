@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.regex.Matcher;
@@ -30,11 +31,13 @@ public record StateVersion(boolean isTime, BigDecimal value) {
           """
           (?<year>\\d{4}) [-/]? (?<month>\\d\\d) [-/]? (?<day>\\d\\d)
           (?: [T\\x20] (?<hour>\\d\\d) :? (?<minute>\\d\\d) (?: :? (?<second>\\d\\d) (?: [.,] (?<fraction>\\d+) )? )? )?
-          \\x20? (?: Z | UTC | GMT | (?:UTC|GMT)? (?<offset>[+-]\\d\\d (?: :?\\d\\d)? ) (?: \\x20[A-Z]{3,5} )? )?
-          (?: \\[ [\\w/+-]+ \\] )?""",
+          \\x20? (?<fixed> Z | UTC | GMT | (?:UTC|GMT)? (?<offset>[+-]\\d\\d (?: :?\\d\\d)? ) (?: \\x20[A-Z]{3,5} )? )?
+          (?: \\[ (?<zone>[\\w/+-]+) \\] )?""",
           Pattern.COMMENTS | Pattern.CASE_INSENSITIVE);
 
-  /** Returns null unless the text is a number or a time. A time without an offset is in UTC. */
+  /**
+   * Returns null unless the text is a number or a time. A time without an offset or zone is in UTC.
+   */
   public static @Nullable StateVersion parse(@Nullable String sent) {
     String text = sent == null ? "" : sent.strip();
     if (text.isEmpty() || text.length() > MAX_LENGTH) {
@@ -59,7 +62,6 @@ public record StateVersion(boolean isTime, BigDecimal value) {
           OffsetDateTime.parse(mailDate, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond());
     }
     int second = field(time, "second");
-    String offset = time.group("offset");
     long seconds =
         LocalDateTime.of(
                 field(time, "year"),
@@ -68,10 +70,16 @@ public record StateVersion(boolean isTime, BigDecimal value) {
                 field(time, "hour"),
                 field(time, "minute"),
                 second == 60 ? 59 : second)
-            .toEpochSecond(offset == null ? ZoneOffset.UTC : ZoneOffset.of(offset));
+            .atZone(zoneOf(time))
+            .toEpochSecond();
     String fraction = time.group("fraction");
     return BigDecimal.valueOf(second == 60 ? seconds + 1 : seconds)
         .add(fraction == null ? BigDecimal.ZERO : new BigDecimal("0." + fraction));
+  }
+
+  private static ZoneId zoneOf(Matcher time) {
+    String name = time.group(time.group("fixed") == null ? "zone" : "offset");
+    return name == null ? ZoneOffset.UTC : ZoneId.of(name);
   }
 
   private static int field(Matcher time, String name) {
