@@ -198,8 +198,9 @@ public final class DedupeKeyExtractor implements DedupeRule {
 
   /**
    * Adds a hash of all events to a key that reads the first of several, since a sender may batch an
-   * event again with new ones. If one lacks the value, or they are lines of NDJSON, the body's hash
-   * is added. Unsigned events are left out, or appending one would make a captured request new.
+   * event again with new ones. If one lacks the value, or the path has no index for them, the
+   * body's hash is added. Unsigned events are left out, or appending one would make a captured
+   * request new.
    */
   private byte[] withLaterEvents(byte[] id, DedupeKeySpec key, UnverifiedRequest request) {
     if (onlyFirstEventIsSigned
@@ -212,7 +213,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     if ((takesAnyBody || key.equals(configured))
         && paths(key)
             .flatMap(path -> path.scanOrder().stream())
-            .anyMatch(request.view().orQuery().lists()::hasLinesAt)) {
+            .anyMatch(request.view().orQuery().lists()::hasUnindexedItemsAt)) {
       return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
     }
     List<BodyPath> paths = paths(key).filter(path -> Batch.isListPath(path.steps())).toList();

@@ -102,6 +102,7 @@ class BatchTest {
       events.0.id | events[][id]=1&events[][tags][]=x&events[][tags][]=y&events[][id]=2&events[][type]=b | 1:null 2:b
       events.0.tags.1 | events[][type]=a&events[][tags][]=x&events[][tags][]=y&events[][type]=b&events[][tags][]=z | y:a null:b
       events.0.id | events[0][id]=1&events[][id]=2 | 1:null
+      events.0.id | events[][id]=1&events[][qty][12]=1&events[][3ds]=x&events[][id]=2 | 1:null 2:null
       events.0 | events[]=1&other=x&events[]=2&events[]=2 | 1:null 2:null 2:null
       $['events[]'] | events[]=1&events[]=2 | 2:null 2:null
       """)

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every event in the fields of a form counts. */
 @Tag("fast")
@@ -119,6 +120,17 @@ class FormBatchTest {
 
     assertThat(keyOf(path, two)).isEqualTo(keyOf(path, two)).isNotEqualTo(keyOf(path, one));
     assertThat(keyOf(path, two).legacy()).as("the key of 1.0.0").isEqualTo(bytes("a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"events.0.id", "'events[][id]'"})
+  void aKeyCoversEveryItemOfAListWithoutNumbers(String path) {
+    String form = "events[][id]=%s&events[][id]=%s";
+
+    assertThat(keyOf(path, form.formatted("a", "b")))
+        .isEqualTo(keyOf(path, form.formatted("a", "b")))
+        .isNotEqualTo(keyOf(path, form.formatted("a", "c")))
+        .isNotEqualTo(keyOf(path, form.formatted("c", "b")));
   }
 
   @ParameterizedTest

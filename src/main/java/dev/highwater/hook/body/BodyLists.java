@@ -30,6 +30,17 @@ public final class BodyLists {
     return hasLines() || fieldWithLinesAt(path) != null;
   }
 
+  /**
+   * The same, or whether it names a field such as {@code ids[]} that the form has several times.
+   */
+  public boolean hasUnindexedItemsAt(List<String> path) {
+    return hasLinesAt(path)
+        || (!path.isEmpty()
+            && path.getFirst().contains("[]")
+            && body.lenient() instanceof Form(var fields, _)
+            && fields.stream().filter(field -> field.stepsMatched(path) > 0).count() > 1);
+  }
+
   @Nullable FormField fieldWithLinesAt(List<String> path) {
     FormField field =
         body.lenient() instanceof Form(var fields, _) ? FormPaths.enteredBy(fields, path) : null;

@@ -13,12 +13,15 @@ import java.util.regex.Pattern;
  */
 final class UnnumberedItems {
   private static final String NO_INDEX = "[]";
-  private static final Pattern INDEX = Pattern.compile("\\[[0-9]");
+  private static final Pattern INDEX = Pattern.compile("\\[[0-9]{1,9}]");
 
   /** Of lists within lists. With the limits on fields and names, it bounds what is kept here. */
   private static final int MAX_DEPTH = 4;
 
   private final Map<String, LastItem> lists = new HashMap<>();
+
+  /** As they were sent. In these, a number of ours could hide an item that has the same one. */
+  private final Set<String> numberedLists = new HashSet<>();
 
   private static final class LastItem {
     int index = -1;
@@ -32,30 +35,31 @@ final class UnnumberedItems {
     if (fields.stream().noneMatch(field -> field.pathName().contains(NO_INDEX))) {
       return;
     }
-    // In these, a number of ours could hide an item that has the same one.
-    Set<String> partlyNumbered = new HashSet<>();
-    for (FormField field : fields) {
-      if (INDEX.matcher(field.pathName()).find()) {
-        partlyNumbered.add(firstStep(field.pathName()));
-      }
-    }
     var items = new UnnumberedItems();
     for (FormField field : fields) {
       String name = field.pathName();
-      if (name.indexOf(NO_INDEX) > 0 && !partlyNumbered.contains(firstStep(name))) {
-        field.numberAs(items.numbered(name));
+      INDEX
+          .matcher(name)
+          .results()
+          .limit(MAX_DEPTH)
+          .forEach(index -> items.numberedLists.add(name.substring(0, index.start())));
+    }
+    for (FormField field : fields) {
+      if (field.pathName().indexOf(NO_INDEX) > 0) {
+        field.numberAs(items.numbered(field.pathName()));
       }
     }
   }
 
-  private static String firstStep(String name) {
-    return name.substring(0, name.indexOf('['));
-  }
-
-  private String numbered(String name) {
+  private String numbered(String sent) {
+    String name = sent;
     for (int depth = 0; depth < MAX_DEPTH && name.contains(NO_INDEX); depth++) {
       String list = name.substring(0, name.indexOf(NO_INDEX));
       String rest = name.substring(list.length() + NO_INDEX.length());
+      if (numberedLists.contains(
+          sent.substring(0, sent.length() - rest.length() - NO_INDEX.length()))) {
+        break;
+      }
       LastItem last = lists.computeIfAbsent(list, _ -> new LastItem());
       if (last.index < 0 || rest.isEmpty() || last.names.contains(rest)) {
         last.index++;
