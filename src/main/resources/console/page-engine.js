@@ -44,6 +44,21 @@ async function atMember(call) {
 }
 
 /**
+ * Behind a load balancer the page stays with one member, for as long as that answers.
+ * @param {string | undefined} member
+ * @param {AbortSignal} signal
+ * @returns {Promise<Queue>}
+ */
+async function queueOf(member, signal) {
+  for (let tries = 1; ; tries++) {
+    const queue = await get('queue', {}, signal);
+    if (!member || queue.member === member || tries === MAX_TRIES) {
+      return queue;
+    }
+  }
+}
+
+/**
  * @param {HTMLElement} view
  * @param {{ signal: AbortSignal }} route
  */
@@ -53,10 +68,13 @@ export async function engine(view, { signal }) {
   /** @type {Sample[]} */
   let samples = [];
   let seconds = 5;
+  /** @type {string | undefined} */
+  let member;
   const charts = chartsOf(() => seconds, signal);
 
   async function refresh() {
-    const [queue, history] = await Promise.all([get('queue', {}, signal), get('history', { since: samples.at(-1)?.at }, signal)]);
+    const [queue, history] = await Promise.all([queueOf(member, signal), get('history', { since: samples.at(-1)?.at }, signal)]);
+    member = queue.member;
     const drain = queue.drainingSince ? await atMember(() => get('drain', { member: queue.member }, signal)).catch(() => undefined) : undefined;
     const known = Date.parse(samples.at(-1)?.at ?? '1970');
     seconds = history.seconds;
@@ -131,6 +149,7 @@ function drainCard(queue, drain, refresh) {
   async function begin() {
     const text = `${effect} You can cancel at any time.`;
     if (await ask({ title: `Drain ${which}?`, text, action: 'Drain', act: () => atMember(() => post('drain', undefined, { member })) })) {
+      say(`${subject} is being drained.`);
       await refresh();
     }
   }
