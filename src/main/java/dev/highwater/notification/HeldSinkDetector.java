@@ -228,7 +228,8 @@ public final class HeldSinkDetector implements TroubleDetector {
                 "Sink " + nameOf(sink) + " is stalled behind a waiting hook",
                 "The sink delivers in order, and later hooks wait for %s, which keeps a former delay or debounce until %s."
                     .formatted(wait.hook(), wait.until()),
-                "Retry that hook now, or end all such waits with `replay SOURCE --kind stored --was waiting`.")
+                "Retry that hook now, or end all waits of this sink with `replay %s --sink %s --kind stored --was waiting`."
+                    .formatted(sink.source(), sink.sink()))
             .withCount(wait.waiting())
             .withLink("#/hooks/" + wait.hook()));
   }
