@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,10 @@ import org.slf4j.LoggerFactory;
 final class PrimaryConnector {
   private static final Logger log = LoggerFactory.getLogger(PrimaryConnector.class);
 
-  /** A host that is down must not hold up the start for long, once another has answered. */
-  private static final String SURVEY_TIMEOUT_SECONDS = "1";
+  /** A standby lags, and heartbeats have gaps. */
+  private static final long IN_USE_MARGIN_MILLIS = 5_000;
+
+  private static final long NEVER_MILLIS = Long.MAX_VALUE / 4;
 
   /** The driver's default. */
   private static final int PREPARE_THRESHOLD = 5;
@@ -104,15 +107,18 @@ final class PrimaryConnector {
       int index = (first + i) % url.hosts().size();
       String host = url.hosts().get(index);
       try {
-        Connection connection = connectTo(host, properties);
-        var found = new Primary(index, url.hosts().size() > 1 ? Timeline.of(connection) : null);
-        if (known == null) {
-          known = newestAfter(found);
-          last = known;
+        Connection connection = connectTo(host);
+        Primary found = primaryAt(index, connection, known);
+        Primary chosen = known == null ? chooseAmongLaterHosts(found, connection) : found;
+        if (chosen.index() != index) {
+          connection.close();
+          last = chosen;
+          return connect();
         }
-        if (!found.isBefore(known)) {
+        if (known == null || !found.isBefore(known)) {
+          prepare(connection);
           last = found;
-          return prepared(connection);
+          return connection;
         }
         connection.close();
         reasons.add(host + " (a former primary; restart this node if it is the right one again)");
@@ -126,39 +132,60 @@ final class PrimaryConnector {
     throw new SQLException("cannot connect to " + String.join(" or ", reasons), state);
   }
 
-  /** Asks the hosts that come later in the URL whether one of them has replaced this one. */
-  private Primary newestAfter(Primary found) {
-    var quick = new Properties();
-    quick.putAll(properties);
-    quick.setProperty("connectTimeout", SURVEY_TIMEOUT_SECONDS);
-    quick.setProperty("socketTimeout", SURVEY_TIMEOUT_SECONDS);
-    Primary newest = found;
-    for (int index = found.index() + 1;
-        found.timeline() != null && index < url.hosts().size();
-        index++) {
-      try (Connection connection = connectTo(url.hosts().get(index), quick)) {
+  private Primary primaryAt(int index, Connection connection, @Nullable Primary known) {
+    Timeline timeline = url.hosts().size() > 1 ? Timeline.of(connection) : null;
+    return timeline == null && known != null && known.index() == index
+        ? known
+        : new Primary(index, timeline);
+  }
+
+  /**
+   * Of two primaries this takes the one that was promoted later, unless the members have gone on
+   * using the other.
+   */
+  private Primary chooseAmongLaterHosts(Primary found, Connection own) {
+    if (found.timeline() == null) {
+      return found;
+    }
+    Primary chosen = found;
+    long chosenAt = lastUseOf(own);
+    for (int index = found.index() + 1; index < url.hosts().size(); index++) {
+      try (Connection connection = connectTo(url.hosts().get(index))) {
         var other = new Primary(index, Timeline.of(connection));
-        if (newest.isBefore(other)) {
+        boolean isLater = chosen.isBefore(other);
+        if (isLater || other.isBefore(chosen)) {
+          long otherAt = lastUseOf(connection);
+          boolean isBetter =
+              isLater
+                  ? otherAt + IN_USE_MARGIN_MILLIS >= chosenAt
+                  : otherAt > chosenAt + IN_USE_MARGIN_MILLIS;
           log.warn(
-              "The database has two primaries. This node uses {}, which was promoted later; stop {} or make it a standby",
-              url.hosts().get(index),
-              url.hosts().get(newest.index()));
-          newest = other;
+              "The database has two primaries. This node uses {}; stop {} or make it a standby",
+              url.hosts().get(isBetter ? index : chosen.index()),
+              url.hosts().get(isBetter ? chosen.index() : index));
+          chosen = isBetter ? other : chosen;
+          chosenAt = isBetter ? otherAt : chosenAt;
         }
       } catch (SQLException _) {
         // A standby, or down.
       }
     }
-    return newest;
+    return chosen;
   }
 
-  private static Connection connectTo(String host, Properties properties) throws SQLException {
+  /** In milliseconds of the monotonic clock, since asking another host can take seconds. */
+  private static long lastUseOf(Connection connection) {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime())
+        - Math.min(Timeline.unusedMillis(connection), NEVER_MILLIS);
+  }
+
+  private Connection connectTo(String host) throws SQLException {
     PostgresTimeZone.useUtc();
     return Objects.requireNonNull(
         new Driver().connect("jdbc:postgresql://" + host + "/", properties));
   }
 
-  private Connection prepared(Connection connection) throws SQLException {
+  private void prepare(Connection connection) throws SQLException {
     try {
       // Prepared statements are session state.
       PGConnection session = connection.unwrap(PGConnection.class);
@@ -166,7 +193,6 @@ final class PrimaryConnector {
         session.setPrepareThreshold(PREPARE_THRESHOLD);
       }
       connection.setAutoCommit(false);
-      return connection;
     } catch (SQLException e) {
       connection.close();
       throw e;

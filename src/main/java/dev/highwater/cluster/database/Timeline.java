@@ -25,6 +25,20 @@ record Timeline(long system, long number) {
     }
   }
 
+  /** How long ago a member last wrote a heartbeat there; the maximum if none has. */
+  static long unusedMillis(Connection connection) {
+    try {
+      return new Transaction(connection)
+          .first(
+              "SELECT hw_now() - seen_at FROM hw_member ORDER BY seen_at DESC LIMIT 1",
+              row -> row.getLong(1))
+          .orElse(Long.MAX_VALUE);
+    } catch (SQLException _) {
+      // There are no tables yet.
+      return Long.MAX_VALUE;
+    }
+  }
+
   boolean isBefore(Timeline other) {
     return system == other.system && number < other.number;
   }

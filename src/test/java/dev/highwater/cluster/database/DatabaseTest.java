@@ -68,6 +68,30 @@ class DatabaseTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void staysWithThePrimaryThatTheMembersStillUse(boolean listsItFirst) throws Exception {
+    try (var primary = TestPostgres.startPrivate()) {
+      TestDatabase used = primary.createDatabase();
+      used.execute(
+          "CREATE FUNCTION hw_now() RETURNS bigint LANGUAGE sql AS 'SELECT 60000::bigint'");
+      used.execute("CREATE TABLE hw_member AS SELECT 0::bigint AS seen_at");
+      try (var mistaken = primary.startStandby(false)) {
+        mistaken.promote();
+        used.execute("UPDATE hw_member SET seen_at = hw_now()");
+        String other = "127.0.0.1:" + mistaken.address().getPort();
+        String both =
+            used.url()
+                .replaceFirst("//([^/]+)", listsItFirst ? "//$1," + other : "//" + other + ",$1");
+
+        try (var database = open(both)) {
+          assertThat(select(database, "inet_server_port()"))
+              .isEqualTo(Integer.toString(primary.address().getPort()));
+        }
+      }
+    }
+  }
+
   @Test
   void readsUriAndPasswordFromFiles(@TempDir Path directory) throws Exception {
     Path url =
