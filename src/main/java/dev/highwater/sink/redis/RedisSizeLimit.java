@@ -227,8 +227,9 @@ final class RedisSizeLimit {
   /** The server's reset often overtakes its error reply, so ask again without the body. */
   private IOException causeOfLoss(int bytes) throws InterruptedException {
     if (limits.clientsBytes() > 0) {
-      // Alone it would fit, so other clients had the memory.
-      return dropped(bytes);
+      // The server rounds a buffer up by as much as a quarter. Less would fit but for other
+      // clients.
+      return bytes > limits.clientsBytes() / 4 * 3 ? tooLarge(bytes, CLIENTS) : dropped(bytes);
     }
     try (RedisConnection own = opener.open()) {
       RedisReply reply = own.announce(bytes).get(REFUSAL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);

@@ -109,16 +109,16 @@ class RedisSizeLimitTest {
       byte[] blocking =
           ("*3\r\n$5\r\nBLPOP\r\n$300000\r\n" + "k".repeat(300_000) + "\r\n$1\r\n0\r\n")
               .getBytes(US_ASCII);
-      for (int i = 0; i < 12; i++) {
+      for (int i = 0; i < 20; i++) {
         others.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
         others.getLast().getOutputStream().write(blocking);
       }
-      await().until(() -> admin.executeForText("INFO", "clients").contains("blocked_clients:12"));
+      await().until(() -> admin.executeForText("INFO", "clients").contains("blocked_clients:20"));
 
-      assertThat(sink.deliver(TestAttempts.of(1, new byte[14_000_000])))
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[12_000_000])))
           .isEqualTo(
               DeliveryOutcome.Transient.refusal(
-                  "connection lost on a body of 14000000 bytes; check the server's"
+                  "connection lost on a body of 12000000 bytes; check the server's"
                       + " maxmemory-clients"));
     } finally {
       for (Socket other : others) {
@@ -139,8 +139,7 @@ class RedisSizeLimitTest {
       admin.execute("CONFIG", "SET", "maxmemory-clients", "500000");
 
       assertThat(sink.deliver(TestAttempts.of(1, new byte[499_000])))
-          .isInstanceOfSatisfying(
-              DeliveryOutcome.Transient.class, lost -> assertThat(lost.isRefusal()).isTrue());
+          .isInstanceOf(DeliveryOutcome.Permanent.class);
       assertThat(sink.deliver(TestAttempts.of(2, new byte[990_000])))
           .isInstanceOf(DeliveryOutcome.Permanent.class);
     }
