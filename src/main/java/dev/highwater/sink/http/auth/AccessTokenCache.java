@@ -94,8 +94,10 @@ final class AccessTokenCache {
         lock.unlock();
       }
       try {
-        return result(task, timeout);
-      } catch (TokenUnavailableException e) {
+        // The request needs the rest of the time, if the issuer hangs.
+        return result(
+            task, fallback != null && isUnexpired(fallback) ? timeout.dividedBy(2) : timeout);
+      } catch (TokenUnavailableException | TimeoutException e) {
         if (fallback != null && isUnexpired(fallback)) {
           return fallback.token;
         }

@@ -8,6 +8,7 @@ import dev.highwater.sink.http.BasicAuthSettings;
 import dev.highwater.sink.http.OAuth2Settings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +99,25 @@ class AccessTokenCacheTest {
       tokens.accepted(token);
     }
     assertThat(fetches).hasValue(3);
+  }
+
+  @Test
+  void anUnexpiredTokenIsSentWhileTheIssuerHangs() throws Exception {
+    var answers = new Semaphore(1);
+    AccessTokenCache.User user =
+        new AccessTokenCache(
+            "test",
+            () -> {
+              answers.acquire();
+              return new AccessToken("t", Duration.ofSeconds(60));
+            },
+            nanos::get)
+        .new User();
+    AccessToken token = user.await(WAIT);
+    user.refused(token);
+
+    assertThat(user.await(Duration.ofMillis(20))).isEqualTo(token);
+    answers.release();
   }
 
   @Test
