@@ -4,7 +4,6 @@ import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.ElementValues;
-import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
@@ -14,7 +13,6 @@ import dev.highwater.hook.filter.HookFilter.Rule;
 import dev.highwater.hook.filter.HookFilter.WhenRule;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Applies rules that were written for parts to a request that has a list but stayed whole. They
@@ -34,38 +32,13 @@ final class UnsplitFilter {
           hook.body().lists().hasItems(first.subList(0, first.indexOf("0")))
               ? list
               : ElementValues.inSeveralRequests(hook.body(), list);
-      if (found != null ? mayPassIn(found, rules, hook) : mayPassWithoutList(list, rules, hook)) {
+      if ((found != null && mayPassIn(found, rules, hook))
+          || (rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
+              && LoneObjectFilter.mayPass(list, rules, hook.body()))) {
         return true;
       }
     }
     return false;
-  }
-
-  /** Senders that convert XML write a list of one as an object. Lines in a field are not read. */
-  private static boolean mayPassWithoutList(
-      List<String> list, List<Rule> rules, ExpressionInput hook) {
-    LazyDecodedBody body = hook.body();
-    if (list.isEmpty()
-        || body.lists().hasList(list)
-        || !rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))) {
-      return false;
-    }
-    if (!body.lists().hasLines() && body.lists().hasLinesAt(ElementValues.firstOf(list))) {
-      return true;
-    }
-    return body.select(list).isPresent()
-        && rules.stream().allMatch(rule -> mayHoldInObject(rule, list, body));
-  }
-
-  /** An event's id and type are read only in a list, so an expression on them is undecided. */
-  private static boolean mayHoldInObject(Rule rule, List<String> object, LazyDecodedBody body) {
-    if (!(rule instanceof BodyRule(var path, var condition))) {
-      return true;
-    }
-    BodyPathResult own =
-        body.select(Stream.concat(object.stream(), path.steps().stream()).toList());
-    BodyPathResult value = own.isAbsent() ? path.select(body) : own;
-    return value.isUnreadable() || condition.holds(value);
   }
 
   private static boolean mayPassIn(List<String> list, List<Rule> rules, ExpressionInput hook) {

@@ -260,6 +260,28 @@ class RequestSplitterTest {
     assertThat(passes(source, "t", "paid", "application/x-www-form-urlencoded", lines)).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          entry.0.list | {'entry':[{'list':[{'t':'x'}]},{'list':{'t':'paid'}}]}
+          entry.0.list | {'entry':[{'list':{'t':'x'}},{'list':{'t':'paid'}}]}
+          entry.0.list | {'entry':[{'id':1},{'list':{'t':'paid'}}]}
+          entry.0.list | {'entry':{'list':[{'t':'paid'}]}}
+          events       | [{'events':{'t':'x'}},{'events':{'t':'paid'}}]
+          events       | {'events':{'t':'x'}} {'events':{'t':'paid'}}
+          events       | events[t]=paid
+          """)
+  void aFilterForPartsReadsALoneObjectWhereverItStands(String list, String body) {
+    String type =
+        body.startsWith("events") ? "application/x-www-form-urlencoded" : "application/json";
+
+    assertThat(passes(source(list), "t", "paid", type, body)).isTrue();
+    assertThat(passes(source(list), "t", "other", type, body)).isFalse();
+  }
+
   @Test
   void aPathThroughTheFirstItemSplitsOnlyIfNoOtherItemHasEvents() {
     Source source = source("entry.0.messaging");

@@ -1,0 +1,82 @@
+package dev.highwater.hook.filter;
+
+import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.BodyPathResult;
+import dev.highwater.hook.body.BodyValues;
+import dev.highwater.hook.body.ElementValues;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.filter.HookFilter.BodyRule;
+import dev.highwater.hook.filter.HookFilter.Rule;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Applies the body rules that were written for parts to a request that has something else in place
+ * of its list. Senders that convert XML write a list of one as an object.
+ */
+final class LoneObjectFilter {
+  private static final String FIRST = "0";
+
+  private LoneObjectFilter() {}
+
+  /** Lines in a form's field are not read, so they pass. */
+  static boolean mayPass(List<String> list, List<Rule> rules, LazyDecodedBody body) {
+    if (list.isEmpty()) {
+      return false;
+    }
+    boolean hasLinesInField =
+        !body.lists().hasLines() && body.lists().hasLinesAt(ElementValues.firstOf(list));
+    return hasLinesInField
+        || (!body.lists().hasList(list)
+            && body.select(list).isPresent()
+            && mayHold(rules, list, body))
+        || mayPassInAnyItem(list, rules, body);
+  }
+
+  /** Covers the later items of enclosing lists, and an enclosing list that is itself an object. */
+  private static boolean mayPassInAnyItem(
+      List<String> list, List<Rule> rules, LazyDecodedBody body) {
+    boolean isInArray = body.lists().hasItems(List.of()) && !list.getFirst().equals(FIRST);
+    List<String> path = isInArray ? join(List.of(FIRST), list) : list;
+    List<List<String>> enclosing =
+        IntStream.range(0, path.size())
+            .filter(i -> path.get(i).equals(FIRST))
+            .mapToObj(i -> path.subList(0, i + 1))
+            .toList();
+    List<String> bare = list.stream().filter(step -> !step.equals(FIRST)).toList();
+    List<List<String>> objects =
+        bare.equals(list) ? List.of(path) : List.of(path, bare, ElementValues.firstOf(bare));
+    Predicate<BodyValues> passes =
+        item ->
+            objects.stream()
+                .anyMatch(
+                    object -> hasTestedValue(rules, object, item) && mayHold(rules, object, item));
+    return new Batch(body, _ -> {}, enclosing).find(passes) == Batch.End.FOUND;
+  }
+
+  private static boolean hasTestedValue(List<Rule> rules, List<String> object, BodyValues item) {
+    return bodyRules(rules)
+        .anyMatch(rule -> item.select(join(object, rule.path().steps())).isPresent());
+  }
+
+  /** An event's id and type are read only in a list, so an expression on them is undecided. */
+  private static boolean mayHold(List<Rule> rules, List<String> object, BodyValues body) {
+    return bodyRules(rules)
+        .allMatch(
+            rule -> {
+              BodyPathResult own = body.select(join(object, rule.path().steps()));
+              BodyPathResult value = own.isAbsent() ? rule.path().select(body) : own;
+              return value.isUnreadable() || rule.condition().holds(value);
+            });
+  }
+
+  private static Stream<BodyRule> bodyRules(List<Rule> rules) {
+    return rules.stream().filter(BodyRule.class::isInstance).map(BodyRule.class::cast);
+  }
+
+  private static List<String> join(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}
