@@ -108,7 +108,10 @@ public final class RequestSecrets {
               .map(sent -> sent.substring(sent.indexOf('=') + 1))
               .filter(token -> token.length() >= MIN_URL_TOKEN_LENGTH)
               .limit(MAX_TOKENS)
-              .flatMap(token -> Stream.of(token, SecretText.decode(token)));
+              .flatMap(
+                  token ->
+                      Stream.concat(
+                          Stream.of(token, SecretText.decode(token)), afterPrefixes(hook, token)));
     }
     // A guessable password could be told from the ordinary text that it hides.
     Stream<String> inHeaders =
@@ -122,7 +125,11 @@ public final class RequestSecrets {
             .filter(secret -> secret.length() >= ConfiguredSecrets.MIN_LENGTH)
             .distinct()
             .limit(MAX_TOKENS);
-    return Stream.of(Stream.ofNullable(HookPath.tokenOf(hook)), inQuery, inHeaders)
+    Stream<String> inCookies =
+        hook.headers().all("cookie").stream()
+            .flatMap(value -> afterPrefixes(hook, value))
+            .limit(MAX_TOKENS);
+    return Stream.of(Stream.ofNullable(HookPath.tokenOf(hook)), inQuery, inHeaders, inCookies)
         .flatMap(tokens -> tokens)
         .distinct()
         .toList();
@@ -174,7 +181,9 @@ public final class RequestSecrets {
     for (String parameter : query()) {
       String name = nameOf(parameter);
       if (name.length() < parameter.length() && isSecretParameter(name)) {
-        text.add(parameter.substring(name.length() + 1));
+        String value = parameter.substring(name.length() + 1);
+        text.add(value);
+        afterPrefixes(hook, value).forEach(text::add);
       }
     }
     hook.headers().forEach(this::collectValue);
@@ -197,6 +206,10 @@ public final class RequestSecrets {
     } else {
       secretsWithin(hook, value).forEach(text::add);
     }
+  }
+
+  private static Stream<String> afterPrefixes(Hook.Content hook, String encoded) {
+    return SecretLocations.afterPrefixes(hook.headers(), SecretText.decode(encoded));
   }
 
   private static Stream<String> secretsWithin(Hook.Content hook, String value) {

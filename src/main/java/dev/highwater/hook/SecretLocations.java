@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.StringTokenizer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the query parameters with the secret itself
  * @param fields the body fields with the secret itself, as {@link #fieldOf} names them
  * @param signatureHeaders in lower case; not secret, but they show which scheme a hook used
- * @param prefixes what stands before the secret within its header, such as {@code key=}
+ * @param prefixes what stands before the secret within its value, such as {@code key=}
  * @param verifies false if the source checks nothing
  */
 public record SecretLocations(
@@ -67,7 +68,13 @@ public record SecretLocations(
 
   private static final Pattern OTHER_KEY = Pattern.compile("idempotency|partition|routing");
 
-  private static final Pattern ENTRY_END = Pattern.compile("[,;&| \t]");
+  /** A shorter value may be ordinary text. */
+  private static final int MIN_PREFIXED_LENGTH = 8;
+
+  /** Another entry's label may end like the prefix. */
+  private static final int MAX_PREFIXED = 2;
+
+  private static final Pattern ENTRY_END = Pattern.compile("[,;:&| \t]");
 
   /** Stored with a hook. Sinks drop the prefix, also those of a release that does not know them. */
   static final String RECORDED_HEADER = "highwater-secret-header";
@@ -138,24 +145,24 @@ public record SecretLocations(
     return all;
   }
 
-  /** What follows a recorded prefix in a secret header's value, and may be repeated alone. */
-  static Stream<String> afterPrefixes(Headers hook, String value) {
+  /** What follows a recorded prefix in a secret value, and may be repeated alone. */
+  public static Stream<String> afterPrefixes(Headers hook, String value) {
     return hook.all(RECORDED_PREFIX).reversed().stream()
         .limit(MAX_RECORDED_FIELDS)
         .map(SecretText::decode)
-        .flatMap(prefix -> Stream.ofNullable(after(prefix, value)))
-        .flatMap(rest -> Stream.of(rest, ENTRY_END.split(rest, 2)[0]));
+        .flatMap(prefix -> after(prefix, value))
+        .flatMap(rest -> Stream.of(rest, ENTRY_END.split(rest, 2)[0]))
+        .filter(secret -> secret.length() >= MIN_PREFIXED_LENGTH);
   }
 
-  private static @Nullable String after(String prefix, String value) {
-    for (int at = value.indexOf(prefix);
-        at >= 0 && at < value.length();
-        at = value.indexOf(prefix, at + 1)) {
-      if (at == 0 || ENTRY_END.matcher(value).region(at - 1, at).matches()) {
-        return value.substring(at + prefix.length());
-      }
-    }
-    return null;
+  private static Stream<String> after(String prefix, String value) {
+    return IntStream.iterate(
+            value.indexOf(prefix),
+            at -> at >= 0 && at < value.length(),
+            at -> value.indexOf(prefix, at + 1))
+        .filter(at -> at == 0 || !Character.isLetterOrDigit(value.charAt(at - 1)))
+        .limit(MAX_PREFIXED)
+        .mapToObj(at -> value.substring(at + prefix.length()));
   }
 
   /** Whether expressions are refused if they name this header, whatever their source. */

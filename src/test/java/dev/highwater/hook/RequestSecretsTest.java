@@ -65,6 +65,7 @@ class RequestSecretsTest {
           """
           key=         | key=%s
           Token token= | Token token=%s
+          key=         | v=1:api-key=other-value:key=%s:w=2
           key=         | monkey=account-1234567, key=%s,v=1
           """)
   void aTokenAfterItsSchemesPrefixIsSecretByItself(String prefix, String format) {

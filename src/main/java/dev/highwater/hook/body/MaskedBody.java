@@ -251,6 +251,11 @@ public final class MaskedBody {
       finder.findAfterNames();
     }
     List<String> values = new ArrayList<>(spans.spellings());
+    spans.spellings().stream()
+        .flatMap(value -> SecretLocations.afterPrefixes(hook.headers(), value))
+        .distinct()
+        .limit(MAX_ENCODED_VALUES)
+        .forEach(values::add);
     values.addAll(HookPart.secretsOf(hook.headers()));
     spans.addCopiesInAnySpelling(values);
     if (spans.isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.Set;
  * @param headers in lower case
  * @param fields see {@link dev.highwater.hook.SecretLocations#fieldOf}
  * @param signatureHeaders in lower case; not secret, but wrong once the body changes
- * @param prefixes what stands before the secret within its header
+ * @param prefixes what stands before the secret within its value
  */
 public record SecretHeadersAndParameters(
     Set<String> headers,

@@ -229,6 +229,30 @@ class MaskedBodyTest {
         .isEqualTo(jwt);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/webhooks/shop?k=key%3DTOKEN, a=1, x",
+    "/webhooks/shop, a=1; key=TOKEN, x",
+    "/webhooks/shop, a=1, key=TOKEN"
+  })
+  void masksATokenThatIsRepeatedWithoutItsPrefix(String target, String cookie, String field) {
+    String token = "Zq7Xw9Lm2Pk8Vt4N";
+    var source =
+        new SecretLocations(Set.of(), Set.of("k"), Set.of("auth"), Set.of(), Set.of("key="), true);
+    byte[] body =
+        ("{\"auth\":\"" + field + "\",\"copy\":\"TOKEN\"}").replace("TOKEN", token).getBytes(UTF_8);
+    var sent =
+        hook(VERIFIED, body, "cookie", cookie.replace("TOKEN", token))
+            .withTarget(target.replace("TOKEN", token));
+
+    var shown =
+        MaskedBody.of(source.fields(), sent.with(source.recordIn(sent.headers()))).withoutTokens();
+
+    assertThat(shown.encoded())
+        .asString(UTF_8)
+        .isEqualTo("{\"auth\":\"(hidden)\",\"copy\":\"(hidden)\"}");
+  }
+
   @Test
   void masksATokenWhoseUnderscoresAndDotsHaveNamedEscapes() {
     String copy = "tok&lowbar;n4Bq&period;7xKpL2m";

@@ -97,9 +97,9 @@ public record SignatureScheme(
     };
   }
 
-  /** Returns what may stand before the secret within those headers. */
+  /** Returns what may stand before the secret within its header, parameter or field. */
   public List<String> secretPrefixes() {
-    if (secretHeaders().isEmpty()) {
+    if (!sendsSecret()) {
       return List.of();
     }
     return switch (notation) {
