@@ -230,4 +230,12 @@ class EncodedBatchTest {
   private static HookFilter filter(Map<String, String> settings) {
     return FilterSettings.extractFrom(settings).filter();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{'x':NaN,'e':[{'t':'new'}]}", "{'e':[{'t':'old'},{'x':NaN,'t':'new'}]}"})
+  void aTypeBehindAFlawThatFiltersTolerateLosesNoHook(String json) {
+    Hook.Content hook = hook(Headers.none(), json.replace('\'', '"').getBytes(UTF_8));
+
+    assertThat(BY_TYPE.matches(new ExpressionInput(source, hook))).isTrue();
+  }
 }

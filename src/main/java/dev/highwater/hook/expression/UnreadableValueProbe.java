@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a value that a body lacks from one that a body rule would find unreadable. */
+/** Tells a value that a body lacks from one that cannot be read as an id or type. */
 final class UnreadableValueProbe implements BodyValues {
   private final BodyValues values;
   private boolean isUnreadable;
@@ -27,8 +27,9 @@ final class UnreadableValueProbe implements BodyValues {
   @Override
   public BodyPathResult scan(List<String> path) {
     BodyPathResult value = values.scanWithClaims(path);
-    // A scan also calls a body unreadable that is no JSON, and so has no values.
-    isUnreadable |= value.isUnreadable() && values.select(path).isUnreadable();
+    // A scan also calls a body unreadable that is no JSON, and so has no values. It stops at a
+    // flaw such as NaN too, behind which a body rule would find the value.
+    isUnreadable |= value.isUnreadable() && !values.select(path).isAbsent();
     return value;
   }
 
