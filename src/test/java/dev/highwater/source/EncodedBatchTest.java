@@ -232,7 +232,8 @@ class EncodedBatchTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{'x':NaN,'e':[{'t':'new'}]}", "{'e':[{'t':'old'},{'x':NaN,'t':'new'}]}"})
+  @ValueSource(
+      strings = {"{'x':NaN,'e':[{'t':'paid'}]}", "{'e':[{'t':'old'},{'x':NaN,'t':'paid'}]}"})
   void aTypeBehindAFlawThatFiltersTolerateLosesNoHook(String json) {
     Hook.Content hook = hook(Headers.none(), json.replace('\'', '"').getBytes(UTF_8));
 
