@@ -1,5 +1,10 @@
 package dev.highwater.sink.redis;
 
+import static dev.highwater.sink.redis.RedisServerLimits.ALWAYS_ACCEPTED_BYTES;
+import static dev.highwater.sink.redis.RedisServerLimits.BUFFER;
+import static dev.highwater.sink.redis.RedisServerLimits.BULK;
+import static dev.highwater.sink.redis.RedisServerLimits.CLIENTS;
+
 import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryOutcome;
 import io.lettuce.core.protocol.CommandArgs;
@@ -19,19 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisSizeLimit {
   private static final String THREAD = "highwater-redis-large";
-  private static final String BULK = "proto-max-bulk-len";
-  private static final String BUFFER = "client-query-buffer-limit";
-
-  private static final String CLIENTS = "maxmemory-clients";
-
-  /**
-   * The limits for one client cannot be below 1 MiB. The buffer also holds the start of the next
-   * command.
-   */
-  private static final int ALWAYS_ACCEPTED_BYTES = 1_000_000;
-
-  /** The server raises a lower {@code maxmemory-clients} to this. */
-  private static final int MIN_CLIENTS_BYTES = 128 * 1024;
 
   /** A refusal takes one round trip. */
   private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(2);
@@ -62,78 +54,12 @@ final class RedisSizeLimit {
 
   private final Opener opener;
   private final Semaphore trials = new Semaphore(1, true);
-  private volatile ServerLimits limits;
+  private volatile RedisServerLimits limits;
 
   /** Written by the holder of {@link #trials}. */
   private volatile long acceptedBytes;
 
-  /**
-   * What the server says of itself.
-   *
-   * @param setting names {@code maxBytes}
-   * @param clientsBytes the memory that all clients share, or 0 for no limit
-   */
-  private record ServerLimits(long maxBytes, String setting, long clientsBytes) {
-    static final ServerLimits UNKNOWN = new ServerLimits(Long.MAX_VALUE, BULK, 0);
-
-    /** Asks the server, which an ACL or a managed service may forbid. */
-    static ServerLimits of(RedisConnection connection) throws IOException, InterruptedException {
-      long bulk = configOf(connection, BULK).number();
-      if (bulk < 0) {
-        return UNKNOWN;
-      }
-      // The buffer holds the body with its line end.
-      long buffer = configOf(connection, BUFFER).number() - 2;
-      return buffer > 0 && buffer < bulk
-          ? new ServerLimits(buffer, BUFFER, clientsBytesOf(connection))
-          : new ServerLimits(bulk, BULK, clientsBytesOf(connection));
-    }
-
-    private static long clientsBytesOf(RedisConnection connection)
-        throws IOException, InterruptedException {
-      RedisReply limit = configOf(connection, CLIENTS);
-      if (limit instanceof RedisReply.Text(var text) && text.matches("[0-9]{1,3}%")) {
-        long percent = Long.parseLong(text.replace("%", ""));
-        return atLeastTheFloor(configOf(connection, "maxmemory").number() / 100 * percent);
-      }
-      return atLeastTheFloor(limit.number());
-    }
-
-    private static long atLeastTheFloor(long clientsBytes) {
-      return clientsBytes <= 0 ? 0 : Math.max(clientsBytes, MIN_CLIENTS_BYTES);
-    }
-
-    private static RedisReply configOf(RedisConnection connection, String name)
-        throws IOException, InterruptedException {
-      return connection.execute(CommandType.CONFIG, "GET", name).at(1);
-    }
-
-    /** The setting under which the body can never fit; null if there is none. */
-    @Nullable String exceededBy(int bytes) {
-      return bytes > maxBytes
-          ? setting
-          : clientsBytes > 0 && bytes >= clientsBytes ? CLIENTS : null;
-    }
-
-    /** What needs no trial. */
-    long safeBytes() {
-      return clientsBytes == 0
-          ? ALWAYS_ACCEPTED_BYTES
-          : Math.min(ALWAYS_ACCEPTED_BYTES, clientsBytes / 4);
-    }
-
-    /** If not, only a trial shows whether the server takes a body. */
-    boolean areCertain() {
-      return maxBytes < Long.MAX_VALUE && clientsBytes == 0;
-    }
-
-    /** What a loss without an error points to. */
-    String silentSetting() {
-      return clientsBytes > 0 ? CLIENTS : BUFFER + " and " + CLIENTS;
-    }
-  }
-
-  private RedisSizeLimit(Opener opener, ServerLimits limits) {
+  private RedisSizeLimit(Opener opener, RedisServerLimits limits) {
     this.opener = opener;
     this.limits = limits;
     this.acceptedBytes = limits.safeBytes();
@@ -141,7 +67,7 @@ final class RedisSizeLimit {
 
   static RedisSizeLimit of(RedisConnection connection, Opener opener)
       throws IOException, InterruptedException {
-    return new RedisSizeLimit(opener, ServerLimits.of(connection));
+    return new RedisSizeLimit(opener, RedisServerLimits.of(connection));
   }
 
   /**
@@ -153,7 +79,7 @@ final class RedisSizeLimit {
   @Nullable RedisReply appendIfUntried(
       CommandArgs<byte[], byte[]> arguments, int bytes, long deadline)
       throws IOException, InterruptedException, TimeoutException {
-    ServerLimits known = limits;
+    RedisServerLimits known = limits;
     if (known.exceededBy(bytes) != null) {
       known = askAgain(deadline);
       String setting = known.exceededBy(bytes);
@@ -197,16 +123,16 @@ final class RedisSizeLimit {
   }
 
   /** An operator who has raised a limit expects a redelivery to pass. */
-  private ServerLimits askAgain(long deadline) throws InterruptedException, TimeoutException {
-    ServerLimits current =
+  private RedisServerLimits askAgain(long deadline) throws InterruptedException, TimeoutException {
+    RedisServerLimits current =
         DeadlineRunner.run(THREAD, this::limitsNow, Duration.ofNanos(deadline - System.nanoTime()));
     limits = current;
     return current;
   }
 
-  private ServerLimits limitsNow() throws InterruptedException {
+  private RedisServerLimits limitsNow() throws InterruptedException {
     try (RedisConnection own = opener.open()) {
-      return ServerLimits.of(own);
+      return RedisServerLimits.of(own);
     } catch (IOException _) {
       return limits;
     }
@@ -227,8 +153,7 @@ final class RedisSizeLimit {
   /** The server's reset often overtakes its error reply, so ask again without the body. */
   private IOException causeOfLoss(int bytes) throws InterruptedException {
     if (limits.clientsBytes() > 0) {
-      // The server rounds a buffer up by as much as a quarter. Less would fit but for other
-      // clients.
+      // The server rounds a buffer up by as much as a quarter. A smaller body would fit alone.
       return bytes > limits.clientsBytes() / 4 * 3 ? tooLarge(bytes, CLIENTS) : dropped(bytes);
     }
     try (RedisConnection own = opener.open()) {
