@@ -498,6 +498,19 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
+  void aVersionIsReadInItsOwnListIfTheKeyIsInAnother() throws StoreException {
+    FakeSink sink = start("order-by=body:to.0.id;version=body:changes.0.v");
+    for (String changes : List.of("{'v':5}", "{'v':1},{'v':9}", "{'v':2},{'v':7}")) {
+      String body = "{'to':[{'id':'a'}],'changes':[" + changes + "]}";
+      rig.acceptBody(SHOP, VerificationStatus.VERIFIED, body.replace('\'', '"'));
+    }
+
+    eventually()
+        .untilAsserted(() -> assertThat(skipOf(3)).isEqualTo(by(DeliveryNote.Rule.VERSION, 2)));
+    assertThat(sink.seqs()).containsExactly(1L, 2L);
+  }
+
+  @Test
   void withBothRulesTheHighestVersionOfABurstWins() throws StoreException {
     FakeSink sink = start(BOTH);
     send(2, 1, 7, "\"x\"", 3);

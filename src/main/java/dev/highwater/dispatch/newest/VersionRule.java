@@ -60,7 +60,22 @@ public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
       return null;
     }
     var batch = new Batch(body, this::followPaths, eventLists);
-    return path.variesIn(batch) ? highestIn(batch, keyIn(body), first) : first;
+    if (!path.variesIn(batch)) {
+      return first;
+    }
+    StateVersion highest = highestIn(batch, keyIn(body), first);
+    if (highest == null || keyPath == null || !batch.hasListsSideBySide(List.of())) {
+      return highest;
+    }
+    // The visit followed the key's list. With several keys there, nothing says whose a version is.
+    var own =
+        new Batch(
+            body,
+            values -> {
+              var _ = path.read(values);
+            });
+    StateVersion inOwnList = highestIn(own, keyIn(body), highest);
+    return highest.equals(inOwnList) || !keyPath.differsWithin(body, List.of()) ? inOwnList : null;
   }
 
   private void followPaths(BodyValues body) {
