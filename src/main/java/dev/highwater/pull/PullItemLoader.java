@@ -2,7 +2,6 @@ package dev.highwater.pull;
 
 import dev.highwater.dispatch.PullSinks;
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookId;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.EventReader;
@@ -99,11 +98,11 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
   private Batch render(PullSinks.Installed sink, List<Lease> leases) throws StoreException {
     long stored = leases.stream().mapToLong(Lease::bytes).sum();
     ReadBudget.requireToRead(stored);
-    Map<HookId, Hook.Content> hooks = board.load(leases);
+    var hooks = new SlicedHookReader(board, leases);
     var batch = new Batch(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
     long bytes = 0;
     for (Lease lease : leases) {
-      Hook.Content hook = hooks.get(lease.id().hookId());
+      Hook.Content hook = bytes <= MAX_BYTES ? hooks.next() : null;
       List<PullMessage> rendered = new ArrayList<>(1);
       if (bytes <= MAX_BYTES) {
         DeliveryOutcome outcome = hook == null ? UNREADABLE : render(sink, lease, hook, rendered);
@@ -112,7 +111,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
           continue;
         }
         // A transform or decompression can make it larger than it is stored.
-        bytes += rendered.getFirst().bytes();
+        bytes += rendered.getFirst().bytes() + SlicedHookReader.surplusHeapOf(rendered.getFirst());
       }
       if (hook != null && !rendered.isEmpty() && (bytes <= MAX_BYTES || batch.items().isEmpty())) {
         ReadBudget.require(stored + bytes);

@@ -462,6 +462,29 @@ public abstract class PullConformance extends OperatorConformance {
   }
 
   @Test
+  protected void hooksWithVeryManyHeadersComeInSmallerResponses() throws Exception {
+    definePull("");
+    var request =
+        HttpRequest.newBuilder(publicUri("/webhooks/" + source))
+            .POST(HttpRequest.BodyPublishers.ofString("{}"));
+    for (int i = 0; i < 2_000; i++) {
+      request.header("h" + i, "1");
+    }
+    try (var http = HttpClient.newHttpClient()) {
+      for (int i = 0; i < 20; i++) {
+        assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+            .isEqualTo(201);
+      }
+    }
+    awaitOffers(20);
+
+    List<String> first = ids(items("'max':100"));
+
+    assertThat(first).hasSizeBetween(1, 15);
+    assertThat(ids(lease(20 - first.size(), ""))).doesNotContainAnyElementsOf(first);
+  }
+
+  @Test
   protected void aResponseIsBoundedInBytesButALargerHookPassesAlone() {
     definePull("");
     List<String> sent = new ArrayList<>();
