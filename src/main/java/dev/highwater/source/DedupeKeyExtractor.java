@@ -248,13 +248,20 @@ public final class DedupeKeyExtractor implements DedupeRule {
 
   /** A batch is visited along the first list only, and would miss a new item in another. */
   private static boolean hasSeveralEventsInASecondList(List<BodyPath> paths, LazyDecodedBody body) {
-    List<String> first = outerListOf(paths.getFirst());
-    return paths.stream()
-        .anyMatch(path -> !outerListOf(path).equals(first) && path.differsWithin(body, List.of()));
+    for (int i = 1; i < paths.size(); i++) {
+      BodyPath path = paths.get(i);
+      if (paths.subList(0, i).stream().anyMatch(earlier -> areSideBySide(earlier, path))
+          && path.differsWithin(body, List.of())) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  private static List<String> outerListOf(BodyPath path) {
-    return path.steps().subList(0, path.steps().indexOf("0"));
+  /** Whether neither path's innermost list is, or lies within, that of the other. */
+  private static boolean areSideBySide(BodyPath one, BodyPath other) {
+    int shared = Math.min(one.steps().lastIndexOf("0"), other.steps().lastIndexOf("0")) + 1;
+    return !one.steps().subList(0, shared).equals(other.steps().subList(0, shared));
   }
 
   private static boolean addHash(ByteArrayOutputStream hashes, @Nullable String value) {

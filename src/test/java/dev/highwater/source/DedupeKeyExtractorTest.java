@@ -140,6 +140,20 @@ class DedupeKeyExtractorTest {
   }
 
   @Test
+  void aNewItemInTheSecondListWithinAnEventIsNoDuplicate() {
+    DedupeKeySpec both =
+        new DedupeKeySpec.Join(
+            List.of(
+                new DedupeKeySpec.Field(BodyPath.parse("events.0.to.0")),
+                new DedupeKeySpec.Field(BodyPath.parse("events.0.items.0"))));
+    assertThat(
+            Stream.of("1", "1,2", "1,3")
+                .map(items -> key(both, "{\"events\":[{\"to\":[7],\"items\":[" + items + "]}]}")))
+        .doesNotContainNull()
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void theKeyOfEachTypeIsWhereItsProviderPutsIt() {
     String body = "{\"id\":\"i\",\"event_id\":\"e\",\"eventId\":\"o\"}";
     assertThat(
