@@ -7,13 +7,15 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.highwater.hook.RequestSecrets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Hides what looks like a key or token that is written into an expression. */
 public final class FixedTextMasker {
@@ -62,6 +64,7 @@ public final class FixedTextMasker {
         String json = new String(JsonValueWriter.write(literal), ISO_8859_1);
         forms.add(json.substring(1, json.length() - 1));
         forms.add(new String(literal.getBytes(UTF_8), ISO_8859_1));
+        forms.addAll(implicitEncodingsOf(node));
       }
     }
     forms.sort(Comparator.comparingInt(String::length).reversed());
@@ -75,11 +78,51 @@ public final class FixedTextMasker {
 
   /** What {@link #maskResult} hides, as it is written in the expression. */
   static List<String> credentialsIn(String expression, SyntaxTree tree) {
-    Stream<String> literals =
-        literalsInResult(tree).stream()
-            .map(node -> textOf(node.expr.constant()))
-            .filter(PROSE.asMatchPredicate().negate());
-    return Stream.concat(literals, tokensIn(expression).stream()).toList();
+    List<String> credentials = new ArrayList<>();
+    for (SyntaxNode node : literalsInResult(tree)) {
+      String literal = textOf(node.expr.constant());
+      if (!PROSE.matcher(literal).matches()) {
+        credentials.add(literal);
+        credentials.addAll(implicitEncodingsOf(node));
+        if (isWithin(node, ENCODERS.asMatchPredicate())) {
+          credentials.addAll(rewritingsOf(literal));
+        }
+      }
+    }
+    credentials.addAll(tokensIn(expression));
+    return List.copyOf(credentials);
+  }
+
+  /** JSON has bytes in Base64, and a format may write any text in hexadecimal. */
+  private static List<String> implicitEncodingsOf(SyntaxNode node) {
+    CelConstant constant = node.expr.constant();
+    boolean isBytes = constant.getKind() == CelConstant.Kind.BYTES_VALUE;
+    byte[] bytes = isBytes ? constant.bytesValue().toByteArray() : textOf(constant).getBytes(UTF_8);
+    List<String> forms = new ArrayList<>();
+    if (isBytes || isWithin(node, "bytes"::equals)) {
+      forms.add(Base64.getEncoder().encodeToString(bytes));
+    }
+    if (isWithin(node, "format"::equals)) {
+      forms.add(HexFormat.of().formatHex(bytes));
+      forms.add(HexFormat.of().withUpperCase().formatHex(bytes));
+    }
+    return forms;
+  }
+
+  /** What the {@link #ENCODERS} make of a literal. Its Base64 is found without this. */
+  private static List<String> rewritingsOf(String literal) {
+    List<String> forms =
+        new ArrayList<>(
+            List.of(
+                literal.toLowerCase(Locale.ROOT),
+                literal.toUpperCase(Locale.ROOT),
+                new StringBuilder(literal).reverse().toString()));
+    try {
+      forms.add(new String(Base64.getDecoder().decode(literal), UTF_8));
+    } catch (IllegalArgumentException _) {
+      // It cannot be decoded in the expression either.
+    }
+    return forms;
   }
 
   private static List<SyntaxNode> literalsInResult(SyntaxTree tree) {

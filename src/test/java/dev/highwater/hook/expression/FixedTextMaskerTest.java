@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a viewer sees of a computed body. */
 @Tag("fast")
@@ -20,6 +21,8 @@ class FixedTextMaskerTest {
           {'k': 'p"ä$s/w0rd'} | {"k":"p\\"ä$s/w0rd"} | {"k":"(hidden)"}
           {'pin': 482913} | {"pin":482913} | {"pin":(hidden)}
           b'open-sesame' | open-sesame | (hidden)
+          {'k': b'open-sesame'} | {"k":"b3Blbi1zZXNhbWU="} | {"k":"(hidden)"}
+          '%x'.format(['sesame-1']) | 736573616d652d31 | (hidden)
           {'k': base64.encode(bytes('me:sesame'))} | {"k":"bWU6c2VzYW1l"} | (hidden)
           'key=' + urlEncode('s3cr/t+k') | key=s3cr%2Ft%2Bk | (hidden)
           'The key is abcd1234' | The key is abcd1234 | (hidden)
@@ -31,5 +34,13 @@ class FixedTextMaskerTest {
     Expression body = Expression.compile("transform.body", expression, Expression.Kind.BODY);
 
     assertThat(body.withoutFixedText(result.getBytes(UTF_8))).asString(UTF_8).isEqualTo(shown);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"string(base64.decode('b3Blbi1zZXNhbWU='))", "'OPEN-SESAME'.lowerAscii()"})
+  void aKeyThatTheExpressionRewritesIsSoughtInResponsesAsItIsSent(String expression) {
+    assertThat(Expression.compile("transform.body", expression, Expression.Kind.BODY).credentials())
+        .contains("open-sesame");
   }
 }
