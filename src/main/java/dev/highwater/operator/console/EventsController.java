@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -55,16 +56,23 @@ public final class EventsController {
       response.setHeader("X-Accel-Buffering", "no"); // disables proxy buffering
       AsyncContext exchange = request.startAsync();
       exchange.setTimeout(0);
-      exchange.addListener(new DisconnectListener(listener));
+      var isDisconnected = new AtomicBoolean();
+      exchange.addListener(new DisconnectListener(listener, isDisconnected));
       SessionCheck session = SessionCheck.of(request);
-      Thread.ofVirtual().name("highwater-events").start(() -> send(listener, exchange, session));
+      Thread.ofVirtual()
+          .name("highwater-events")
+          .start(() -> send(listener, exchange, session, isDisconnected));
     } catch (RuntimeException e) {
       listeners.remove(listener);
       throw e;
     }
   }
 
-  private void send(EventSubscriber listener, AsyncContext exchange, SessionCheck session) {
+  private void send(
+      EventSubscriber listener,
+      AsyncContext exchange,
+      SessionCheck session,
+      AtomicBoolean isDisconnected) {
     try {
       ServletOutputStream out = exchange.getResponse().getOutputStream();
       @Nullable String events = ": listening\n\n";
@@ -72,6 +80,10 @@ public final class EventsController {
         out.write(events.getBytes(StandardCharsets.UTF_8));
         out.flush();
         events = listener.next(ConsoleStatsPoller.KEEP_ALIVE_INTERVAL);
+      }
+      // A stopping server waits only until the request is completed, not for its last chunk.
+      if (!isDisconnected.get()) {
+        out.close();
       }
     } catch (IOException e) {
       // The client disconnected, which is the normal end of a stream.
@@ -96,15 +108,18 @@ public final class EventsController {
    * Completes the request if the container sees the disconnect first; otherwise it would render an
    * error page and log a stack trace.
    */
-  private record DisconnectListener(EventSubscriber listener) implements AsyncListener {
+  private record DisconnectListener(EventSubscriber listener, AtomicBoolean isDisconnected)
+      implements AsyncListener {
     @Override
     public void onError(AsyncEvent event) {
+      isDisconnected.set(true);
       listener.end();
       complete(event.getAsyncContext());
     }
 
     @Override
     public void onComplete(AsyncEvent event) {
+      isDisconnected.set(true);
       listener.end();
     }
 
