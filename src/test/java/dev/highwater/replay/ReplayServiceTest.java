@@ -266,7 +266,8 @@ class ReplayServiceTest {
   @Test
   void pausesWhenTheBreakerOpens() throws Exception {
     rig.failsPermanently("other");
-    rig.acceptForBoth(bodies(30));
+    // Too few to raise the concurrency limit: the breaker ignores failures that follow a rise.
+    rig.acceptForBoth(bodies(15));
     rig.settle();
     rig.attempts.clear();
     rig.outcomes.put("other", new DeliveryOutcome.Transient("refused", null));
