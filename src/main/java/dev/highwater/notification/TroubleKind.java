@@ -20,6 +20,7 @@ public enum TroubleKind {
   OPEN_FILES("open_files", CRITICAL, "open_files.low", "open_files.recovered"),
   DATABASE("database", CRITICAL, "database.unreachable", "database.recovered"),
   MISSING_MEMBERS("members_missing", CRITICAL, "members.missing", "members.recovered"),
+  SECOND_PRIMARY("two_primaries", CRITICAL, "database.two_primaries", "database.one_primary"),
   TAKEOVER("takeover", WARNING, "members.taken_over", null),
   BACKUP("backup", WARNING, "backup.failed", "backup.recovered"),
   ARCHIVE("archive", WARNING, "archive.failed", "archive.recovered"),
@@ -112,7 +113,7 @@ public enum TroubleKind {
   /** Whether each node of a cluster announces its own. */
   boolean isPerNode() {
     return switch (this) {
-      case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS -> true;
+      case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS, SECOND_PRIMARY -> true;
       case BACKUP, ARCHIVE, ERASURE, MAINTENANCE, OPEN_FILES -> true;
       case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE, UNUSABLE_CERTIFICATE -> true;
       default -> false;

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -164,6 +165,15 @@ public final class Database implements AutoCloseable {
       // A cancelled wait for the synchronous standby succeeds with only a warning.
       throw new SQLException(warning.getMessage(), DatabaseException.CANCELLED, warning);
     }
+  }
+
+  /**
+   * Asks the hosts of the URL which of them take writes, which takes seconds if one is silent.
+   *
+   * @return nothing unless there are several; then their names, the one in use first
+   */
+  public List<String> rivalPrimaries() {
+    return connector.rivalPrimaries();
   }
 
   /** Opens a connection outside the pools. */

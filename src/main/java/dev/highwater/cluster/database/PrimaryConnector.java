@@ -8,6 +8,8 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
@@ -171,6 +173,33 @@ final class PrimaryConnector {
       }
     }
     return chosen;
+  }
+
+  /** See {@link Database#rivalPrimaries}. */
+  List<String> rivalPrimaries() {
+    Primary used = last;
+    List<String> hosts = new ArrayList<>();
+    for (int index = 0; used != null && index < url.hosts().size(); index++) {
+      Primary other = index == used.index() ? null : ask(index);
+      // The one in use is asked second, so that a failover in between is not taken for two.
+      Primary own = other == null ? null : ask(used.index());
+      if (other != null && own != null && (own.isBefore(other) || other.isBefore(own))) {
+        hosts.add(url.hosts().get(index));
+      }
+    }
+    if (used != null && !hosts.isEmpty()) {
+      hosts.addFirst(url.hosts().get(used.index()));
+    }
+    return hosts;
+  }
+
+  /** Null if the host is a standby, or down. */
+  private @Nullable Primary ask(int index) {
+    try (Connection connection = connectTo(url.hosts().get(index))) {
+      return new Primary(index, Timeline.of(connection));
+    } catch (SQLException _) {
+      return null;
+    }
   }
 
   /** In milliseconds of the monotonic clock, since asking another host can take seconds. */

@@ -137,6 +137,22 @@ class ClusterStatusConfiguration {
   }
 
   @Bean
+  SecondPrimaryDetector secondPrimaryDetector(Database database) {
+    return new SecondPrimaryDetector(database);
+  }
+
+  @Bean
+  BackgroundTask secondPrimaryTask(SecondPrimaryDetector detector) {
+    return ClusterTasks.polling(
+        "second-primary",
+        Duration.ofSeconds(30),
+        () -> {
+          detector.refresh();
+          return false;
+        });
+  }
+
+  @Bean
   RemoteSinkBacklogs remoteSinkBacklogs(ClusterMonitor monitor) {
     return monitor.remoteBacklogs();
   }

@@ -57,7 +57,11 @@ class DatabaseTest {
         try (var database = open(both)) {
           assertThat(select(database, "inet_server_port()")).isEqualTo(port);
 
+          assertThat(database.rivalPrimaries())
+              .containsExactly("127.0.0.1:" + port, "127.0.0.1:" + former.address().getPort());
+
           promoted.stop();
+          assertThat(database.rivalPrimaries()).isEmpty();
           assertThatThrownBy(database::connect).hasMessageContaining("a former primary");
         }
         try (var restarted = open(both)) {
@@ -87,6 +91,23 @@ class DatabaseTest {
         try (var database = open(both)) {
           assertThat(select(database, "inet_server_port()"))
               .isEqualTo(Integer.toString(primary.address().getPort()));
+        }
+      }
+    }
+  }
+
+  @Test
+  void neitherAStandbyNorASecondNameIsARivalPrimary() throws Exception {
+    try (var primary = TestPostgres.startPrivate()) {
+      String url = primary.createDatabase().url();
+      try (var standby = primary.startStandby(false)) {
+        String others =
+            ",127.0.0.1:%d,localhost:%d"
+                .formatted(standby.address().getPort(), primary.address().getPort());
+
+        try (var database = open(url.replaceFirst("(//[^/]+)", "$1" + others))) {
+          select(database, "1");
+          assertThat(database.rivalPrimaries()).isEmpty();
         }
       }
     }
