@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.sink.CommonSinkSettings;
+import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,6 +30,10 @@ class SinkRateLimitTest extends KeyedOrderFixture {
   /** Also shows that another sink is served while this one waits. */
   private void assertWaitsAfter(FakeSink sink, int attempts) {
     eventually().until(() -> stats().delivered() + stats().failed() >= attempts);
+    assertStaysAt(sink, attempts);
+  }
+
+  private void assertStaysAt(FakeSink sink, int attempts) {
     rig.accept("default", "other", 20);
     barriers += 20;
     eventually().until(() -> rig.stats("default", "other", "main").delivered() == barriers);
@@ -66,6 +71,20 @@ class SinkRateLimitTest extends KeyedOrderFixture {
     accept("a", "a", "a", "a", "b", "c", "d");
     assertWaitsAfter(sink, 3);
     assertThat(sink.seqs()).containsExactlyInAnyOrder(1L, 5L, 6L);
+  }
+
+  @Test
+  void hooksThatTheSinksExpressionsWithholdUseNoRate() throws StoreException {
+    FakeSink sink = start(RATE, "0.001", "order-by", "source");
+    sink.respondWith(
+        attempt ->
+            attempt.hook().seq() <= 10
+                ? new DeliveryOutcome.NotSent("the transform failed", true)
+                : new DeliveryOutcome.Delivered("200"));
+    rig.accept("default", "shop", 20);
+
+    eventually().until(() -> stats().delivered() == 1);
+    assertStaysAt(sink, 11);
   }
 
   @Test

@@ -543,6 +543,13 @@ public final class DeliveryLane {
     }
   }
 
+  /** Frees the token of an attempt that the sink's own expressions ended. */
+  void sentNothing(long attemptNanos) {
+    if (rateLimiter != null) {
+      rateLimiter.sentNothing(attemptNanos);
+    }
+  }
+
   private void probeEnded(DueDelivery row) {
     SinkInstance sink = state.sink();
     if (sink != null) {

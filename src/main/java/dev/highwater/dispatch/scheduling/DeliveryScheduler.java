@@ -13,6 +13,7 @@ import dev.highwater.dispatch.breaker.BreakerUpdater;
 import dev.highwater.dispatch.ordering.OrderRepair;
 import dev.highwater.dispatch.ordering.OrderingResultAdjuster;
 import dev.highwater.dispatch.priority.LanePlanner;
+import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.source.LiveMemberCount;
 import dev.highwater.store.Store;
 import java.time.Duration;
@@ -328,6 +329,9 @@ public final class DeliveryScheduler {
       DeliveryLane lane = row.lane();
       fairQueue.releaseSlot(row);
       retired.attemptEnded(ended.sinkInstance());
+      if (ended.outcome() instanceof DeliveryOutcome.NotSent) {
+        lane.sentNothing(ended.endedNanos() - ended.startedNanos());
+      }
       if (interrupted && !ended.isFinal() && !row.isGivenUp()) {
         budget.releaseRow();
         lane.drop(row);

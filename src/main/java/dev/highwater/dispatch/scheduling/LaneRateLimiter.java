@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * A lane's token bucket. A row takes its token together with its slot, and returns it if no attempt
- * starts. Without tokens the lane is suspended and holds no slot. Owned by the dispatch thread.
+ * A lane's token bucket. A row takes its token together with its slot, and returns it if nothing is
+ * sent. Without tokens the lane is suspended and holds no slot. Owned by the dispatch thread.
  */
 final class LaneRateLimiter {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -87,6 +87,17 @@ final class LaneRateLimiter {
 
   void returned(DueDelivery row) {
     if (unstarted.remove(row)) {
+      bucket.addTokens(1);
+      refresh();
+    }
+  }
+
+  /**
+   * Returns the token of an attempt that sent nothing, unless it took so long that the token has
+   * been replaced. A second one would then let two hooks start too close together.
+   */
+  void sentNothing(long attemptNanos) {
+    if (attemptNanos * limit.hooksPerSecond() < 1000 * NANOS_PER_MILLI) {
       bucket.addTokens(1);
       refresh();
     }
