@@ -165,6 +165,7 @@ class Http2Test {
         .extracting(Header::getName)
         .contains(
             ":method", ":path", ":scheme", ":authority", "webhook-id", "authorization", "x-key")
+        .contains("content-length")
         .doesNotContain("host", "connection", "transfer-encoding");
   }
 

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.impl.nio.HttpConnectionEventHandler;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class Connection implements IOEventHandler
     permits Http1Connection, Http2Connection {
+  private static final Set<String> METHODS_WITH_BODY = Set.of("POST", "PUT", "PATCH");
 
   /** Bounds how long a DNS or certificate change goes unnoticed. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
@@ -55,7 +57,7 @@ abstract sealed class Connection implements IOEventHandler
   abstract HttpConnectionEventHandler protocol();
 
   /** Adds what the protocol requires to a copy of the caller's request. */
-  abstract void prepare(BasicHttpRequest request, byte @Nullable [] body);
+  abstract void prepare(BasicHttpRequest request);
 
   /** The exchange is about to send its headers. */
   abstract void onStart(Exchange exchange);
@@ -82,7 +84,11 @@ abstract sealed class Connection implements IOEventHandler
         new BasicHttpRequest(
             request.getMethod(), request.getScheme(), request.getAuthority(), request.getPath());
     copy.setHeaders(request.getHeaders());
-    prepare(copy, body);
+    // HTTP/2 needs no length, but without one a proxy sends chunks, which WSGI and PHP do not read.
+    if (body != null || METHODS_WITH_BODY.contains(request.getMethod())) {
+      copy.addHeader("Content-Length", body == null ? 0 : body.length);
+    }
+    prepare(copy);
     var exchange = new Exchange(this, copy, body, limit);
     try {
       session.enqueue(exchange.command(), Command.Priority.NORMAL);

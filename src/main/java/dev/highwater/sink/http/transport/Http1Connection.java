@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.hc.client5.http.impl.DefaultConnectionKeepAliveStrategy;
 import org.apache.hc.core5.http.Header;
@@ -67,7 +66,6 @@ final class Http1Connection extends Connection {
           .build();
 
   private static final Header KEEP_ALIVE = new BasicHeader("Connection", "keep-alive");
-  private static final Set<String> METHODS_WITH_BODY = Set.of("POST", "PUT", "PATCH");
 
   private final HttpConnectionEventHandler protocol;
   private final @Nullable OutboundProxy forwarder;
@@ -134,10 +132,7 @@ final class Http1Connection extends Connection {
   }
 
   @Override
-  void prepare(BasicHttpRequest request, byte @Nullable [] body) {
-    if (body != null || METHODS_WITH_BODY.contains(request.getMethod())) {
-      request.addHeader("Content-Length", body == null ? 0 : body.length);
-    }
+  void prepare(BasicHttpRequest request) {
     request.addHeader("Host", request.getAuthority());
     request.addHeader(KEEP_ALIVE);
     if (forwarder != null) {

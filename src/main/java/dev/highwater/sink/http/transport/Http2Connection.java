@@ -111,7 +111,7 @@ final class Http2Connection extends Connection implements H2StreamListener {
   }
 
   @Override
-  void prepare(BasicHttpRequest request, byte @Nullable [] body) {}
+  void prepare(BasicHttpRequest request) {}
 
   @Override
   void onStart(Exchange exchange) {
