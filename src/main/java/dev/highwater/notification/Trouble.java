@@ -74,6 +74,13 @@ public record Trouble(
     return quoted.find() ? Integer.valueOf(quoted.group(1)) : null;
   }
 
+  /** An open breaker whose cause may be a few bad hooks is listed as a failing sink. */
+  Trouble asListed() {
+    return kind == TroubleKind.BREAKER && diagnosis == null
+        ? new Trouble(TroubleKind.FAILING_SINK, source, sink, message, endMessage, subject)
+        : this;
+  }
+
   boolean isAnnounced() {
     return kind.startType() != null && !message.isEmpty();
   }

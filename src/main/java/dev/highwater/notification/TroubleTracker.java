@@ -97,7 +97,12 @@ final class TroubleTracker {
     tracked.values().stream()
         .filter(entry -> entry.active ? !entry.isQuiet(now, minInterval) : entry.reported)
         .filter(entry -> !now.isBefore(entry.nextStep))
-        .filter(entry -> !entry.active || entry.announced || !isMuted.test(entry.problem))
+        .filter(
+            entry ->
+                !entry.active
+                    || entry.announced
+                    || !(isMuted.test(entry.problem)
+                        || isMuted.test(Problem.idOf(entry.trouble.asListed(), member))))
         .sorted(
             Comparator.comparing((Tracked entry) -> !entry.trouble.kind().isPerNode())
                 .thenComparing(entry -> entry.nextStep))

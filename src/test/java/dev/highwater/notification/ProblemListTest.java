@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -619,6 +620,21 @@ class ProblemListTest {
         .extracting(Notification::type, Notification::problem, Notification::status)
         .containsExactly(
             tuple("backup.failed", "backup", 403), tuple("backup.recovered", "backup", null));
+  }
+
+  @Test
+  void mutingAFailingSinkHoldsBackItsBreakerUntilItIsListedAsDown() {
+    List<Notification> sent = new ArrayList<>();
+    var tracker = new TroubleTracker("a", TroubleLedger.ALONE, sent::add);
+    var open = new Trouble(TroubleKind.BREAKER, SourceRef.of("shop"), "out", "opened", "closed");
+    Predicate<String> isMuted = "failing.default.shop.out"::equals;
+
+    tracker.update(List.of(open), null, isMuted, Moments.START, Duration.ZERO);
+    assertThat(sent).isEmpty();
+
+    Trouble down = open.listed(Diagnosis.of("down", "HTTP 503", "Repair it."));
+    tracker.update(List.of(down), null, isMuted, Moments.START, Duration.ZERO);
+    assertThat(sent).extracting(Notification::type).containsExactly("breaker.opened");
   }
 
   @ParameterizedTest
