@@ -138,9 +138,7 @@ final class ListenCommand implements Callable<Integer> {
   /** A batch is forwarded whole if any of its events matches. */
   private boolean isWanted(JsonNode hook) {
     var filter = new EventTypeFilter(eventTypes);
-    if (eventTypes.isEmpty()
-        || filter.matches(hook)
-        || eventsOf(hook).valueStream().anyMatch(filter::matches)) {
+    if (eventTypes.isEmpty() || filter.matches(hook) || mayHaveEvent(hook, filter)) {
       return true;
     }
     if (!explainedSkip) {
@@ -153,10 +151,18 @@ final class ListenCommand implements Callable<Integer> {
     return false;
   }
 
+  /** The node lists only the first events, so a longer batch is not skipped. */
+  private boolean mayHaveEvent(JsonNode hook, EventTypeFilter filter) {
+    JsonNode events = eventsOf(hook);
+    JsonNode listed = events.path("items");
+    return events.path("count").asInt(0) > listed.size()
+        || listed.valueStream().anyMatch(filter::matches);
+  }
+
   private JsonNode eventsOf(JsonNode hook) {
     try {
       String path = "/api/v1/hooks/" + hook.path("id").asString() + "/events";
-      return withRetries(() -> node.get(path)).path("items");
+      return withRetries(() -> node.get(path));
     } catch (ApiClientException e) {
       if (e.status() != NOT_FOUND) {
         throw e;

@@ -251,6 +251,19 @@ class CommandsOnClusterTest {
   }
 
   @Test
+  void listenForwardsABatchWhoseMatchingEventTheNodeDoesNotList() throws IOException {
+    createSource("\"type\":\"none\",\"event-type\":{\"body\":\"0.type\"}");
+    String batch = "[" + "{\"type\":\"open\"},".repeat(120) + "{\"type\":\"bounce\"}]";
+    a.send(source, "[{\"type\":\"open\"}]");
+    a.send(source, batch);
+    listen(
+        a.operatorPort(),
+        "--since 1h --event-type bounce --forward-to 127.0.0.1:" + startApplication(0));
+
+    awaitBodies(batch);
+  }
+
+  @Test
   void retrySendsADeadLetterAgainButNothingThatIsDeliveredOrAmbiguous() {
     createSource("\"type\":\"none\",\"event-id\":{\"header\":\"Event\"}");
     cluster.consumer().respondWith(name, 410);
