@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -54,6 +55,8 @@ final class OperatorApiClient {
           "File containing the token, if one is required. Default: the value of "
               + "HIGHWATER_TOKEN.")
   private @Nullable Path tokenFile;
+
+  private @Nullable String lastToken;
 
   /** Created on first use, because every command is constructed at each start. */
   private @Nullable HttpClient client;
@@ -129,7 +132,7 @@ final class OperatorApiClient {
   private HttpRequest.Builder request(String path) {
     try {
       var request = HttpRequest.newBuilder(UnderscoreHosts.resolve(URI.create(baseUrl() + path)));
-      String token = BearerToken.read(tokenFile, "HIGHWATER_TOKEN");
+      String token = token();
       if (token != null) {
         request.header("Authorization", "Bearer " + token);
       }
@@ -139,6 +142,14 @@ final class OperatorApiClient {
     } catch (IOException e) {
       throw new ApiClientException("Cannot reach " + shownUrl() + ": " + e.getMessage() + ".", e);
     }
+  }
+
+  /** A file is read each time, since its token may be rotated. A pipe can be read only once. */
+  private synchronized @Nullable String token() {
+    if (lastToken == null || tokenFile == null || Files.isRegularFile(tokenFile)) {
+      lastToken = BearerToken.read(tokenFile, "HIGHWATER_TOKEN");
+    }
+    return lastToken;
   }
 
   /** User info is not sent, but may hold a password. */

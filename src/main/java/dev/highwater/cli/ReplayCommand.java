@@ -127,6 +127,11 @@ final class ReplayCommand implements Callable<Integer> {
             "Everything is queued. A delivery that fails again follows its retry schedule, which"
                 + " can take days, and one to a paused sink waits for it; `status` shows why.");
       }
+      // A delivery that was erased, or taken over by another replay, is never counted.
+      if (pollsSinceQueued > 0 && pollsSinceQueued % POLLS_UNTIL_REMARK == 0 && isIdle(replay)) {
+        replay = node.get(path);
+        break;
+      }
       String waits = state(replay).equals("running") ? replay.path("note").asString("") : "";
       bar.show(replay.path("share").asDouble(), line(replay));
       if (!waits.isEmpty() && told.add(waits)) {
@@ -238,6 +243,17 @@ final class ReplayCommand implements Callable<Integer> {
     long ended = replay.path("delivered").asLong() + replay.path("dead").asLong();
     return state(replay).equals("running")
         || (state(replay).equals("done") && ended < replay.path("due").asLong());
+  }
+
+  /** Whether nothing is pending at the replay's sinks. */
+  private boolean isIdle(JsonNode replay) {
+    var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
+    List<JsonNode> served = replay.path("sinks").valueStream().toList();
+    return node.get(new ApiQuery("/api/v1/sinks").with(name).with("limit", "200"))
+        .path("items")
+        .valueStream()
+        .filter(sink -> served.contains(sink.path("name")))
+        .allMatch(sink -> sink.path("pending").asLong() == 0);
   }
 
   private static String state(JsonNode replay) {

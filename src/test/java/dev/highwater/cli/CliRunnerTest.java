@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,6 +190,36 @@ class CliRunnerTest extends FakeNodeFixture {
 
     assertThat(run("status")).isEqualTo(1);
     assertThat(err.toString()).contains("--token-file", "HIGHWATER_TOKEN");
+  }
+
+  @Test
+  void aTokenFromAPipeServesEveryRequest(@TempDir Path directory) throws Exception {
+    Path pipe = directory.resolve("token");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Process writer =
+        new ProcessBuilder("sh", "-c", "echo hw_1234 >\"$0\"", pipe.toString()).start();
+    responses.put("POST /api/v1/replays", "{\"id\":\"j\",\"state\":\"running\"}");
+    responses.put("GET /api/v1/replays/j", "{\"id\":\"j\",\"state\":\"done\"}");
+
+    // A second read of the pipe would wait for ever.
+    var exit =
+        CompletableFuture.supplyAsync(() -> run("replay", "shop", "--token-file", pipe.toString()));
+
+    assertThat(exit.get(1, TimeUnit.MINUTES)).as("%s", err).isZero();
+    assertThat(writer.waitFor()).isZero();
+  }
+
+  @Test
+  void replayEndsOnceNothingIsPendingThoughADeliveryWasNeverCounted() {
+    String job =
+        "{\"id\":\"j\",\"tenant\":\"default\",\"source\":\"shop\",\"sinks\":[\"out\"],\"state\":\"done\",\"due\":1}";
+    responses.put("POST /api/v1/replays", job);
+    responses.put("GET /api/v1/replays/j", job);
+    responses.put(
+        "GET /api/v1/sinks",
+        "{\"items\":[{\"name\":\"out\",\"pending\":0},{\"name\":\"other\",\"pending\":5}]}");
+
+    assertThat(run("replay", "shop")).as("%s", err).isZero();
   }
 
   @Test
