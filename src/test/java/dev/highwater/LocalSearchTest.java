@@ -216,8 +216,8 @@ class LocalSearchTest extends SearchApiConformance {
       browser.awaitText("source must be a name");
       browser.write(BOX, paid + Keys.ENTER);
       await().until(() -> browser.address().endsWith("#/hooks/" + paid));
+      await().until(() -> browser.count(".hook-detail .event-name") == 2);
       browser.awaitText("charge.succeeded");
-      assertThat(browser.count(".hook-detail .event-name")).isEqualTo(2);
       browser.press("← Hooks");
       browser.awaitText(BOX);
       assertThat(browser.browserErrors()).isEmpty();
