@@ -467,6 +467,11 @@ public final class Dispatcher implements DurableMarkListener, MonitoredTask {
     return limits;
   }
 
+  /** The time on the clock of {@link #stats}. */
+  public long stamp() {
+    return queue.stamp().getAsLong();
+  }
+
   /** Counts undelivered hooks across all current and former sinks. Reads the store. Thread-safe. */
   public BacklogCountsByCause undelivered() throws StoreException {
     return savedCounts.undelivered();

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * they stay exact after a crash. The dispatch thread updates them and any thread may read. Bounded
  * by the number of retained replays and their sinks.
  *
- * <p>Dead letters in a row are also counted per sink. That count is not stored, because a job gets
- * a fresh allowance at a restart.
+ * <p>Open deliveries and dead letters in a row are also counted per sink. Those counts are not
+ * stored, because a job gets a fresh allowance at a restart.
  */
 public final class ReplayOutcomeCounters {
   private static final Logger log = LoggerFactory.getLogger(ReplayOutcomeCounters.class);
@@ -40,6 +40,8 @@ public final class ReplayOutcomeCounters {
 
   private final ConcurrentMap<ReplaySink, Long> writtenInARow = new ConcurrentHashMap<>();
   private final Map<ReplaySink, Long> nextInARow = new HashMap<>();
+
+  private final ConcurrentMap<ReplaySink, Long> open = new ConcurrentHashMap<>();
 
   private final Set<HookId> forgotten = ConcurrentHashMap.newKeySet();
 
@@ -55,6 +57,20 @@ public final class ReplayOutcomeCounters {
   }
 
   /**
+   * At most how many of the deliveries that were {@link #queued} since the start have not ended.
+   */
+  public long open(HookId replay, int sinkId) {
+    return open.getOrDefault(new ReplaySink(replay, sinkId), 0L);
+  }
+
+  /** Call before a delivery is made due, and with -1 if it then was not. Thread-safe. */
+  public void queued(HookId replay, int sinkId, int change) {
+    open.compute(
+        new ReplaySink(replay, sinkId),
+        (_, before) -> Math.max(0, (before == null ? 0 : before) + change));
+  }
+
+  /**
    * Stops counting for a deleted replay. The command that deletes the job deletes its row.
    * Thread-safe.
    */
@@ -65,6 +81,7 @@ public final class ReplayOutcomeCounters {
 
   private void drop(HookId replay) {
     written.remove(replay);
+    open.keySet().removeIf(sink -> sink.replay().equals(replay));
     writtenInARow.keySet().removeIf(sink -> sink.replay().equals(replay));
   }
 
@@ -110,6 +127,7 @@ public final class ReplayOutcomeCounters {
   private void count(HookId replay, int sinkId, ReplayOutcomeCounts tally, long deadInARow) {
     if (!forgotten.contains(replay)) {
       next.put(replay, tally);
+      queued(replay, sinkId, -1);
       nextInARow.put(new ReplaySink(replay, sinkId), deadInARow);
     }
   }

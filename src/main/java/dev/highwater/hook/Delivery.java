@@ -318,8 +318,11 @@ public record Delivery(
   /**
    * Like {@link #redelivered}, for a delivery that is still pending. It stays in its round, since
    * an attempt that seemed to fail may have arrived.
+   *
+   * @param job the replay that takes it; with null it stays with the one that waits for its outcome
    */
-  public Delivery resumed(long at, @Nullable HookId by) {
+  public Delivery resumed(long at, @Nullable HookId job) {
+    HookId by = job == null ? replay : job;
     Delivery next = redelivered(at, by);
     return new Delivery(
         seq,

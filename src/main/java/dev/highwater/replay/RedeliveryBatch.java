@@ -75,7 +75,8 @@ public final class RedeliveryBatch {
     }
     Delivery delivery = decode(candidate, stored);
     if (delivery == null
-        || !isEligible(delivery.state(), eligible)
+        || delivery.state() == Delivery.State.PENDING
+        || !eligible.contains(outcomeOf(delivery.state()))
         // Timestamps can stall, so a delivery this job requeued may have died again within its time
         // range.
         || (replay != null && replay.equals(delivery.replay()))
@@ -88,11 +89,12 @@ public final class RedeliveryBatch {
     return put(candidate, delivery.redelivered(at, replay));
   }
 
-  private static boolean isEligible(Delivery.State state, Set<PriorOutcome> eligible) {
+  /** The name by which a replay selects deliveries in that state. */
+  public static PriorOutcome outcomeOf(Delivery.State state) {
     return switch (state) {
-      case PENDING -> false;
-      case DELIVERED, STANDBY, TRANSFERRED -> eligible.contains(PriorOutcome.DELIVERED);
-      case DEAD -> eligible.contains(PriorOutcome.DEAD);
+      case PENDING -> PriorOutcome.WAITING;
+      case DELIVERED, STANDBY, TRANSFERRED -> PriorOutcome.DELIVERED;
+      case DEAD -> PriorOutcome.DEAD;
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.highwater.operator;
 
 import static dev.highwater.operator.OperatorCalls.awaitReplay;
+import static dev.highwater.operator.OperatorCalls.awaitState;
 import static dev.highwater.operator.OperatorCalls.changeReplay;
 import static dev.highwater.operator.OperatorCalls.ids;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -180,6 +181,78 @@ public abstract class ReplayConformance extends OperatorConformance {
     await().until(() -> b.get(job).json().path("delivered").asInt() == MANY);
     setPaused("one", false);
     assertThat(awaitReplay(b, job, "done").path("delivered").asInt()).isEqualTo(2 * MANY);
+  }
+
+  @Test
+  protected void aSinkWithADelayDoesNotHoldUpAReleaseFromQuarantine() {
+    store(
+        SourceRef.of(source),
+        guardedBy("a-secret"),
+        sink("one", "'delay':'1h'") + "," + sink("two", "'timeout':'10s'"));
+    IntStream.range(0, MANY).forEach(n -> send(n, "" + n));
+
+    String job = replay("'kind':'quarantine-unverified','rate':64");
+
+    assertThat(awaitDelivered(job, MANY, "").path("due").asInt()).isEqualTo(2 * MANY);
+  }
+
+  @Test
+  protected void aSinkIsNotChargedWithWhatTheJobHasQueuedAtItsNeighbour() {
+    deadLetters(MANY, "one", "two");
+    String slow = sink("one", "'rate-limit':{'hooks-per-second':0.001}");
+    store(SourceRef.of(source), UNSIGNED, slow + "," + sink("two", "'delay':'1h'"));
+    IntStream.range(0, MANY).forEach(n -> send(n, "delayed" + n));
+
+    String job = replay("'rate':64");
+
+    await().until(() -> b.get(job).json().path("delivered").asInt() >= MANY);
+    assertThat(ids(b, letters + "&sink=two")).isEmpty();
+    // A job that is done needs no cancelling.
+    assertThat(b.call("PATCH", job, "{\"state\":\"cancelled\"}").status()).isIn(200, 409);
+  }
+
+  /**
+   * At its rate, a job that counted the skipped deliveries would take longer than the test waits.
+   */
+  @Test
+  protected void deliveriesInAnotherStateUseNoneOfTheRate() {
+    define(UNSIGNED, "one", "two");
+    sendAndAwait(MANY, "delivered");
+    consumer.respondWith(source, 500);
+    awaitState(a, send(0, "late"), "dead");
+    consumer.respondWith(source, 204);
+
+    JsonNode done = awaitReplay(b, replay("'kind':'stored','was':['dead'],'rate':1"), "done");
+
+    assertThat(done.path("delivered").asInt()).isEqualTo(2);
+    assertThat(done.path("skipped").asInt()).isEqualTo(2 * MANY);
+  }
+
+  @Test
+  protected void aJobCountsItsDeliveryThatAnOperatorHasRetried() {
+    String id = deadLetters(1, "one").getFirst();
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        sink("one", "'retry':{'delays':['1h']},'breaker':{'failures':0}"));
+    consumer.respondWith(source, 500);
+    String job = replay("'rate':64");
+    await()
+        .until(
+            () -> a.get("/api/v1/hooks/" + id).json().at("/deliveries/0"),
+            delivery ->
+                delivery.path("state").asString().equals("pending")
+                    && delivery.path("attempts").asInt() == 1);
+    consumer.respondWith(source, 204);
+
+    await().until(() -> b.post("/api/v1/hooks/" + id + "/redeliver", null).status() == 202);
+
+    awaitDelivered(job, 1, "");
+  }
+
+  private String sink(String name, String settings) {
+    return "{'name':'%s','type':'http','url':'%s',%s}"
+        .formatted(name, consumer.url(source), settings);
   }
 
   private JsonNode awaitDelivered(String job, int deliveries, String note) {

@@ -43,8 +43,12 @@ final class ClusterReplayScanner {
 
   private record Letter(HookId hook, long diedAt, long seq) {}
 
-  /** A hook with the names of the sinks it was ever routed to. */
-  private record RoutedHook(HookId id, long seq, List<String> sinks) {}
+  /**
+   * A hook with the names of the sinks it was ever routed to.
+   *
+   * @param selected those whose delivery is in a state that the job selects, or is the job's own
+   */
+  private record RoutedHook(HookId id, long seq, List<String> sinks, List<String> selected) {}
 
   ClusterReplayScanner(HookTable hooks) {
     this.hooks = hooks;
@@ -95,13 +99,16 @@ final class ClusterReplayScanner {
     HookFilter filter = FilterSettings.extractFrom(job.choice().filter()).filter();
     boolean wantsUnrouted = job.choice().was().contains(PriorOutcome.FILTERED);
     boolean needsContent = wantsUnrouted || !job.choice().filter().isEmpty();
-    int maxHooks = needsContent ? MAX_FILTERED_HOOKS : limit;
+    // Most hooks have been delivered.
+    boolean selectsFew = needsContent || !job.choice().was().contains(PriorOutcome.DELIVERED);
+    int maxHooks = selectsFew ? MAX_FILTERED_HOOKS : limit;
     long first = job.cursor().seq();
     long end = endOfWindow(tx, job);
     List<RoutedHook> window = hooksBelow(tx, job, end, maxHooks + 1);
     long deadline = System.nanoTime() + MAX_TIME.toNanos();
     var envelope = new ScannedEnvelope();
     List<Candidate> found = new ArrayList<>();
+    int skipped = 0;
     for (int i = 0; i < window.size(); i++) {
       RoutedHook hook = window.get(i);
       boolean full = !found.isEmpty() && found.size() + sinks.size() > limit;
@@ -124,12 +131,14 @@ final class ClusterReplayScanner {
       }
       for (SinkDefinition sink : sinks) {
         boolean routed = hook.sinks().contains(sink.name());
-        if (routed || (wantsUnrouted && input != null && sink.filter().matches(input))) {
+        if (routed && !hook.selected().contains(sink.name())) {
+          skipped++;
+        } else if (routed || (wantsUnrouted && input != null && sink.filter().matches(input))) {
           found.add(new Candidate(hook.id(), SinkPath.of(job.source(), sink.name()), !routed));
         }
       }
     }
-    return new ReplayCandidates<>(found, 0, 0, end, end - first, end > job.lastSeq());
+    return new ReplayCandidates<>(found, skipped, 0, 0, end, end - first, end > job.lastSeq());
   }
 
   /** The window starts at the source's next hook, which skips purged seqs and other sources. */
@@ -153,16 +162,23 @@ final class ClusterReplayScanner {
       throws SQLException {
     return tx.query(
         """
-        SELECT id, seq, sinks || ARRAY(
-          SELECT split_part(sink, '/', 3) FROM hw_delivery WHERE hook_id = h.id AND state <> {DISCARDED}) AS sinks
-        FROM hw_hook h
+        SELECT id, seq, sinks || d.routed AS sinks, d.selected
+        FROM hw_hook h, LATERAL (
+          SELECT array_agg(name) AS routed, coalesce(array_agg(name) FILTER (WHERE replay = ?
+            OR CASE state WHEN {PENDING} THEN ? WHEN {DEAD} THEN ? ELSE ? END), '{}') AS selected
+          FROM hw_delivery, split_part(sink, '/', 3) name WHERE hook_id = h.id AND state <> {DISCARDED}) d
         WHERE tenant = ? AND source = ? AND seq >= ? AND seq < ? AND received_at BETWEEN ? AND ?
         ORDER BY seq LIMIT ?""",
         row ->
             new RoutedHook(
                 Transaction.hookId(row, "id"),
                 row.getLong("seq"),
-                List.of((String[]) row.getArray("sinks").getArray())),
+                List.of((String[]) row.getArray("sinks").getArray()),
+                List.of((String[]) row.getArray("selected").getArray())),
+        job.id(),
+        job.choice().was().contains(PriorOutcome.WAITING),
+        job.choice().was().contains(PriorOutcome.DEAD),
+        job.choice().was().contains(PriorOutcome.DELIVERED),
         job.source().tenant(),
         job.source().name(),
         Math.max(job.cursor().seq(), end - WINDOW),

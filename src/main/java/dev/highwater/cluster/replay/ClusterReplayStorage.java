@@ -101,6 +101,11 @@ final class ClusterReplayStorage implements ReplayStorage {
     return dispatcher.limits();
   }
 
+  @Override
+  public long stamp() {
+    return dispatcher.stamp();
+  }
+
   /** Counts pending deliveries at all nodes, only as far as the limits need. */
   @Override
   public List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)

@@ -110,7 +110,7 @@ final class UnhandledRequests {
           redelivered_at = ?, detail = ?
         WHERE hook_id = ? AND sink = ?""",
         resumed.due(),
-        request.replay(),
+        resumed.replay(),
         resumed.redeliveredAt(),
         DeliveryCodec.encode(resumed),
         request.hookId(),

@@ -60,6 +60,11 @@ public record LocalReplayStorage(
   }
 
   @Override
+  public long stamp() {
+    return queue.stamp();
+  }
+
+  @Override
   public Map<String, Long> deadInARow(ReplayJob job, List<SinkDefinition> sinks) {
     Map<String, Long> dead = new HashMap<>();
     for (SinkDefinition sink : sinks) {
@@ -79,6 +84,7 @@ public record LocalReplayStorage(
         job.kind() == ReplayJob.Kind.STORED
             ? ReadBudget.PROCESS.inBackground(() -> search.stored(scanned, source, targets, limit))
             : search.deadLetters(scanned, targets, limit);
+    countQueued(job, found.candidates(), 1);
     var parts = search.partition(job, found.candidates());
     List<RequestOutcome> outcomes =
         DispatchRequests.apply(
@@ -91,6 +97,7 @@ public record LocalReplayStorage(
                 .toList());
     if (outcomes.stream().anyMatch(RequestOutcome::isTransient)) {
       // The cursor stays, so that the next step asks again.
+      countQueued(job, found.candidates(), -1);
       return outcomes.size();
     }
     int retried = parts.retried() + Collections.frequency(outcomes, RequestOutcome.DONE);
@@ -103,7 +110,12 @@ public record LocalReplayStorage(
         return found.candidates().size();
       }
     }
+    countQueued(job, found.candidates(), -1);
     return 0;
+  }
+
+  private void countQueued(ReplayJob job, List<Candidate> deliveries, int change) {
+    deliveries.forEach(one -> dispatcher.replayCounters().queued(job.id(), one.sinkId(), change));
   }
 
   private void deadLettersRemoved(NewlyDueCount letters) {
@@ -122,7 +134,7 @@ public record LocalReplayStorage(
 
   /**
    * Outcomes are counted per job, so a sink's own deliveries are an estimate: those outstanding,
-   * less the share that each stalled neighbour can hold.
+   * less the share that each stalled neighbour can hold, and no more than the job has sent it.
    */
   @Override
   public List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks) {
@@ -141,6 +153,10 @@ public record LocalReplayStorage(
       long pending = sink.state().pending();
       // Deliveries can end without being counted, for example through erasure.
       long own = Math.clamp(view.outstanding() - (sink.isStalled() ? 0 : held), 0, pending);
+      if (SinkPositions.canDiffer(job)) {
+        int sinkId = sinkIds.idOf(job.source(), sink.name());
+        own = Math.min(own, dispatcher.replayCounters().open(job.id(), sinkId));
+      }
       long oldestDue = sink.state().oldestDue().orElse(Long.MAX_VALUE);
       backlogs.add(new ReplayThrottle.Backlog(own, pending - own, oldestDue, queue.stamp()));
     }

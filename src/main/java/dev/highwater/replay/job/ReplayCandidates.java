@@ -8,11 +8,18 @@ import java.util.List;
  * ReplayJob.Cursor}.
  *
  * @param <C> how the storage identifies a delivery
+ * @param skipped deliveries that were left out for their state, and so use none of the job's rate
  * @param passed dead letters or seqs examined
  * @param last whether the range is exhausted
  */
 public record ReplayCandidates<C>(
-    List<C> candidates, int sink, long at, long seq, long passed, boolean last) {
+    List<C> candidates, int skipped, int sink, long at, long seq, long passed, boolean last) {
+
+  /** The result of a scan that left nothing out. */
+  public ReplayCandidates(
+      List<C> candidates, int sink, long at, long seq, long passed, boolean last) {
+    this(candidates, 0, sink, at, seq, passed, last);
+  }
 
   /**
    * Candidates, by who must change them.
@@ -25,6 +32,6 @@ public record ReplayCandidates<C>(
 
   /** The step that requeued that many candidates and skipped the others. */
   public ReplayJob.Cursor step(long moved) {
-    return new ReplayJob.Cursor(sink, at, seq, passed, moved, candidates.size() - moved);
+    return new ReplayJob.Cursor(sink, at, seq, passed, moved, skipped + candidates.size() - moved);
   }
 }

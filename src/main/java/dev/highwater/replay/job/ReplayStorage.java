@@ -32,6 +32,9 @@ public interface ReplayStorage {
 
   DispatchProperties limits();
 
+  /** The time on the clock of {@link SinkStats}. */
+  long stamp();
+
   /** Returns the backlog of each sink, in the same order as {@code sinks}. */
   List<ReplayThrottle.Backlog> backlogs(ReplayStatus view, List<SinkDefinition> sinks)
       throws StoreException;

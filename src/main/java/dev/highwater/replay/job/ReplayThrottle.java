@@ -41,6 +41,9 @@ public final class ReplayThrottle {
 
   private static final Duration MAX_LIVE_LAG = Duration.ofSeconds(1);
 
+  /** A pull sink whose offers have waited this long has no consumer. */
+  private static final Duration MAX_UNPULLED = Duration.ofSeconds(10);
+
   /** What may be pending at a stalled sink that a job cannot leave behind. */
   static final long MAX_HELD = 10_000;
 
@@ -100,20 +103,34 @@ public final class ReplayThrottle {
   }
 
   /** One of a job's sinks, with its state over all nodes. */
-  record Target(String name, boolean isPaused, int inFlightHere, SinkBacklog state) {
+  record Target(
+      String name,
+      boolean isPaused,
+      boolean isDelaying,
+      boolean lacksConsumer,
+      int inFlightHere,
+      SinkBacklog state) {
     static List<Target> of(
         ReplayJob job, List<SinkDefinition> sinks, DispatchStats stats, ReplayStorage storage) {
       Map<String, Target> known = new HashMap<>();
       for (SinkStats sink : stats.sinksOf(job.source())) {
+        long unpulledSince = sink.pull().unpulledSince().orElse(Long.MAX_VALUE);
         known.put(
             sink.sink(),
-            new Target(sink.sink(), sink.isPaused(), sink.inFlight(), storage.state(sink)));
+            new Target(
+                sink.sink(),
+                sink.isPaused(),
+                sink.isDelaying(),
+                unpulledSince < storage.stamp() - MAX_UNPULLED.toMillis(),
+                sink.inFlight(),
+                storage.state(sink)));
       }
       return sinks.stream()
           .map(
               sink ->
                   known.getOrDefault(
-                      sink.name(), new Target(sink.name(), false, 0, SinkBacklog.EMPTY)))
+                      sink.name(),
+                      new Target(sink.name(), false, false, false, 0, SinkBacklog.EMPTY)))
           .toList();
     }
 
@@ -125,7 +142,7 @@ public final class ReplayThrottle {
     }
 
     boolean isStalled() {
-      return isPaused || state.failing() || state.breaker().holdsDeliveries();
+      return isPaused || lacksConsumer || state.failing() || state.breaker().holdsDeliveries();
     }
   }
 
@@ -266,12 +283,15 @@ public final class ReplayThrottle {
       long maxBody) {
     boolean mustCarryStalled =
         !SinkPositions.canDiffer(job) && !sinks.stream().allMatch(Target::isStalled);
+    boolean releases =
+        job.kind() == ReplayJob.Kind.PEN || job.kind() == ReplayJob.Kind.PEN_UNVERIFIED;
     long[] room = new long[sinks.size()];
     for (int i = 0; i < room.length; i++) {
       Target sink = sinks.get(i);
       room[i] =
           SinkPositions.canDiffer(job) && isStopped(job, sink) ? 0 : capacity(job, backlogs.get(i));
-      if (mustCarryStalled && sink.isStalled()) {
+      // A released request is a new hook, which waits for the sink's delay.
+      if ((mustCarryStalled && sink.isStalled()) || (releases && sink.isDelaying())) {
         room[i] = Math.max(room[i], roomToHold(sink.state(), backlogs.get(i)));
       }
       long share =
@@ -356,6 +376,9 @@ public final class ReplayThrottle {
     }
     if (sink.state().failing()) {
       return "its deliveries are failing";
+    }
+    if (sink.lacksConsumer()) {
+      return "no consumer pulls from it";
     }
     if (nearLimit.contains(sink.name())) {
       return "half of its backlog limit is kept for new hooks";

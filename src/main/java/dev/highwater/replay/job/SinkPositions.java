@@ -142,7 +142,13 @@ public final class SinkPositions {
       if (job.kind() == ReplayJob.Kind.STORED) {
         long seq = open.stream().mapToLong(Position::seq).min().orElse(job.lastSeq() + 1);
         return new ReplayCandidates<>(
-            found.candidates(), 0, 0, seq, seq - job.cursor().seq(), open.isEmpty());
+            found.candidates(),
+            found.skipped(),
+            0,
+            0,
+            seq,
+            seq - job.cursor().seq(),
+            open.isEmpty());
       }
       Position first = open.isEmpty() ? Position.START : open.getFirst();
       int sink = open.isEmpty() ? next.size() : next.indexOf(first);

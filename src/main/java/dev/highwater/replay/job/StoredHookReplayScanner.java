@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,6 +110,7 @@ public final class StoredHookReplayScanner {
     boolean needsBody =
         !job.choice().filter().isEmpty() || job.choice().was().contains(PriorOutcome.FILTERED);
     int read = 0;
+    int skipped = 0;
     var envelope = new ScannedEnvelope();
     long bytesRead = 0;
     long deadline = System.nanoTime() + MAX_FILTER_TIME.toNanos();
@@ -120,7 +122,7 @@ public final class StoredHookReplayScanner {
         boolean full = !found.isEmpty() && found.size() + targets.size() > limit;
         boolean late = needsBody && read > 0 && System.nanoTime() - deadline > 0;
         if (full || late || read == MAX_ROWS || bytesRead > MAX_BYTES) {
-          return new ReplayCandidates<>(found, 0, 0, seq, seq - first, false);
+          return new ReplayCandidates<>(found, skipped, 0, 0, seq, seq - first, false);
         }
         read++;
         HookHead hook = cursor.head();
@@ -145,13 +147,13 @@ public final class StoredHookReplayScanner {
         var input = new ExpressionInput(source, hook.content()).with(envelope);
         if (filter.matchesWithoutFailure(input)) {
           for (Target target : targets) {
-            addIfEligible(handle, found, hook, input, target, job.choice());
+            skipped += addOrSkip(handle, found, hook, input, target, job) ? 1 : 0;
           }
         }
       }
     }
     long end = job.lastSeq() + 1;
-    return new ReplayCandidates<>(found, 0, 0, end, end - first, true);
+    return new ReplayCandidates<>(found, skipped, 0, 0, end, end - first, true);
   }
 
   /** Null if the hook is gone or corrupt. */
@@ -169,24 +171,35 @@ public final class StoredHookReplayScanner {
     return whole == null ? null : whole.content();
   }
 
-  private static void addIfEligible(
+  /** Adds the delivery if the job selects it, and returns whether it exists in another state. */
+  private static boolean addOrSkip(
       StoreHandle handle,
       List<Candidate> found,
       HookHead hook,
       ExpressionInput input,
       Target target,
-      ReplayJob.HookSelection choice)
+      ReplayJob job)
       throws StoreException {
-    Hook.Content content = hook.content();
     int sinkId = target.sinkId();
-    boolean wasRouted =
-        Arrays.stream(hook.hook().sinkIds()).anyMatch(id -> id == sinkId)
-            || handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(hook.seq(), sinkId)) != null;
-    if (wasRouted) {
-      found.add(new Candidate(hook.seq(), sinkId, hook.bodyBytes(), null));
-    } else if (choice.was().contains(PriorOutcome.FILTERED) && target.filter().matches(input)) {
-      found.add(new Candidate(hook.seq(), sinkId, hook.bodyBytes(), content.id()));
+    var routed = new Candidate(hook.seq(), sinkId, hook.bodyBytes(), null);
+    Delivery delivery = RedeliveryBatch.read(handle, routed);
+    Set<PriorOutcome> was = job.choice().was();
+    if (delivery != null) {
+      // One that the job has retried is counted by the step that is taken again.
+      if (was.contains(RedeliveryBatch.outcomeOf(delivery.state()))
+          || job.id().equals(delivery.replay())) {
+        found.add(routed);
+        return false;
+      }
+      return true;
     }
+    if (Arrays.stream(hook.hook().sinkIds()).anyMatch(id -> id == sinkId)) {
+      return true;
+    }
+    if (was.contains(PriorOutcome.FILTERED) && target.filter().matches(input)) {
+      found.add(new Candidate(hook.seq(), sinkId, hook.bodyBytes(), hook.content().id()));
+    }
+    return false;
   }
 
   Partition<Candidate> partition(ReplayJob job, List<Candidate> candidates) throws StoreException {

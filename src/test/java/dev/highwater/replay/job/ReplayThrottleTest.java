@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -47,9 +48,11 @@ class ReplayThrottleTest {
                     new Target(
                         "paused",
                         true,
+                        false,
+                        false,
                         0,
                         SinkBacklog.waiting(pending, bytes, OptionalLong.empty())),
-                    new Target("neighbour", isNeighbourPaused, 0, SinkBacklog.EMPTY)),
+                    new Target("neighbour", isNeighbourPaused, false, false, 0, SinkBacklog.EMPTY)),
                 List.of(new Backlog(pending, 0, 0, 0), new Backlog(0, 0, 0, 0)),
                 limits,
                 MAX_BODY);
@@ -76,13 +79,38 @@ class ReplayThrottleTest {
         new Binder(new MapConfigurationPropertySource(settings))
             .bindOrCreate("dispatch", DispatchProperties.class);
     var sink =
-        new Target("out", false, 0, SinkBacklog.waiting(reported, bytes, OptionalLong.empty()));
+        new Target(
+            "out",
+            false,
+            false,
+            false,
+            0,
+            SinkBacklog.waiting(reported, bytes, OptionalLong.empty()));
 
     long[] room =
         new ReplayThrottle(new ReplayStatus(job, ReplayOutcomeCounts.NONE), 0)
             .room(job, List.of(sink), List.of(new Backlog(own, others, 0, 0)), limits, MAX_BODY);
 
     assertThat(room).as(name).containsExactly(expected);
+  }
+
+  @Test
+  void anArchiveReplayKeepsQueuingForAPullSinkWithoutAConsumer() {
+    ReplayJob job = archiveJob();
+    var waiting = SinkBacklog.waiting(100, 0, OptionalLong.empty());
+
+    long[] room =
+        new ReplayThrottle(new ReplayStatus(job, ReplayOutcomeCounts.NONE), 0)
+            .room(
+                job,
+                List.of(
+                    new Target("paused", false, false, true, 0, waiting),
+                    new Target("neighbour", false, false, false, 0, SinkBacklog.EMPTY)),
+                List.of(new Backlog(100, 0, 0, 0), new Backlog(0, 0, 0, 0)),
+                DispatchProperties.defaults(),
+                1);
+
+    assertThat(room).containsExactly(ReplayThrottle.MAX_HELD - 100, 100);
   }
 
   private static ReplayJob archiveJob() {
