@@ -122,6 +122,14 @@ class FormBatchTest {
     assertThat(keyOf(path, two).legacy()).as("the key of 1.0.0").isEqualTo(bytes("a"));
   }
 
+  @Test
+  void aKeyCoversEveryValueOfARepeatedField() {
+    assertThat(keyOf("ids", "ids=1&ids=3"))
+        .isEqualTo(keyOf("ids", "ids=1&ids=3"))
+        .isNotEqualTo(keyOf("ids", "ids=4&ids=3"));
+    assertThat(keyOf("ids", "ids=3&x=1&x=2").bytes()).asString(UTF_8).isEqualTo("3");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"events.0.id", "'events[][id]'"})
   void aKeyCoversEveryItemOfAListWithoutNumbers(String path) {

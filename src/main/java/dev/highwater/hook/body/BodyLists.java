@@ -31,14 +31,19 @@ public final class BodyLists {
   }
 
   /**
-   * The same, or whether it names a field such as {@code ids[]} that the form has several times.
+   * The same, or whether it names a field that the form has several times, with or without
+   * brackets.
    */
   public boolean hasUnindexedItemsAt(List<String> path) {
-    return hasLinesAt(path)
-        || (!path.isEmpty()
-            && path.getFirst().contains("[]")
-            && body.lenient() instanceof Form(var fields, _)
-            && fields.stream().filter(field -> field.stepsMatched(path) > 0).count() > 1);
+    if (hasLinesAt(path)) {
+      return true;
+    }
+    if (path.isEmpty() || !(body.lenient() instanceof Form(var fields, _))) {
+      return false;
+    }
+    // Repeated fields with JSON lists are sibling lists, which a key covers item by item.
+    int steps = path.getFirst().contains("[]") ? 1 : path.size();
+    return fields.stream().filter(field -> field.stepsMatched(path) >= steps).count() > 1;
   }
 
   @Nullable FormField fieldWithLinesAt(List<String> path) {
