@@ -33,6 +33,8 @@ public final class BodyPath {
   private static final Pattern NAMES =
       Pattern.compile("(?![$@][.\\[])(?:[^\\[\\]*(]|\\[[\\w -]++])++");
 
+  private static final Pattern QUOTED = Pattern.compile("\\[(['\"]).*?\\1]", Pattern.DOTALL);
+
   /** One step in the normalised form that the library prints. */
   private static final Pattern STEP =
       Pattern.compile("\\[(?:(['\"])(.*?)\\1|(-?[0-9]+))](?=\\[|$)", Pattern.DOTALL);
@@ -84,7 +86,9 @@ public final class BodyPath {
           "has the path \"" + text + "\", which is neither JSONPath nor dot-separated names", e);
     }
     // The library also treats a path that names several members as definite.
-    if (!path.isDefinite() || path.getPath().contains("','") || text.indexOf('(') >= 0) {
+    if (!path.isDefinite()
+        || path.getPath().contains("','")
+        || QUOTED.matcher(text).replaceAll("").contains("(")) {
       throw new IllegalArgumentException(
           "has the path \"" + text + "\", which can match more than one value");
     }

@@ -27,6 +27,8 @@ class BodyPathTest {
         "$.data.id | {\"data\":{\"x\":1,\"id\":7}} | 7",
         "$['data']['i d'] | {\"data\":{\"i d\":true}} | true",
         "$.items[1].id | {\"items\":[{\"id\":1},{\"id\":2}]} | 2",
+        "fields['Amount (USD)'] | {\"fields\":{\"Amount (USD)\":5}} | 5",
+        "$[\"a (b)\"].c | {\"a (b)\":{\"c\":5}} | 5",
         "$[0] | [\"é\"] | é",
         "$ | \"whole\" | whole",
         "$.id | {\"id\":12345678901234567890123} | 12345678901234567890123",
