@@ -38,6 +38,10 @@ final class AuditFilter extends HttpFilter {
   /** Its value is part of a body, which erasure could not remove from here. */
   private static final Pattern BODY_SEARCH = Pattern.compile("(?<=^q=|&q=)[^&]*");
 
+  /** Any text in place of a catch URL's number, and its token in place of another id or a name. */
+  private static final Pattern MISPLACED_TOKEN =
+      Pattern.compile("(?<=/catch-urls/)(?!\\d{1,19}(/|$))[^/]+|(?<=/)[\\w-]{43}(?=/|$)");
+
   private final transient AccessRules rules;
   private final transient AuditRecorder trail;
 
@@ -116,8 +120,11 @@ final class AuditFilter extends HttpFilter {
     if (!AccessRules.isListed(rule)) {
       return "(not a known call)";
     }
+    if (status >= FIRST_ERROR) {
+      return MISPLACED_TOKEN.matcher(request.getRequestURI()).replaceAll("(hidden)");
+    }
     String query = request.getQueryString();
-    return query == null || status >= FIRST_ERROR
+    return query == null
         ? request.getRequestURI()
         : request.getRequestURI() + "?" + BODY_SEARCH.matcher(query).replaceAll("(hidden)");
   }

@@ -293,6 +293,19 @@ class OperatorAccessTest {
   }
 
   @Test
+  void aCatchTokenThatIsGivenAsAnIdIsNotAudited() throws Exception {
+    String token = "aB-_9".repeat(9).substring(0, 43);
+    String urls = "/api/v1/tenants/default/sources/shop/catch-urls/";
+    call("DELETE", urls + token + "%20", tokenOf(Role.ADMIN));
+    call("POST", urls + "12/reveal", tokenOf(Role.ADMIN));
+    call("DELETE", "/api/v1/tenants/default/sources/" + token, tokenOf(Role.ADMIN));
+
+    assertThat(call("GET", "/api/v1/audit?limit=3", tokenOf(Role.VIEWER)))
+        .contains(urls + "(hidden)", urls + "12/reveal", "/sources/(hidden)")
+        .doesNotContain(token);
+  }
+
+  @Test
   void publicPortHasNoSecurityFilter() {
     ServletContext context = Objects.requireNonNull(publicPort.getServletContext());
     assertThat(context.getFilterRegistrations().values())
