@@ -1,6 +1,8 @@
 package dev.highwater.cluster.quarantine;
 
+import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookPart;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.queue.UnsyncedWriter;
 import dev.highwater.queue.WriteQueueStatusReader;
@@ -11,6 +13,7 @@ import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommand.Change;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.queue.rows.HookCopyIndex;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreBatch;
@@ -42,7 +45,7 @@ final class LocalQuarantineStore {
    * A durable local entry.
    *
    * @param replicated whether the database once had it
-   * @param released whether this node also has it as a hook
+   * @param released whether this node also has it as one hook
    */
   record Copy(QuarantineRow row, boolean replicated, boolean released) {}
 
@@ -148,9 +151,7 @@ final class LocalQuarantineStore {
           && rows.next()) {
         QuarantineRow row = QuarantineKeyCodec.indexRowOf(rows.key());
         if (row.seq() <= detector.durableSeq()) {
-          boolean released =
-              HookCopyIndex.seqsOf(handle, row.id()).stream()
-                  .anyMatch(seq -> seq <= detector.durableSeq());
+          boolean released = hasWholeHook(handle, row.id(), detector.durableSeq());
           copies.add(new Copy(row, isReplicated(handle, row.id()), released));
           bytes += row.bytes();
         }
@@ -158,5 +159,30 @@ final class LocalQuarantineStore {
     }
     detector.requireValid();
     return copies;
+  }
+
+  /** Other parts of a split request may be lost, and a second release adds only those. */
+  private static boolean hasWholeHook(StoreHandle handle, HookId id, long durableSeq)
+      throws StoreException {
+    for (long seq : HookCopyIndex.seqsOf(handle, id)) {
+      if (seq <= durableSeq) {
+        HookHead head = HookReader.headIfSound(handle, seq);
+        HookPart part = head == null ? null : HookPart.of(head.content().headers());
+        return part == null || part.count() == 1;
+      }
+    }
+    return false;
+  }
+
+  /** Counts the entries that the database has never had. */
+  long countUnreplicated() throws StoreException {
+    long count = 0;
+    try (StoreHandle handle = store.acquire();
+        var rows = handle.rows(RowKind.QUARANTINE_BY_SOURCE).open()) {
+      while (rows.next()) {
+        count += isReplicated(handle, QuarantineKeyCodec.indexRowOf(rows.key()).id()) ? 0 : 1;
+      }
+    }
+    return count;
   }
 }

@@ -15,6 +15,7 @@ import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.quarantine.QuarantineMirror;
 import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookPart;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.StateVersion;
@@ -70,7 +71,7 @@ class DeletionAndQuarantineTest {
     a = cluster.a();
     b = cluster.b();
     for (TestNode node : List.of(a, b)) {
-      for (String source : List.of("github", "stripe", "crowded", "batches")) {
+      for (String source : List.of("github", "stripe", "crowded", "batches", "parts")) {
         node.set(cluster.source(source));
       }
       for (String setting : cluster.source("acme")) {
@@ -87,6 +88,10 @@ class DeletionAndQuarantineTest {
               "crowded.type=github",
               "crowded.secrets[0]=" + SECRET,
               "crowded.on-failure=quarantine",
+              "parts.type=github",
+              "parts.secrets[0]=" + SECRET,
+              "parts.on-failure=quarantine",
+              "parts.split=$",
               "batches.split=$",
               "batches.dedupe.header=x-id",
               "shop.on-outage=local")
@@ -206,6 +211,44 @@ class DeletionAndQuarantineTest {
                     .contains("default/github/unclaimed"));
     assertThat(rows("hw_quarantine", entry)).isOne();
     erase(a, "/" + entry);
+    awaitRemoved(entry);
+  }
+
+  @Test
+  void aSplitEntryOutlastsItsFirstPartAndIsListedAgainIfItsReleaseIsLost() throws Exception {
+    TestDatabase database = cluster.database();
+    String entry = a.send("parts", "[{},{}]");
+    await().until(() -> holds(a, entry) && holds(b, entry));
+    String second = HookPart.idOf(HookId.parse(entry), 2).toString();
+    // The second part has a sink that no node claims.
+    database.execute(
+        """
+        INSERT INTO hw_hook (id, received_at, position, member, body_bytes, tenant, source, sinks, content)
+        VALUES (?::uuid, hw_now(), 0, 0, 1, 'default', 'parts', '{unclaimed}', 'x')""",
+        second);
+
+    release(a, entry, true);
+    cluster.consumer().awaitDelivery(entry);
+    // A round that removes a later entry has judged this one too.
+    String later = a.send("parts", "[{}]");
+    release(a, later, true);
+    awaitRemoved(later);
+    assertThat(rows("hw_quarantine", entry)).isOne();
+
+    database.execute(
+        """
+        WITH entry AS (DELETE FROM hw_quarantine WHERE id = ?::uuid),
+          hook AS (DELETE FROM hw_hook WHERE id = ?::uuid),
+          delivery AS (DELETE FROM hw_delivery WHERE hook_id = ?::uuid)
+        UPDATE hw_quarantine_mirror SET version = 0""",
+        entry,
+        second,
+        second);
+    await().until(() -> b.api().get("/api/v1/quarantine/" + entry).status() == 200);
+    release(b, entry, true);
+
+    cluster.consumer().awaitDelivery(second);
+    assertThat(cluster.consumer().deliveriesOf(entry)).hasSize(1);
     awaitRemoved(entry);
   }
 
