@@ -47,7 +47,8 @@ class ReplacedInstancesTest {
           "highwater.cluster.takeover-after=10m",
           "highwater.shutdown.attempts=1m",
           "highwater.claims.external-url=http://localhost",
-          "highwater.sources.shop.on-outage=local");
+          "highwater.sources.shop.on-outage=local",
+          "highwater.sources.guarded.on-outage=local");
   private final TestNode a = cluster.a();
   private final TestNode b = cluster.b();
   private final TestDatabase database = cluster.database();
@@ -136,12 +137,14 @@ class ReplacedInstancesTest {
     consumer.respondWith("shop", 503);
     TwoNodeFixture.disconnect(a);
     onlyCopy = a.send("shop", "{}");
+    a.send("guarded", "unsigned");
 
     a.stop();
 
     assertThat(log)
         .contains(
             "1 hooks have their only copy on this node's disk. They are lost with it",
+            "1 quarantined requests have their only copy on this node's disk",
             "Stopping without retiring");
   }
 

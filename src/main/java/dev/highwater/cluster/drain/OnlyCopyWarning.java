@@ -4,6 +4,7 @@ import dev.highwater.cluster.DepartureProperties;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.ownership.OwnershipCoordinator;
+import dev.highwater.cluster.quarantine.QuarantineMirror;
 import dev.highwater.store.StoreException;
 import dev.highwater.task.Phase;
 import dev.highwater.task.PhasedLifecycle;
@@ -24,6 +25,7 @@ final class OnlyCopyWarning extends PhasedLifecycle
   private final ApplicationContext context;
   private final MemberSession session;
   private final OwnershipCoordinator ownership;
+  private final QuarantineMirror quarantine;
   private final boolean ephemeral;
   private boolean warned;
 
@@ -31,12 +33,14 @@ final class OnlyCopyWarning extends PhasedLifecycle
       ApplicationContext context,
       MemberSession session,
       OwnershipCoordinator ownership,
+      QuarantineMirror quarantine,
       DepartureProperties properties) {
     // The phase that stops after the hand-over, while the store is still open.
     super(Phase.STATS);
     this.context = context;
     this.session = session;
     this.ownership = ownership;
+    this.quarantine = quarantine;
     this.ephemeral = properties.ephemeral();
   }
 
@@ -74,7 +78,14 @@ final class OnlyCopyWarning extends PhasedLifecycle
       if (hooks > 0) {
         log.warn("{} hooks have their only copy on this node's disk. {}", hooks, consequence);
       }
-      return hooks > 0;
+      long requests = quarantine.unreplicated();
+      if (requests > 0) {
+        log.warn(
+            "{} quarantined requests have their only copy on this node's disk. {}",
+            requests,
+            consequence);
+      }
+      return hooks + requests > 0;
     } catch (StoreException e) {
       log.warn("Cannot tell whether hooks have their only copy on this disk: {}", e.getMessage());
       return true;
