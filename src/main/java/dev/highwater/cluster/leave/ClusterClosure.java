@@ -163,7 +163,7 @@ final class ClusterClosure {
           """
   TRUNCATE hw_hook, hw_delivery, hw_dedupe_key, hw_journal, hw_notice, hw_lease, hw_quarantine,
     hw_replay, hw_replay_hook, hw_replay_outcome, hw_audit, hw_audit_count, hw_finished,
-    hw_retention_batch""");
+    hw_retention_batch, hw_version, hw_event_batch, hw_pull_offer""");
       transaction.update("UPDATE hw_retention SET bytes = 0");
       transaction.update("UPDATE hw_member SET before_reopening = true");
       transaction.update(

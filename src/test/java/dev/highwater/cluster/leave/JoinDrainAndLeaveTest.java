@@ -250,7 +250,8 @@ class JoinDrainAndLeaveTest {
   @Test
   @Order(9)
   void rejoiningBringsBackNothingThatWasErased() {
-    cluster.database().execute("DELETE FROM hw_version");
+    // The store does not have this one, as if it had been erased since.
+    cluster.database().execute("UPDATE hw_version SET order_key = gen_random_uuid(), value = 999");
     a.api().delete("/api/v1/hooks/" + dead.removeLast()).is(200);
     a.set(DUAL).restart();
 
