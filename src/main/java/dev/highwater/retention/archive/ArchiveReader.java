@@ -5,12 +5,12 @@ import dev.highwater.net.OutboundProxy;
 import dev.highwater.retention.objectstore.LocationOwnership;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.S3Properties;
+import dev.highwater.retention.objectstore.SharedObjectStores;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,12 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArchiveReader implements AutoCloseable {
   private final @Nullable StorageLocation location;
-  private final S3Properties s3;
-  private final OutboundProxy proxy;
+  private final SharedObjectStores stores;
   private final Keyring keyring;
   private final ArchiveLocations known;
   private final SegmentFile.Space space;
-  private final Map<StorageLocation, ObjectStore> opened = new HashMap<>();
 
   /**
    * Creates a reader.
@@ -44,8 +42,7 @@ public final class ArchiveReader implements AutoCloseable {
     this.space = space;
     this.known = known;
     this.location = location;
-    this.s3 = s3;
-    this.proxy = proxy;
+    this.stores = new SharedObjectStores(s3, proxy);
     this.keyring = keyring;
   }
 
@@ -95,7 +92,7 @@ public final class ArchiveReader implements AutoCloseable {
     SegmentName oldest = null;
 
     for (var numbered : locations.entrySet()) {
-      ObjectStore objects = open(numbered.getValue());
+      ObjectStore objects = stores.open(numbered.getValue());
       List<SegmentName> names = SegmentName.list(objects);
       if (names.isEmpty() && !LocationOwnership.isClaimed(objects)) {
         throw new IOException(objects + " is empty; check that its volume is mounted");
@@ -121,12 +118,8 @@ public final class ArchiveReader implements AutoCloseable {
     return new ArchiveListing(segments, missing);
   }
 
-  private synchronized ObjectStore open(StorageLocation target) {
-    return opened.computeIfAbsent(target, _ -> target.open(s3, proxy));
-  }
-
   @Override
-  public synchronized void close() {
-    opened.values().forEach(ObjectStore::close);
+  public void close() {
+    stores.close();
   }
 }

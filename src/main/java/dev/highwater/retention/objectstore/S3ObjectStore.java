@@ -77,7 +77,7 @@ final class S3ObjectStore implements ObjectStore {
     this.client = client;
   }
 
-  static ObjectStore open(StorageLocation.Bucket location, S3Properties s3, OutboundProxy proxy) {
+  static S3ObjectStore open(StorageLocation.Bucket location, S3Properties s3, OutboundProxy proxy) {
     var builder =
         S3Client.builder()
             .forcePathStyle(s3.pathStyle())
@@ -110,6 +110,11 @@ final class S3ObjectStore implements ObjectStore {
         .credentialsProvider(
             new AwsLogin(s3.identity(), region, () -> AwsHttpClients.unrestricted(proxy)));
     return new S3ObjectStore(location, builder.build());
+  }
+
+  /** A store at another location that uses this one's client, and so is closed with it. */
+  ObjectStore at(StorageLocation.Bucket other) {
+    return new S3ObjectStore(other, client);
   }
 
   private static Region regionOf(S3Properties s3) {

@@ -65,4 +65,15 @@ class S3ObjectStoreTest extends ObjectStoreContract {
           .withMessage("s3://nobody-made-it/node/0/ answered NoSuchBucket (404)");
     }
   }
+
+  @Test
+  void storesThatShareAClientKeepTheirOwnLocations() throws IOException {
+    store.putIfAbsent("one", UploadContent.of(new byte[1]));
+
+    try (var shared = new SharedObjectStores(SERVER.access(), OutboundProxy.NONE)) {
+      assertThat(shared.open(StorageLocation.of("s3://" + bucket + "/node/1/")).list("")).isEmpty();
+      assertThat(shared.open(StorageLocation.of("s3://" + bucket + "/node/0/")).list(""))
+          .hasSize(1);
+    }
+  }
 }
