@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Splits a form into fields in linear time, without copying values or attachments. Stops one field
  * after {@link LazyDecodedBody#MAX_FIELDS}, so that the caller sees the overflow.
  */
-final class FormParser {
+public final class FormParser {
   private static final int MAX_PART_HEADER_BYTES = 8192;
   private static final int MAX_SNIFFED_BYTES = 256;
   private static final int MAX_CHARSET_BYTES = 64;
@@ -99,7 +99,7 @@ final class FormParser {
   }
 
   /** A percent sign without two hex digits stands for itself. */
-  static byte[] unescape(byte[] body, int from, int to) {
+  public static byte[] unescape(byte[] body, int from, int to) {
     // Counting first saves a second copy of a large value.
     int escapes = 0;
     for (int i = from; i < to; i++) {

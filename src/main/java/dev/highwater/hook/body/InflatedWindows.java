@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Searches a compressed body in overlapping windows, and so in constant memory. */
-final class InflatedWindows {
+public final class InflatedWindows {
   private static final long MAX_BYTES = 64L << 20;
   private static final int WINDOW_BYTES = 128 << 10;
 
@@ -26,6 +26,15 @@ final class InflatedWindows {
     long size = encoding.inflatedLength(body, MAX_BYTES, windows::append);
     windows.search();
     return windows.isFound || size > MAX_BYTES;
+  }
+
+  /** Whether a window of about the first so many bytes is wanted. */
+  public static boolean has(
+      ContentEncoding encoding, byte[] body, long limit, Predicate<byte[]> wanted) {
+    var windows = new InflatedWindows(wanted);
+    var _ = encoding.inflatedLength(body, limit, windows::append);
+    windows.search();
+    return windows.isFound;
   }
 
   private void append(byte[] piece, int bytes) {

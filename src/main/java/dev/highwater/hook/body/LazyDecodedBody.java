@@ -326,6 +326,11 @@ public final class LazyDecodedBody implements BodyValues {
         .decode();
   }
 
+  /** False if its compression is unknown or damaged, or it would inflate beyond the bounds. */
+  public boolean canInflate() {
+    return decoder.inflate() != null;
+  }
+
   /** A URL-encoded form without its escapes, if it names a charset other than UTF-8; else null. */
   public @Nullable String formTextInNamedCharset() {
     if (!isForm() || !(decoded() instanceof Form(var fields, var text))) {

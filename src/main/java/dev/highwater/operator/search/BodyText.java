@@ -3,8 +3,10 @@ package dev.highwater.operator.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.Headers;
+import dev.highwater.hook.body.ContentEncoding;
+import dev.highwater.hook.body.FormParser;
+import dev.highwater.hook.body.InflatedWindows;
 import dev.highwater.hook.body.LazyDecodedBody;
-import java.net.URLDecoder;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -18,19 +20,30 @@ final class BodyText {
   /** Bounds the decoded copies of a body. */
   private static final int MAX_BYTES = 8 * 1024 * 1024;
 
+  /** JSON within a JSON string, as in a message of SNS, is escaped twice. */
+  private static final int MAX_ESCAPE_LEVELS = 2;
+
   private static final Pattern JSON_ESCAPE =
       Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|([\"/\\\\]))");
 
   private final String wanted;
 
   BodyText(String text) {
-    this.wanted = text.toLowerCase(Locale.ROOT);
+    this.wanted = folded(text);
   }
 
   boolean isIn(Headers headers, byte[] body) {
     var decoded =
         new LazyDecodedBody(
             headers, body.length > MAX_BYTES ? Arrays.copyOf(body, MAX_BYTES) : body);
+    ContentEncoding encoding = ContentEncoding.of(headers, body);
+    if (encoding != null
+        && encoding != ContentEncoding.NONE
+        && !decoded.canInflate()
+        && InflatedWindows.has(
+            encoding, body, MAX_BYTES, window -> isInText(headers, new String(window, UTF_8)))) {
+      return true;
+    }
     // A label can be wrong, so the form is also searched as UTF-8.
     return isInForm(decoded.formTextInNamedCharset()) || isInText(headers, decoded.text());
   }
@@ -54,20 +67,37 @@ final class BodyText {
   }
 
   private boolean isInJsonEscapes(String text) {
-    return text.indexOf('\\') >= 0
-        && isIn(JSON_ESCAPE.matcher(text).replaceAll(BodyText::unescape));
+    String plain = text;
+    for (int level = 0; level < MAX_ESCAPE_LEVELS && plain.indexOf('\\') >= 0; level++) {
+      plain = JSON_ESCAPE.matcher(plain).replaceAll(BodyText::unescape);
+      if (isIn(plain)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isIn(String text) {
-    return text.toLowerCase(Locale.ROOT).contains(wanted);
+    return folded(text).contains(wanted);
+  }
+
+  /**
+   * Works on single characters. The JDK's lower case of a whole text takes quadratic time for the
+   * Turkish dotted capital I, and spells a Greek sigma by its place in the word.
+   */
+  private static String folded(String text) {
+    var folded = new StringBuilder(text.length());
+    for (int i = 0; i < text.length(); ) {
+      int letter = text.codePointAt(i);
+      folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(letter)));
+      i += Character.charCount(letter);
+    }
+    return folded.toString();
   }
 
   private static String decodeForm(String text) {
-    try {
-      return URLDecoder.decode(text, UTF_8);
-    } catch (IllegalArgumentException notAForm) {
-      return text;
-    }
+    byte[] form = text.getBytes(UTF_8);
+    return new String(FormParser.unescape(form, 0, form.length), UTF_8);
   }
 
   private static String unescape(MatchResult escape) {

@@ -27,6 +27,10 @@ class BodyTextTest {
       application/json                  | {"a":"abc"}                  | a.c       | false
       application/x-www-form-urlencoded | to=Ada+ada%40b.c             | ada ada@b | true
       application/x-www-form-urlencoded | {"a":"100% \\u00e9"}         | % é       | true
+      application/x-www-form-urlencoded | to=ada%40b.c&note=100%       | ada@b     | true
+      application/json                  | {"a":"M\\\\u00fcller"}     | müller    | true
+      text/plain                        | İstanbul                     | istanbul  | true
+      text/plain                        | ΚΩΣΤΑΣ                       | ΚΩΣ       | true
       text/plain                        | a%40b                        | a@b       | false
       """)
   void findsTextAsItIsRead(String type, String body, String text, boolean found) {
@@ -61,5 +65,18 @@ class BodyTextTest {
     var headers =
         Headers.of("Content-Encoding", "gzip", "Content-Type", "text/plain; charset=ISO-8859-1");
     assertThat(new BodyText("CAFÉ").isIn(headers, body.toByteArray())).isTrue();
+  }
+
+  @Test
+  void findsTextInABodyThatInflatesBeyondTheBoundsOfFilters() throws IOException {
+    var body = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(body)) {
+      gzip.write(
+          ("İ".repeat(3 << 20) + "ada@example.com" + " ".repeat(4 << 20) + "eve@").getBytes(UTF_8));
+    }
+    var headers = Headers.of("Content-Encoding", "gzip");
+
+    assertThat(new BodyText("Ada@example").isIn(headers, body.toByteArray())).isTrue();
+    assertThat(new BodyText("eve@").isIn(headers, body.toByteArray())).isFalse();
   }
 }
