@@ -37,7 +37,21 @@ final class PostgresErrors {
   static boolean needsNewConnection(SQLException e) {
     ServerErrorMessage message = serverMessage(e);
     // The rest of class 08 comes from a trigger's own connection, as to a foreign table.
-    return message == null || isIn(e, "08P01", "57P", READ_ONLY) || isFatal(message);
+    return message == null
+        || isFatal(message)
+        || (isIn(e, "08P01", "57P", READ_ONLY) && !isAboutAnotherTable(e));
+  }
+
+  /**
+   * Whether a code that would describe the sink's server or table comes from a trigger's statement
+   * or connection instead. Only then does the server give a context for it.
+   */
+  private static boolean isAboutAnotherTable(SQLException e) {
+    ServerErrorMessage message = serverMessage(e);
+    return message != null
+        && message.getWhere() != null
+        && !isFatal(message)
+        && isIn(e, "08P01", "53300", "57P", READ_ONLY, NO_UNIQUE_KEY);
   }
 
   private static boolean isFatal(ServerErrorMessage message) {
@@ -51,7 +65,7 @@ final class PostgresErrors {
 
   /** A trigger can raise any code, so only those that describe the server or table are exempt. */
   static boolean mayConcernOneRow(SQLException e) {
-    return !isIn(e, "53100", "53300", "57", "58", NO_UNIQUE_KEY);
+    return !isIn(e, "53100", "53300", "57", "58", NO_UNIQUE_KEY) || isAboutAnotherTable(e);
   }
 
   static boolean mayConcernTheSchema(SQLException e) {
@@ -99,6 +113,9 @@ final class PostgresErrors {
   static String describe(@Nullable Throwable failure) {
     if (failure instanceof SQLException e && !(e.getCause() instanceof IOException)) {
       String state = stateOf(e);
+      if (isAboutAnotherTable(e)) {
+        return "a trigger failed (SQLSTATE " + state + ")";
+      }
       ServerErrorMessage server = serverMessage(e);
       boolean isBadOption =
           server != null && isFatal(server) && isIn(e, "22023", "42601", "42704", "55P02");

@@ -204,6 +204,9 @@ class PostgresSinkTest {
           RAISE insufficient_privilege USING MESSAGE = NEW.payload           | 42501
           RAISE connection_failure USING MESSAGE = NEW.payload               | 08006
           RAISE check_violation USING MESSAGE = NEW.payload                  | 23514
+          RAISE invalid_column_reference USING MESSAGE = NEW.payload         | 42P10
+          RAISE too_many_connections USING MESSAGE = NEW.payload             | 53300
+          RAISE read_only_sql_transaction USING MESSAGE = NEW.payload        | 25006
           """)
   @ExtendWith(OutputCaptureExtension.class)
   void aRowThatTheUserRejectsFailsAloneAndIsNotQuoted(
