@@ -13,6 +13,7 @@ import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.LiveMemberCount;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.TenantLimitResolver;
 import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -40,9 +41,10 @@ class IngestConfiguration {
   PublicPortCustomizer publicPort(
       IntakeProperties properties,
       KeepAliveShutdownFlag shutdownFlag,
-      @Lazy IngestObserver observer) {
+      @Lazy IngestObserver observer,
+      @Lazy ServerRefusals refusals) {
     // Lazy, because the web server is created before the beans that the observer needs.
-    return new PublicPortCustomizer(properties, shutdownFlag, observer);
+    return new PublicPortCustomizer(properties, shutdownFlag, observer, refusals);
   }
 
   /** Disables the filter that Spring would otherwise run for every hook. */
@@ -136,6 +138,18 @@ class IngestConfiguration {
   @Fallback
   ClaimDownloadHandler claimDownloads(ClaimCheckReader bodies, IngestObserver observer) {
     return new ClaimDownloadHandler(bodies, observer, DOWNLOAD_TIMEOUT);
+  }
+
+  @Bean
+  ServerRefusals serverRefusals(
+      Environment environment,
+      HookRouteResolver routes,
+      SourceDirectory sources,
+      RejectionRecorder rejections,
+      ArrivalObserver arrivals,
+      IngestObserver observer) {
+    return new ServerRefusalRecorder(
+        BasePath.of(environment::getProperty), routes, sources, rejections, arrivals, observer);
   }
 
   @Bean

@@ -33,4 +33,9 @@ public final class NormalizedRequestPath {
   public static String of(HttpServletRequest request) {
     return (String) request.getAttribute(ATTRIBUTE);
   }
+
+  /** Whether the request has reached the handlers. */
+  public static boolean isResolved(HttpServletRequest request) {
+    return request.getAttribute(ATTRIBUTE) != null;
+  }
 }

@@ -140,6 +140,10 @@ final class RejectionRecorder {
           request.getAttribute(RequestVerifier.Unavailable.class.getName()) instanceof String hint
               ? hint
               : problem.code().title();
+      case BAD_REQUEST ->
+          problem.code().title()
+              + " Check the sender and any proxy for spaces or control characters in the URL or the"
+              + " headers, headers that are too large, or both Content-Length and Transfer-Encoding.";
       case RATE_LIMITED -> "The rate limit of the client, source or tenant was reached.";
       default -> problem.code().title();
     };

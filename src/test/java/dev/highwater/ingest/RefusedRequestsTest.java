@@ -7,10 +7,13 @@ import dev.highwater.hook.IntakeResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -83,6 +86,24 @@ class RefusedRequestsTest extends PublicPortFixture {
       }
     }
     assertThat(queue.submitted).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("flawedHooks")
+  void aHookThatTheServerCannotParseIsCountedForItsSource(String query, String headers)
+      throws IOException {
+    try (RawHttpClient wire = connect()) {
+      assertThat(wire.post("/webhooks/open" + query, headers, "{}").read().status()).isEqualTo(400);
+    }
+    assertObserved("default/open bad_request 0");
+  }
+
+  static Stream<Arguments> flawedHooks() {
+    return Stream.of(
+        Arguments.of("?name=Ada Lovelace", ""),
+        Arguments.of("", "X-A: a\u001bb\r\n"),
+        Arguments.of("", "X-A: " + "a".repeat(34_000) + "\r\n"),
+        Arguments.of("", "Transfer-Encoding: chunked\r\n"));
   }
 
   @ParameterizedTest

@@ -1,7 +1,9 @@
 package dev.highwater.ingest.tomcat;
 
 import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.ingest.NormalizedRequestPath;
 import dev.highwater.ingest.ProblemResponse;
+import dev.highwater.ingest.ServerRefusals;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -23,6 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class ProblemReportValve extends ErrorReportValve {
   private static final String ATTRIBUTE = "dev.highwater.ingest.problem";
 
+  private final ServerRefusals refusals;
+
+  ProblemReportValve(ServerRefusals refusals) {
+    this.refusals = refusals;
+  }
+
   /** Saves the handler's error in case Tomcat takes over the response. */
   public static void remember(HttpServletRequest request, ProblemResponse problem) {
     request.setAttribute(ATTRIBUTE, problem);
@@ -43,6 +51,9 @@ public final class ProblemReportValve extends ErrorReportValve {
         request.getAttribute(ATTRIBUTE) instanceof ProblemResponse known
             ? known
             : problemOf(request, status);
+    if (!NormalizedRequestPath.isResolved(request)) {
+      refusals.recordHook(request, problem);
+    }
     try {
       problem.writeTo(response);
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.highwater.ingest.ClientAddressResolver;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.ingest.IntakeProperties;
+import dev.highwater.ingest.ServerRefusals;
 import dev.highwater.net.OpenFileLimit;
 import java.util.Set;
 import org.apache.catalina.Context;
@@ -55,22 +56,27 @@ public final class PublicPortCustomizer
   private final IntakeProperties properties;
   private final KeepAliveShutdownFlag shutdownFlag;
   private final IngestObserver observer;
+  private final ServerRefusals refusals;
   private volatile @Nullable PublicNioEndpoint endpoint;
 
   public PublicPortCustomizer(
-      IntakeProperties properties, KeepAliveShutdownFlag shutdownFlag, IngestObserver observer) {
+      IntakeProperties properties,
+      KeepAliveShutdownFlag shutdownFlag,
+      IngestObserver observer,
+      ServerRefusals refusals) {
     this.properties = properties;
     this.shutdownFlag = shutdownFlag;
     this.observer = observer;
+    this.refusals = refusals;
   }
 
   @Override
   public void customize(TomcatServletWebServerFactory factory) {
     factory.setProtocol(HeaderLimitingHttp11Protocol.class.getName());
     factory.addEngineValves(
-        new PublicPortValve(shutdownFlag, () -> requireNonNull(endpoint), observer));
+        new PublicPortValve(shutdownFlag, () -> requireNonNull(endpoint), observer, refusals));
     factory.addConnectorCustomizers(this::customizeConnector);
-    factory.addContextCustomizers(PublicPortCustomizer::customizeContext);
+    factory.addContextCustomizers(this::customizeContext);
   }
 
   private void customizeConnector(Connector connector) {
@@ -166,7 +172,7 @@ public final class PublicPortCustomizer
     return endpoint;
   }
 
-  private static void customizeContext(Context context) {
+  private void customizeContext(Context context) {
     // There are no sessions, and parsing cookies to find one refuses a request with too many.
     context.addServletContainerInitializer(
         (_, servlets) -> servlets.setSessionTrackingModes(Set.of()), null);
@@ -176,7 +182,7 @@ public final class PublicPortCustomizer
     }
     if (context.getParent() instanceof StandardHost host) {
       host.setErrorReportValveClass("");
-      host.getPipeline().addValve(new ProblemReportValve());
+      host.getPipeline().addValve(new ProblemReportValve(refusals));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.highwater.ingest.tomcat;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.ingest.ProblemResponse;
+import dev.highwater.ingest.ServerRefusals;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,15 +38,18 @@ final class PublicPortValve extends ValveBase {
   private final KeepAliveShutdownFlag shutdownFlag;
   private final Supplier<PublicNioEndpoint> endpoint;
   private final IngestObserver observer;
+  private final ServerRefusals refusals;
 
   PublicPortValve(
       KeepAliveShutdownFlag shutdownFlag,
       Supplier<PublicNioEndpoint> endpoint,
-      IngestObserver observer) {
+      IngestObserver observer,
+      ServerRefusals refusals) {
     super(true);
     this.shutdownFlag = shutdownFlag;
     this.endpoint = endpoint;
     this.observer = observer;
+    this.refusals = refusals;
   }
 
   @Override
@@ -93,7 +97,9 @@ final class PublicPortValve extends ValveBase {
     closeAfterResponse(request, response);
     ProblemResponse.of(code).writeTo(response);
     request.getCoyoteRequest().action(ActionCode.DISABLE_SWALLOW_INPUT, null);
-    observer.responded(null, code.code(), 0, 0);
+    if (!refusals.recordHook(request, ProblemResponse.of(code))) {
+      observer.responded(null, code.code(), 0, 0);
+    }
   }
 
   private static boolean isHttp2(Request request) {
@@ -107,7 +113,9 @@ final class PublicPortValve extends ValveBase {
     LenientQueryParser.escapeNonAscii(raw.queryString());
     if (RequestSmugglingCheck.isAmbiguous(raw)) {
       closeAfterResponse(request, response);
-      ProblemResponse.of(IngestErrorCode.BAD_REQUEST).writeTo(response);
+      ProblemResponse problem = ProblemResponse.of(IngestErrorCode.BAD_REQUEST);
+      refusals.recordHook(request, problem);
+      problem.writeTo(response);
     } else {
       trimSlashesBeforeContextPath(request);
       ProbeRequests.adapt(request);

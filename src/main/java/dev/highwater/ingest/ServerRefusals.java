@@ -1,0 +1,13 @@
+package dev.highwater.ingest;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Learns of the requests that the HTTP server refuses before any handler runs. Thread-safe. */
+public interface ServerRefusals {
+  /**
+   * Records a request, which may be only partly parsed.
+   *
+   * @return false, having recorded nothing, if it was not meant as a hook
+   */
+  boolean recordHook(HttpServletRequest request, ProblemResponse problem);
+}
