@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Detects sources whose {@code jwks-url} keeps failing. */
+/** Detects sources whose {@code jwks-url}, or call to Plaid for a key, keeps failing. */
 public record KeySetTroubleDetector(Supplier<Map<SourceRef, String>> causes)
     implements TroubleDetector {
   @Override
@@ -20,14 +20,14 @@ public record KeySetTroubleDetector(Supplier<Map<SourceRef, String>> causes)
             TroubleKind.KEY_SET,
             source,
             null,
-            "Source %s cannot fetch its jwks-url: %s. Cached keys serve for up to a day."
+            "Source %s cannot fetch its signing keys: %s. Cached keys serve for up to a day."
                 .formatted(source, cause),
-            "Source " + source + " no longer fails to fetch its jwks-url.")
+            "Source " + source + " no longer fails to fetch its signing keys.")
         .listed(
             Diagnosis.of(
                 "Source " + source + " cannot fetch its signing keys",
                 cause,
-                "Check the source's jwks-url and that this node can reach it. Cached keys serve for"
-                    + " up to a day."));
+                "Check the source's jwks-url or Plaid credentials, and that this node can reach the"
+                    + " server. Cached keys serve for up to a day."));
   }
 }

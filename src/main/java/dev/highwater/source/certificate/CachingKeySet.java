@@ -99,12 +99,7 @@ final class CachingKeySet implements SenderKeys {
   private Result fetchAndCheck(Reason reason, SignedBytes signed, int heldBytes) {
     ProviderFetchCoordinator.Outcome<KeySet> outcome =
         fetches.get(reason, heldBytes, host, download);
-    String cause = fetches.lastingFailure();
-    if (cause == null) {
-      failures.clear(source);
-    } else {
-      failures.failing(source, cause);
-    }
+    failures.update(source, fetches.lastingFailure());
     return switch (outcome) {
       case ProviderFetchCoordinator.Fetched(var keys) -> new Checked(keys.verifies(signed));
       case ProviderFetchCoordinator.RetryLater(var after) -> new Unavailable(after);

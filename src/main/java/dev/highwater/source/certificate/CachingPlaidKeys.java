@@ -28,7 +28,9 @@ final class CachingPlaidKeys implements SenderKeys {
   private record Cached(PublicSenderKey key, long fetchedAt) {}
 
   private final ProviderFetchCoordinator<String, List<PublicSenderKey>> fetches;
+  private final SourceRef source;
   private final PlaidKeyClient client;
+  private final KeySetFailures failures;
   private final LongSupplier nanos;
   private final Map<String, Cached> keys = new ConcurrentHashMap<>();
   private final AtomicBoolean refreshing = new AtomicBoolean();
@@ -37,8 +39,11 @@ final class CachingPlaidKeys implements SenderKeys {
       SourceRef source,
       ProviderFetchCoordinator.Limits limits,
       PlaidKeyClient client,
+      KeySetFailures failures,
       LongSupplier nanos) {
+    this.source = source;
     this.client = client;
+    this.failures = failures;
     this.nanos = nanos;
     var rate =
         new FetchRateLimiter(
@@ -76,7 +81,10 @@ final class CachingPlaidKeys implements SenderKeys {
   }
 
   private Result fetchAndCheck(String id, SignedBytes signed, int heldBytes) {
-    return switch (fetches.get(id, heldBytes, client.host(), () -> client.fetch(id))) {
+    ProviderFetchCoordinator.Outcome<List<PublicSenderKey>> outcome =
+        fetches.get(id, heldBytes, client.host(), () -> client.fetch(id));
+    failures.update(source, fetches.lastingFailure());
+    return switch (outcome) {
       case ProviderFetchCoordinator.Fetched(var found) ->
           SenderKeys.of(found).check(signed, heldBytes);
       case ProviderFetchCoordinator.RetryLater(var after) -> new Unavailable(after);

@@ -1,5 +1,7 @@
 package dev.highwater.source.certificate;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.source.PlaidAccount;
@@ -40,6 +42,21 @@ public final class HttpsProviderClient implements ProviderClientFactory {
   private final InstantSource clock;
   private final LongSupplier nanos;
   private final KeySetFailures keySetFailures = new KeySetFailures();
+
+  /**
+   * What running sources have fetched, so that an edited source goes on with it during an outage.
+   * An entry lasts as long as a source uses it.
+   */
+  private final Cache<KeyOrigin, SenderKeys> keysInUse =
+      Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+  private final Cache<SourceRef, SigningCertificateSource> certificatesInUse =
+      Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+  /**
+   * @param server a key set's URL, or an account at Plaid
+   */
+  private record KeyOrigin(SourceRef source, Object server, boolean configured) {}
 
   /**
    * @param heap the maximum heap in bytes, from which the limit on waiting bodies is derived
@@ -96,7 +113,9 @@ public final class HttpsProviderClient implements ProviderClientFactory {
 
   @Override
   public SigningCertificateSource certificates(SourceRef source) {
-    return new CachingCertificateSource(source, limits, fetcher, validator, clock, nanos);
+    return certificatesInUse.get(
+        source,
+        _ -> new CachingCertificateSource(source, limits, fetcher, validator, clock, nanos));
   }
 
   @Override
@@ -106,19 +125,29 @@ public final class HttpsProviderClient implements ProviderClientFactory {
 
   @Override
   public SenderKeys keySet(SourceRef source, URI url, boolean configured) {
-    return new CachingKeySet(
-        source,
-        limits,
-        url.getRawAuthority(),
-        () -> keyServers.call(new HttpGet(url), configured, KeySetReader::keysIn),
-        keySetFailures,
-        nanos);
+    return keysInUse.get(
+        new KeyOrigin(source, url, configured),
+        _ ->
+            new CachingKeySet(
+                source,
+                limits,
+                url.getRawAuthority(),
+                () -> keyServers.call(new HttpGet(url), configured, KeySetReader::keysIn),
+                keySetFailures,
+                nanos));
   }
 
   @Override
   public SenderKeys plaidKeys(SourceRef source, PlaidAccount account, boolean configured) {
-    return new CachingPlaidKeys(
-        source, limits, new PlaidKeyClient(keyServers, account, configured), nanos);
+    return keysInUse.get(
+        new KeyOrigin(source, account, configured),
+        _ ->
+            new CachingPlaidKeys(
+                source,
+                limits,
+                new PlaidKeyClient(keyServers, account, configured),
+                keySetFailures,
+                nanos));
   }
 
   /** The JVM's default trust anchors, which TLS also uses. */

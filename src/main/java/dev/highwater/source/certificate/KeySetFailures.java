@@ -6,6 +6,7 @@ import dev.highwater.source.SourceChangeListener;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sources whose key set keeps failing to download. Their cached keys hide that from senders for
@@ -19,11 +20,12 @@ public final class KeySetFailures implements SourceChangeListener {
     return new HashMap<>(causes);
   }
 
-  void failing(SourceRef source, String cause) {
-    causes.put(source, cause);
+  /** Notes the state of a source's fetches; the cause is null unless they keep failing. */
+  void update(SourceRef source, @Nullable String cause) {
+    causes.compute(source, (_, _) -> cause);
   }
 
-  void clear(SourceRef source) {
+  private void clear(SourceRef source) {
     causes.remove(source);
   }
 

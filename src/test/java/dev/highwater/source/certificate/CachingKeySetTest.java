@@ -9,6 +9,7 @@ import dev.highwater.source.Source;
 import dev.highwater.source.config.YamlSource;
 import dev.highwater.source.signature.RequestVerifier;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
@@ -92,6 +93,23 @@ class CachingKeySetTest {
     server.advance(CachingKeySet.MAX_AGE);
     cache(OLD);
     assertThat(clients.keySetFailures().bySource()).isEmpty();
+  }
+
+  @Test
+  void anEditedSourceKeepsItsKeysUnlessItsUrlHasChanged() {
+    cache(OLD);
+    server.respond(500, "");
+
+    Source running = source;
+    try {
+      source = source(server.url(), clients);
+    } finally {
+      Reference.reachabilityFence(running);
+    }
+    assertThat(send(OLD)).isEqualTo("verified");
+
+    source = source(server.url() + "/other", clients);
+    assertThat(send(OLD)).isEqualTo("unavailable");
   }
 
   @Test

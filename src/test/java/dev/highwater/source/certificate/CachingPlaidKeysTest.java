@@ -39,11 +39,25 @@ class CachingPlaidKeysTest {
       }""";
 
   @AutoClose private final FakeKeyServer server = new FakeKeyServer();
+  private final HttpsProviderClient clients = server.clients();
   private final Source source =
       YamlSource.of(
           "type: plaid, secrets: [newer, older], plaid: {client-id: c, base-url: '%s/'}"
               .formatted(server.url()),
-          server.clients());
+          clients);
+
+  @Test
+  void reportsFetchesThatKeepFailingWhileTheCachedKeyServes() {
+    server.respond(200, KEY);
+    assertThat(send()).isEqualTo("verified");
+    server.respond(500, "");
+    for (int i = 0; i < ProviderFetchCoordinator.LASTING_FAILURES; i++) {
+      server.advance(CachingKeySet.MAX_AGE);
+      assertThat(send()).isEqualTo("verified");
+    }
+
+    assertThat(clients.keySetFailures().bySource().get(source.ref())).contains("500");
+  }
 
   @Test
   void asksForTheKeyOnceWithTheCredentials() {
