@@ -29,7 +29,7 @@ record NodeReloadTarget(
 
   @Override
   public Prepared prepare(ConfigurableEnvironment settings, WatchedFiles files) {
-    UnknownSettingsCheck.check(settings);
+    UnknownSettingsCheck.checkReloaded(settings);
     Runnable notificationChange =
         notifications.prepare(NotificationConfiguration.bind(settings), files);
     EgressRules.Policies before = egress.current();

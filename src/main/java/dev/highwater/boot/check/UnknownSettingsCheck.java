@@ -48,6 +48,7 @@ public final class UnknownSettingsCheck
   private static final ConfigurationPropertyName ROOT =
       ConfigurationPropertyName.of(KnownSettings.ROOT);
   private static final String VARIABLE_PREFIX = "HIGHWATER_";
+  private static final String A_VARIABLE = "environment variable ";
   private static final String TENANT_SOURCES = ".sources.";
 
   /** Those of the CLI, and the one by which images and pipelines usually name a release. */
@@ -70,8 +71,26 @@ public final class UnknownSettingsCheck
 
   /** Throws for an unknown name, and warns of values that look mangled. */
   public static void check(ConfigurableEnvironment environment) {
-    ClassLoader loader = UnknownSettingsCheck.class.getClassLoader();
-    List<String> unknown = unknown(environment, KnownSettings.load(loader));
+    refuse(unknown(environment), environment);
+  }
+
+  /**
+   * The same for a reload. A running process cannot unset a variable that the files no longer refer
+   * to, so that is only a warning; otherwise a secret that it held could not be dropped.
+   */
+  public static void checkReloaded(ConfigurableEnvironment environment) {
+    List<String> inFiles = new ArrayList<>();
+    for (String problem : unknown(environment)) {
+      if (problem.startsWith(A_VARIABLE)) {
+        log.warn("The next start will fail unless this is unset: {}", problem);
+      } else {
+        inFiles.add(problem);
+      }
+    }
+    refuse(inFiles, environment);
+  }
+
+  private static void refuse(List<String> unknown, ConfigurableEnvironment environment) {
     if (!unknown.isEmpty()) {
       throw new UnknownSettingException(
           unknown.size() == 1
@@ -79,6 +98,10 @@ public final class UnknownSettingsCheck
               : unknown.getFirst() + " (and " + (unknown.size() - 1) + " more like it)");
     }
     MangledSettingDetector.of(environment).forEach(log::warn);
+  }
+
+  private static List<String> unknown(ConfigurableEnvironment environment) {
+    return unknown(environment, KnownSettings.load(UnknownSettingsCheck.class.getClassLoader()));
   }
 
   /** One message per unknown name, highest precedence first. */
@@ -223,11 +246,11 @@ public final class UnknownSettingsCheck
             .toList();
     Mismatch miss = known.mismatch(KnownSettings.ROOT, parts, true);
     if (miss == null && isScalarForSection(variables.getProperty(name), parts, known, true)) {
-      return "environment variable " + name + NO_VALUE;
+      return A_VARIABLE + name + NO_VALUE;
     }
     return miss == null
         ? null
-        : "environment variable "
+        : A_VARIABLE
             + name
             + " is not a setting"
             + (miss.suggestion() == null

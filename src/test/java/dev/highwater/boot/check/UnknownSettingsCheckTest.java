@@ -3,6 +3,8 @@ package dev.highwater.boot.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.LinkedHashMap;
@@ -191,6 +193,26 @@ class UnknownSettingsCheckTest {
       strings = {"HIGHWATER_URL", "HIGHWATER_TOKEN", "HIGHWATER_PULL_TOKEN", "HIGHWATER_VERSION"})
   void theVariablesOfCommandsAndBuildsAreIgnored(String variable) {
     assertThat(unknownInEnvironment(Map.of(variable, "1"), Map.of())).isEmpty();
+  }
+
+  @Test
+  void aVariableThatNoFileRefersToAnyMoreFailsAStartButNotAReload() {
+    var environment = new StandardEnvironment();
+    String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+    environment
+        .getPropertySources()
+        .replace(
+            name, new SystemEnvironmentPropertySource(name, Map.of("HIGHWATER_SHOP_OLD", "s")));
+
+    assertThatThrownBy(() -> UnknownSettingsCheck.check(environment))
+        .hasMessageContaining("HIGHWATER_SHOP_OLD");
+    assertThatNoException().isThrownBy(() -> UnknownSettingsCheck.checkReloaded(environment));
+
+    environment
+        .getPropertySources()
+        .addFirst(new MapPropertySource("file", Map.of("highwater.soruces", "1")));
+    assertThatThrownBy(() -> UnknownSettingsCheck.checkReloaded(environment))
+        .hasMessageContaining("soruces");
   }
 
   @Test
