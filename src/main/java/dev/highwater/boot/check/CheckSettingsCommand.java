@@ -43,8 +43,11 @@ public final class CheckSettingsCommand {
   static CheckResult startTrialNode(Class<?> application, String[] arguments) {
     Path store = directory();
     List<String> missingMembers = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     var program = new SpringApplication(application);
     program.addInitializers(
+        // A start logs these, at a level that a check hides.
+        context -> warnings.addAll(MangledSettingDetector.of(context.getEnvironment())),
         context -> validateOverridden(context.getEnvironment(), store),
         context ->
             missingMembers.addAll(
@@ -84,9 +87,8 @@ public final class CheckSettingsCommand {
         System.err.println(
             "No source is configured. A settings file lists them under highwater.sources.");
       }
-      for (String warning : context.getBean(PortCertificateDetector.class).warnings()) {
-        System.err.println("Warning: " + warning);
-      }
+      warnings.addAll(context.getBean(PortCertificateDetector.class).warnings());
+      warnings.forEach(warning -> System.err.println("Warning: " + warning));
       if (missingMembers.isEmpty()) {
         return new CheckResult(true, Map.of("sources", sources, "sinks", sinks));
       }

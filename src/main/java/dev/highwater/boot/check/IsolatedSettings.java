@@ -3,6 +3,8 @@ package dev.highwater.boot.check;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.nio.CharBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.bootstrap.DefaultBootstrapContext;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.boot.origin.Origin;
@@ -31,19 +34,20 @@ final class IsolatedSettings {
   /** The values of each document by its name, highest precedence first. */
   private final Map<String, Map<String, Object>> documents = new LinkedHashMap<>();
 
+  private final List<String> missingImports = new ArrayList<>();
+
   /** Loads the file as a start would, and throws as a start would. */
   IsolatedSettings(Path file, List<String> profiles, UnaryOperator<@Nullable String> variables) {
     var sources = environment.getPropertySources();
     boolean hasExtension = file.toString().matches("(?i).*\\.(ya?ml|properties)");
-    sources.addLast(
-        new MapPropertySource(
-            "check",
-            Map.of(
-                "spring.config.location",
-                "classpath:/,file:" + file + (hasExtension ? "" : "[.yml]"),
-                // An import may be a directory of secrets.
-                "spring.config.on-not-found",
-                "ignore")));
+    Map<String, Object> loading = new HashMap<>();
+    loading.put(
+        "spring.config.location", "classpath:/,file:" + file + (hasExtension ? "" : "[.yml]"));
+    if (!profiles.isEmpty()) {
+      // In place of the file's own, whose documents could hide the values of these.
+      loading.put("spring.profiles.active", String.join(",", profiles));
+    }
+    sources.addLast(new MapPropertySource("check", loading));
     sources.addLast(
         new PropertySource<>("variables") {
           @Override
@@ -54,11 +58,17 @@ final class IsolatedSettings {
           }
         });
     ConfigurationPropertySources.attach(environment);
-    ConfigDataEnvironmentPostProcessor.applyTo(
-        environment,
-        new DefaultResourceLoader(getClass().getClassLoader()),
-        new DefaultBootstrapContext(),
-        profiles);
+    try {
+      load();
+    } catch (ConfigDataNotFoundException e) {
+      // An import may be a directory of secrets that only the node has.
+      missingImports.add(
+          "the import "
+              + e.getReferenceDescription()
+              + " does not exist here, and a start needs it");
+      loading.put("spring.config.on-not-found", "ignore");
+      load();
+    }
     sources.remove("check");
     for (PropertySource<?> source : sources) {
       Object whole =
@@ -68,6 +78,19 @@ final class IsolatedSettings {
         documents.put(source.getName(), new LinkedHashMap<>(map.getSource()));
       }
     }
+  }
+
+  private void load() {
+    ConfigDataEnvironmentPostProcessor.applyTo(
+        environment,
+        new DefaultResourceLoader(getClass().getClassLoader()),
+        new DefaultBootstrapContext(),
+        List.of());
+  }
+
+  /** A warning for the first import that is neither there nor optional. */
+  List<String> missingImports() {
+    return missingImports;
   }
 
   ConfigurableEnvironment environment() {

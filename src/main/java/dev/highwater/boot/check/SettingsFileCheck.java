@@ -68,6 +68,7 @@ final class SettingsFileCheck {
     checkForeignNames(new SpringSettingNames(loader));
     errors.addAll(UnknownSettingsCheck.unknown(settings.environment(), KnownSettings.load(loader)));
     warnings.addAll(MangledSettingDetector.of(settings.environment()));
+    warnings.addAll(settings.missingImports());
     createStandIns();
     int sources = 0;
     int sinks = 0;
@@ -158,11 +159,12 @@ final class SettingsFileCheck {
       errors.add(error);
     } else if (conflicts.containsKey(blamed)) {
       errors.add(conflicts.getOrDefault(blamed, error));
-    } else if (blamed.isPartial()) {
+    } else if (blamed.isPartial() && blamed.references().size() == 1) {
+      // Several variables get the same stand-in, so no form may fit a valid setting.
       errors.add(
           located(blamed.key())
               + " is not valid with any value that was tried for "
-              + String.join(" and ", blamed.references()));
+              + blamed.references().getFirst());
     } else {
       warnings.add(
           "%s is only partly checked, because that needs the real value of %s"

@@ -79,7 +79,11 @@ record SqsSinkSettings(
     if (endpoint != null) {
       parse("endpoint", endpoint);
     }
-    require(REGION.matcher(effectiveRegion()).matches(), "region must be a name such as eu-west-1");
+    require(
+        REGION.matcher(effectiveRegion()).matches(),
+        region == null
+            ? "queue-url must have a region such as eu-west-1, unless region is set"
+            : "region must be a name such as eu-west-1");
     require(
         (accessKeyId == null) == (secretAccessKey == null),
         "access-key-id and secret-access-key must be set together");

@@ -115,6 +115,48 @@ class SettingsFileCheckerTest {
   }
 
   @Test
+  void variablesMayBePartsOfAQueueUrlOrOfARange() throws IOException {
+    String text =
+        """
+        highwater.sources.shop:
+          type: none
+          sinks: [{name: a, type: sqs, queue-url: "https://sqs.${REGION}.amazonaws.com/123456789012/q"}]
+        highwater.sources.other:
+          type: none
+          allow-from: ["${NET}/${BITS}"]
+          sinks: [{name: a, type: log}]
+        """;
+
+    assertThat(check(text, Map.of()).errors()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dev", "${STAGE}"})
+  void theFilesActiveProfileHidesNoOther(String active) throws IOException {
+    String profile =
+        "---\nspring.config.activate.on-profile: %s\nhighwater.sources.shop.max-body: %s\n";
+    String text =
+        "spring.profiles.active: "
+            + active
+            + "\n"
+            + VALID
+            + profile.formatted("prod", "900MB")
+            + profile.formatted("dev", "1MB");
+
+    assertThat(check(text, Map.of()).errors()).singleElement().asString().contains("max-body");
+  }
+
+  @Test
+  void aMissingImportIsAWarningUnlessItIsOptional() throws IOException {
+    Report report = check("spring.config.import: sourcs.yml\n" + VALID, Map.of());
+
+    assertThat(report.errors()).isEmpty();
+    assertThat(report.warnings()).singleElement().asString().contains("sourcs.yml");
+    assertThat(check("spring.config.import: optional:sourcs.yml\n" + VALID, Map.of()).warnings())
+        .isEmpty();
+  }
+
+  @Test
   void aVariableThatIsSetIsChecked() throws IOException {
     assertThat(check(VALID, Map.of("REDIS_URL", "ftp://user:canary@host")).errors())
         .singleElement()
