@@ -30,4 +30,19 @@ public final class BodyText {
   public JsonParser jsonParser() {
     return text.parser(JsonDocument.LENIENT, text.trimmedEnd());
   }
+
+  /**
+   * Tells a form from a message such as {@code side=BUY price=5}, and from Base64 with its padding.
+   */
+  public boolean looksUrlEncoded() {
+    byte[] bytes = text.bytes();
+    boolean hasValue = false;
+    for (int i = text.start(), end = text.trimmedEnd(); i < end; i++) {
+      if (bytes[i] >= 0 && bytes[i] <= ' ') {
+        return false;
+      }
+      hasValue |= i > text.start() && bytes[i - 1] == '=' && bytes[i] != '=';
+    }
+    return hasValue;
+  }
 }

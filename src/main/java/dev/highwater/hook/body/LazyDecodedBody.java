@@ -376,6 +376,11 @@ public final class LazyDecodedBody implements BodyValues {
         : Math.max(raw.length, encoding.inflatedLength(raw, limit));
   }
 
+  /** Whether its type is that of a URL-encoded or multipart form. */
+  public boolean isLabelledAsForm() {
+    return isForm() || decoder.contentType().regionMatches(true, 0, "multipart/", 0, 10);
+  }
+
   /** Whether its type is that of a URL-encoded form. */
   public boolean isForm() {
     String type = headers.first("content-type");

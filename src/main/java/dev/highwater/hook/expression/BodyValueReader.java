@@ -30,7 +30,7 @@ final class BodyValueReader {
   static Object read(LazyDecodedBody body, FieldSelection wanted) {
     BodyText text = text(body);
     List<FormField> fields = body.lenientFormFields();
-    if (fields != null) {
+    if (fields != null && (body.isLabelledAsForm() || text.looksUrlEncoded())) {
       return new BodyValueReader().form(fields, wanted);
     }
     Object json = text.length() == 0 ? Map.of() : new BodyValueReader().json(text, wanted);

@@ -64,6 +64,20 @@ class ExpressionTest {
     assertThat(evaluate(expression, input(body))).isEqualTo(result);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          side=BUY change=+5% | "side=BUY change=+5%"
+          QlVZIQ==            | "QlVZIQ=="
+          side=BUY&at=1+2     | {"side":"BUY","at":"1 2"}
+          """)
+  void plainTextIsAFormOnlyIfItIsEncodedLikeOne(String body, String expected) throws Exception {
+    assertThat(evaluate("toJson(body)", input(body, "Content-Type", "text/plain")))
+        .isEqualTo(expected);
+  }
+
   @Test
   void readsFormsAndCompressedBodies() throws Exception {
     assertThat(evaluate("body", input("a=1+%C3%A9&b%5Bc%5D=2", "Content-Type", FORM)))
