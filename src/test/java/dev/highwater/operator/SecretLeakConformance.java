@@ -210,6 +210,33 @@ abstract class SecretLeakConformance {
   }
 
   @Test
+  void anEventWhoseIdHoldsItsCatchUrlIsErasedByThatIdWithoutShowingIt() {
+    source = "leak-id";
+    String settings = "\"type\":\"gitlab\",\"event-id\":{\"body\":\"id\"}";
+    api().post(sourcePath(), bodyDocument(settings, "a-token")).is(201);
+    String address =
+        api().post(sourcePath() + "/catch-urls", "{}").is(201).json().path("path").asString();
+    String eventId = "https://hooks.example.com" + address + "#42";
+    String id =
+        provider()
+            .call("POST", address, "{\"id\":\"" + eventId + "\"}", "X-Gitlab-Token", "a-token")
+            .response()
+            .headers()
+            .firstValue("webhook-id")
+            .orElseThrow();
+    await().until(() -> search("event-id=" + encode(eventId)).contains(id));
+
+    api()
+        .delete("/api/v1/hooks?tenant=default&source=" + source + "&event-id=" + encode(eventId))
+        .is(200);
+
+    await().until(() -> api().get("/api/v1/hooks/" + id).status() == 404);
+    assertThat(api().get("/api/v1/audit").body())
+        .contains("event-id=")
+        .doesNotContain(address.substring(4));
+  }
+
+  @Test
   void aTokenOfTheQueryThatASenderRepeatsInTheBodyIsMasked() {
     source = "leak-callback";
     String token = "Zq81xKp0vTb7Lm42YwRd9sHc";

@@ -204,7 +204,8 @@ final class BatchErasureGuard {
   private static void check(HookSummary hook, EventRule.Events events, String eventId) {
     List<EventRule.Event> others =
         events.all().stream().filter(event -> !eventId.equals(event.id())).toList();
-    if (!others.isEmpty() || !events.isComplete()) {
+    // An id that repeats a secret is shown masked, and so differs from the one that found it.
+    if ((!others.isEmpty() && events.all().size() > 1) || !events.isComplete()) {
       throw ApiException.conflict(
           "This call erased nothing: hook "
               + hook.id()

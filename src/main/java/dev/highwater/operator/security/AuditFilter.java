@@ -35,8 +35,12 @@ final class AuditFilter extends HttpFilter {
   private static final Set<String> READ_METHODS = Set.of("GET", "HEAD", "OPTIONS");
   private static final int FIRST_ERROR = 400;
 
-  /** Its value is part of a body, which erasure could not remove from here. */
-  private static final Pattern BODY_SEARCH = Pattern.compile("(?<=^q=|&q=)[^&]*");
+  /**
+   * A text search is part of a body, which erasure could not remove from here. An event id may
+   * repeat a catch URL.
+   */
+  private static final Pattern HIDDEN_IN_QUERY =
+      Pattern.compile("(?<=^q=|&q=)[^&]*|(?<=/in/|%2[Ff]in%2[Ff])[\\w-]{43}");
 
   /** Any text in place of a catch URL's number, and its token in place of another id or a name. */
   private static final Pattern MISPLACED_TOKEN =
@@ -126,7 +130,7 @@ final class AuditFilter extends HttpFilter {
     String query = request.getQueryString();
     return query == null
         ? request.getRequestURI()
-        : request.getRequestURI() + "?" + BODY_SEARCH.matcher(query).replaceAll("(hidden)");
+        : request.getRequestURI() + "?" + HIDDEN_IN_QUERY.matcher(query).replaceAll("(hidden)");
   }
 
   /** Adds the last X-Forwarded-For address, if any. Earlier ones can be forged. */
