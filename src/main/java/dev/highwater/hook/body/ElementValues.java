@@ -62,6 +62,11 @@ public record ElementValues(BodyValues request, List<List<String>> lists) implem
   }
 
   @Override
+  public List<ItemPath> itemPaths(List<String> path) {
+    return request.itemPaths(path);
+  }
+
+  @Override
   public byte[] sha256() {
     return request.sha256();
   }

@@ -74,13 +74,19 @@ final class PartContext {
     return rest == null ? BodyPathResult.ABSENT : inElement.apply(rest);
   }
 
-  /** The rest of a path that leads through the list's first or last element, or null. */
+  /**
+   * The rest of a path that leads through the list's first or last element, or that continues with
+   * a name as an {@link ItemPath} does. Otherwise null.
+   */
   private @Nullable List<String> withinElement(List<String> path) {
     int steps = part.list().size();
-    return path.size() > steps
-            && path.subList(0, steps).equals(part.list())
-            && (path.get(steps).equals(Batch.FIRST) || path.get(steps).equals(LAST))
-        ? path.subList(steps + 1, path.size())
-        : null;
+    if (path.size() <= steps || !path.subList(0, steps).equals(part.list())) {
+      return null;
+    }
+    String next = path.get(steps);
+    if (next.equals(Batch.FIRST) || next.equals(LAST)) {
+      return path.subList(steps + 1, path.size());
+    }
+    return steps == 0 || JsonPathNavigator.isIndex(next) ? null : path.subList(steps, path.size());
   }
 }

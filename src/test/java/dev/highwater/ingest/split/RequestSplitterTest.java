@@ -605,6 +605,39 @@ class RequestSplitterTest {
   }
 
   @Test
+  void aPathThatEntersAFormsListByNameKeepsItsMeaning() {
+    Source mandrill = source("mandrill_events", "event-type.body", "mandrill_events.event");
+    String form =
+        "mandrill_events="
+            + URLEncoder.encode("[{\"event\":\"send\"},{\"event\":\"open\"}]", UTF_8);
+
+    assertThat(
+            parts(
+                mandrill,
+                form.getBytes(UTF_8),
+                "content-type",
+                "application/x-www-form-urlencoded"))
+        .map(part -> mandrill.events().typeOf(part.headers(), LazyDecodedBody.of(part)))
+        .containsExactly("send", "open");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"$, %s", "groups, {\"groups\":%s}"})
+  void aPartThatIsAnArrayIsABatch(String split, String request) {
+    Source source = source(split, "event-id.body", "id");
+    String body = request.formatted("[[{'id':'a'},{'id':'b'}],[{'id':'c'}]]");
+
+    // The API passes masked headers, which do not show that it is a part.
+    assertThat(parts(source, json(body)))
+        .map(
+            part ->
+                source.events().eventsOf(Headers.none(), LazyDecodedBody.of(part)).all().stream()
+                    .map(EventRule.Event::id)
+                    .toList())
+        .containsExactly(List.of("a", "b"), List.of("c"));
+  }
+
+  @Test
   void aRequestWithEventsInTwoListsSideBySideStaysWhole() {
     Source x = source("true", "type", "x", "secrets[0]", "a-long-enough-secret");
     Source dropbox = source("true", "type", "dropbox", "secrets[0]", "a-long-enough-secret");
