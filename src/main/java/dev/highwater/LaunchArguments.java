@@ -1,6 +1,7 @@
 package dev.highwater;
 
 import dev.highwater.config.SettingsErrorMasker;
+import dev.highwater.config.SettingsFileLocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -145,8 +146,7 @@ final class LaunchArguments {
   String[] forSpring() {
     return Stream.concat(
             settings.stream(),
-            files.stream()
-                .map(file -> "--spring.config.additional-location=file:" + locationOf(file)))
+            files.stream().map(file -> "--spring.config.additional-location=" + locationOf(file)))
         .toArray(String[]::new);
   }
 
@@ -161,7 +161,7 @@ final class LaunchArguments {
           .noneMatch(extension -> Files.exists(path.resolve("application." + extension)))) {
         throw new IllegalArgumentException("The directory " + file + " has no application.yml.");
       }
-      return path + "/";
+      return SettingsFileLocation.of(path + "/");
     }
     if (!Files.isReadable(path)) {
       throw new IllegalArgumentException(
@@ -169,6 +169,6 @@ final class LaunchArguments {
               + (isSettingsFile(file) || file.contains("/") ? file : "that an argument names")
               + (Files.exists(path) ? " cannot be read." : " does not exist."));
     }
-    return isSettingsFile(file) ? file : file + "[.yml]";
+    return SettingsFileLocation.of(file) + (isSettingsFile(file) ? "" : "[.yml]");
   }
 }

@@ -1,5 +1,6 @@
 package dev.highwater.boot.check;
 
+import dev.highwater.config.SettingsFileLocation;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.nio.CharBuffer;
 import java.nio.file.Path;
@@ -42,7 +43,8 @@ final class IsolatedSettings {
     boolean hasExtension = file.toString().matches("(?i).*\\.(ya?ml|properties)");
     Map<String, Object> loading = new HashMap<>();
     loading.put(
-        "spring.config.location", "classpath:/,file:" + file + (hasExtension ? "" : "[.yml]"));
+        "spring.config.location",
+        "classpath:/," + SettingsFileLocation.of(file.toString()) + (hasExtension ? "" : "[.yml]"));
     if (!profiles.isEmpty()) {
       // In place of the file's own, whose documents could hide the values of these.
       loading.put("spring.profiles.active", String.join(",", profiles));

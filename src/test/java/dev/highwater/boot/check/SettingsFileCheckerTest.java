@@ -171,6 +171,20 @@ class SettingsFileCheckerTest {
     assertThat(check(text, Map.of()).errors()).singleElement().asString().contains("no source");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"feature%2Flogin/hw.yml", "issue #12/hw", "a?b/[prod].yml"})
+  void aPathIsNotReadAsAUrl(String name) throws IOException {
+    Path file = directory.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file.resolveSibling("sources.yml"), VALID);
+    Files.writeString(file, "spring.config.import: sources.yml");
+
+    Report report = new SettingsFileChecker(Map.of()).check(file);
+
+    assertThat(report.errors()).isEmpty();
+    assertThat(report.sources()).isOne();
+  }
+
   @Test
   void aMissingFileFails() {
     assertThat(new SettingsFileChecker().check(directory.resolve("absent.yml")).errors())
