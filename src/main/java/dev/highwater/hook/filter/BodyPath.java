@@ -31,7 +31,7 @@ public final class BodyPath {
 
   /** Names that JSONPath refuses, such as {@code @type}, {@code first name} or {@code data[id]}. */
   private static final Pattern NAMES =
-      Pattern.compile("(?![$@][.\\[])(?:[^\\[\\]*(]|\\[[\\w -]++])++");
+      Pattern.compile("(?![$@][.\\[])(?:[^\\[\\]*(]|\\[[\\p{L}\\w -]++])++");
 
   private static final Pattern QUOTED = Pattern.compile("\\[(['\"]).*?\\1]", Pattern.DOTALL);
 
