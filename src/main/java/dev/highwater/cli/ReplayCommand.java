@@ -245,14 +245,14 @@ final class ReplayCommand implements Callable<Integer> {
         || (state(replay).equals("done") && ended < replay.path("due").asLong());
   }
 
-  /** Whether nothing is pending at the replay's sinks. */
+  /** Whether nothing is pending at the replay's sinks. One from the quarantine lists none. */
   private boolean isIdle(JsonNode replay) {
     var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
     List<JsonNode> served = replay.path("sinks").valueStream().toList();
     return node.get(new ApiQuery("/api/v1/sinks").with(name).with("limit", "200"))
         .path("items")
         .valueStream()
-        .filter(sink -> served.contains(sink.path("name")))
+        .filter(sink -> served.isEmpty() || served.contains(sink.path("name")))
         .allMatch(sink -> sink.path("pending").asLong() == 0);
   }
 

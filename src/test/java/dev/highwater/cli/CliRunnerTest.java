@@ -223,6 +223,31 @@ class CliRunnerTest extends FakeNodeFixture {
   }
 
   @Test
+  void aReplayThatListsNoSinksWaitsForAllOfItsSource() {
+    String job =
+        "{\"id\":\"j\",\"tenant\":\"default\",\"source\":\"shop\",\"sinks\":[],\"state\":\"done\",\"due\":1,\"dead\":%d}";
+    responses.put("POST /api/v1/replays", job.formatted(0));
+    responses.put("GET /api/v1/replays/j", job.formatted(0));
+    responses.put("GET /api/v1/sinks", "{\"items\":[{\"name\":\"out\",\"pending\":1}]}");
+
+    var exit = CompletableFuture.supplyAsync(() -> run("replay", "shop", "--kind", "quarantine"));
+    try {
+      await()
+          .until(
+              () ->
+                  exit.isDone()
+                      || requests.stream()
+                              .dropWhile(one -> !one.startsWith("GET /api/v1/sinks"))
+                              .count()
+                          > 2);
+    } finally {
+      responses.put("GET /api/v1/replays/j", job.formatted(1));
+    }
+
+    assertThat(exit.join()).as("it has seen the dead letter").isOne();
+  }
+
+  @Test
   void aMalformedTokenIsNotReportedAsABadUrl(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "hw_1234\nhw_5678\n");
 
