@@ -45,10 +45,6 @@ final class IsolatedSettings {
     loading.put(
         "spring.config.location",
         "classpath:/," + SettingsFileLocation.of(file.toString()) + (hasExtension ? "" : "[.yml]"));
-    if (!profiles.isEmpty()) {
-      // In place of the file's own, whose documents could hide the values of these.
-      loading.put("spring.profiles.active", String.join(",", profiles));
-    }
     sources.addLast(new MapPropertySource("check", loading));
     sources.addLast(
         new PropertySource<>("variables") {
@@ -61,7 +57,7 @@ final class IsolatedSettings {
         });
     ConfigurationPropertySources.attach(environment);
     try {
-      load();
+      load(profiles);
     } catch (ConfigDataNotFoundException e) {
       // An import may be a directory of secrets that only the node has.
       missingImports.add(
@@ -69,7 +65,7 @@ final class IsolatedSettings {
               + e.getReferenceDescription()
               + " does not exist here, and a start needs it");
       loading.put("spring.config.on-not-found", "ignore");
-      load();
+      load(profiles);
     }
     sources.remove("check");
     for (PropertySource<?> source : sources) {
@@ -82,12 +78,12 @@ final class IsolatedSettings {
     }
   }
 
-  private void load() {
+  private void load(List<String> profiles) {
     ConfigDataEnvironmentPostProcessor.applyTo(
         environment,
         new DefaultResourceLoader(getClass().getClassLoader()),
         new DefaultBootstrapContext(),
-        List.of());
+        profiles);
   }
 
   /** A warning for the first import that is neither there nor optional. */

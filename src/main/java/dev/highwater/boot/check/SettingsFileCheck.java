@@ -159,12 +159,11 @@ final class SettingsFileCheck {
       errors.add(error);
     } else if (conflicts.containsKey(blamed)) {
       errors.add(conflicts.getOrDefault(blamed, error));
-    } else if (blamed.isPartial() && blamed.references().size() == 1) {
-      // Several variables get the same stand-in, so no form may fit a valid setting.
+    } else if (blamed.isPartial()) {
       errors.add(
           located(blamed.key())
               + " is not valid with any value that was tried for "
-              + blamed.references().getFirst());
+              + String.join(" and ", blamed.references()));
     } else {
       warnings.add(
           "%s is only partly checked, because that needs the real value of %s"

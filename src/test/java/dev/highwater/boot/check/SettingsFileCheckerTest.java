@@ -72,6 +72,7 @@ class SettingsFileCheckerTest {
           10s           | ten            | sinks[0].timeout is not a duration
           type: stripe  | type: strpe    | "strpe" is not known
           https:        | htps:          | sinks[0].url
+          https://${APP_HOST} | htps://${APP_HOST}:${APP_PORT} | sinks[0].url
           timeout: 10s  | timeout: [     | is not YAML
           """)
   void aMistakeIsOneErrorThatNamesIt(String right, String wrong, String error) throws IOException {
@@ -124,26 +125,26 @@ class SettingsFileCheckerTest {
         highwater.sources.other:
           type: none
           allow-from: ["${NET}/${BITS}"]
-          sinks: [{name: a, type: log}]
+          sinks: [{name: a, type: http, url: "https://app.example"}]
         """;
 
     assertThat(check(text, Map.of()).errors()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"dev", "${STAGE}"})
-  void theFilesActiveProfileHidesNoOther(String active) throws IOException {
-    String profile =
-        "---\nspring.config.activate.on-profile: %s\nhighwater.sources.shop.max-body: %s\n";
+  @Test
+  void profilesThatTheFileActivatesAreCheckedTogether() throws IOException {
     String text =
-        "spring.profiles.active: "
-            + active
-            + "\n"
-            + VALID
-            + profile.formatted("prod", "900MB")
-            + profile.formatted("dev", "1MB");
+        """
+        spring.profiles.active: base,prod
+        ---
+        spring.config.activate.on-profile: base
+        highwater.sources.shop.type: none
+        ---
+        spring.config.activate.on-profile: prod
+        highwater.sources.shop.sinks: [{name: a, type: http, url: "https://app.example"}]
+        """;
 
-    assertThat(check(text, Map.of()).errors()).singleElement().asString().contains("max-body");
+    assertThat(check(text, Map.of()).errors()).isEmpty();
   }
 
   @Test
