@@ -178,25 +178,31 @@ final class PrimaryConnector {
   /** See {@link Database#rivalPrimaries}. */
   List<String> rivalPrimaries() {
     Primary used = last;
-    List<String> hosts = new ArrayList<>();
-    for (int index = 0; used != null && index < url.hosts().size(); index++) {
-      Primary other = index == used.index() ? null : ask(index);
+    if (used == null) {
+      return List.of();
+    }
+    String own = url.hosts().get(used.index());
+    List<String> primaries = new ArrayList<>(List.of(own));
+    for (String host : url.hosts()) {
+      String other = host.equals(own) ? null : startTimeOf(host);
       // The one in use is asked second, so that a failover in between is not taken for two.
-      Primary own = other == null ? null : ask(used.index());
-      if (other != null && own != null && (own.isBefore(other) || other.isBefore(own))) {
-        hosts.add(url.hosts().get(index));
+      String ownStart = other == null ? null : startTimeOf(own);
+      if (ownStart != null && !ownStart.equals(other)) {
+        primaries.add(host);
       }
     }
-    if (used != null && !hosts.isEmpty()) {
-      hosts.addFirst(url.hosts().get(used.index()));
-    }
-    return hosts;
+    return primaries.size() > 1 ? primaries : List.of();
   }
 
-  /** Null if the host is a standby, or down. */
-  private @Nullable Primary ask(int index) {
-    try (Connection connection = connectTo(url.hosts().get(index))) {
-      return new Primary(index, Timeline.of(connection));
+  /**
+   * Tells two servers from two names of one, also if both were promoted to the same timeline. Null
+   * if the host is a standby, or down.
+   */
+  private @Nullable String startTimeOf(String host) {
+    try (Connection connection = connectTo(host)) {
+      return new Transaction(connection)
+          .first("SELECT extract(epoch FROM pg_postmaster_start_time())", row -> row.getString(1))
+          .orElse(null);
     } catch (SQLException _) {
       return null;
     }
