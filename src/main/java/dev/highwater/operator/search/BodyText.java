@@ -69,7 +69,11 @@ final class BodyText {
   private boolean isInJsonEscapes(String text) {
     String plain = text;
     for (int level = 0; level < MAX_ESCAPE_LEVELS && plain.indexOf('\\') >= 0; level++) {
+      int length = plain.length();
       plain = JSON_ESCAPE.matcher(plain).replaceAll(BodyText::unescape);
+      if (plain.length() == length) {
+        return false;
+      }
       if (isIn(plain)) {
         return true;
       }
@@ -82,17 +86,15 @@ final class BodyText {
   }
 
   /**
-   * Works on single characters. The JDK's lower case of a whole text takes quadratic time for the
-   * Turkish dotted capital I, and spells a Greek sigma by its place in the word.
+   * The JDK's lower case takes quadratic time for the Turkish dotted capital I, and spells a Greek
+   * sigma by its place in the word, so those are replaced first.
    */
   private static String folded(String text) {
-    var folded = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); ) {
-      int letter = text.codePointAt(i);
-      folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(letter)));
-      i += Character.charCount(letter);
-    }
-    return folded.toString();
+    return text.replace('İ', 'i')
+        .replace('ı', 'i')
+        .replace('Σ', 'σ')
+        .replace('ς', 'σ')
+        .toLowerCase(Locale.ROOT);
   }
 
   private static String decodeForm(String text) {
