@@ -38,7 +38,8 @@ public final class ClientAddressResolver {
   }
 
   /** The client that a trusted {@code proxy} names; null if it cannot be read. */
-  public @Nullable InetAddress clientBehind(InetAddress proxy, List<String> forwardedFor) {
+  public @Nullable InetAddress clientBehind(
+      InetAddress proxy, List<? extends @Nullable String> forwardedFor) {
     InetAddress hop = proxy;
     List<String> hops = hopsOf(forwardedFor);
     int last = Math.max(0, hops.size() - MAX_HOPS);
@@ -60,10 +61,11 @@ public final class ClientAddressResolver {
     return IpAddressRange.anyContains(trusted, address);
   }
 
-  private static List<String> hopsOf(List<String> lines) {
+  private static List<String> hopsOf(List<? extends @Nullable String> lines) {
     List<String> hops = new ArrayList<>();
     for (String line : lines) {
-      for (int at = 0; at <= line.length(); ) {
+      // A header at which the server gave up has no value. That request is refused.
+      for (int at = 0; line != null && at <= line.length(); ) {
         int end = line.indexOf(',', at);
         end = end < 0 ? line.length() : end;
         String hop = line.substring(at, end).strip();

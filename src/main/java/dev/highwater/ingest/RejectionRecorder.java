@@ -78,6 +78,17 @@ final class RejectionRecorder {
                 + "/PATH with sub-paths: true."));
   }
 
+  /** The server's own message is of no use, since it quotes the request. */
+  static void diagnoseFlawedHttp(HttpServletRequest request) {
+    request.setAttribute(
+        DIAGNOSIS,
+        new Diagnosis(
+            IngestErrorCode.BAD_REQUEST.code(),
+            "The request is not valid HTTP. Check the sender and any proxy for spaces or control"
+                + " characters in the URL or the headers, a URL or headers that are too large, or"
+                + " both Content-Length and Transfer-Encoding."));
+  }
+
   /** Notes that the URL names no source, and that what it names instead may be a secret. */
   static void diagnoseSecretAsName(HttpServletRequest request) {
     request.setAttribute(
@@ -128,7 +139,7 @@ final class RejectionRecorder {
           source == null
               ? hintForUnnamedSource(request)
               : "There is no source " + source + ". Check the URL at the provider.";
-      case NOT_FOUND, METHOD_NOT_ALLOWED -> problem.detail();
+      case NOT_FOUND, METHOD_NOT_ALLOWED, BAD_REQUEST -> problem.detail();
       case PAYLOAD_TOO_LARGE ->
           problem.isCausedByHeap() ? problem.detail() : problem.detail() + " Raise max-body.";
       case CLIENT_REFUSED ->
@@ -140,10 +151,6 @@ final class RejectionRecorder {
           request.getAttribute(RequestVerifier.Unavailable.class.getName()) instanceof String hint
               ? hint
               : problem.code().title();
-      case BAD_REQUEST ->
-          problem.code().title()
-              + " Check the sender and any proxy for spaces or control characters in the URL or the"
-              + " headers, headers that are too large, or both Content-Length and Transfer-Encoding.";
       case RATE_LIMITED -> "The rate limit of the client, source or tenant was reached.";
       default -> problem.code().title();
     };

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.hook.Headers;
 import dev.highwater.source.IpAddressRange;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +57,15 @@ class ClientAddressResolverTest {
   @Test
   void withoutTheHeaderTheProxyItselfIsTheClient() {
     assertThat(client("10.0.0.1")).isEqualTo(ip("10.0.0.1"));
+  }
+
+  @Test
+  void aHeaderThatWasOnlyPartlyParsedNamesNobody() {
+    var resolver = new ClientAddressResolver(List.of());
+    List<@Nullable String> lines = new ArrayList<>();
+    lines.add(null);
+
+    assertThat(resolver.clientBehind(ip("10.0.0.1"), lines)).isEqualTo(ip("10.0.0.1"));
   }
 
   @Test

@@ -101,6 +101,7 @@ class RefusedRequestsTest extends PublicPortFixture {
   static Stream<Arguments> flawedHooks() {
     return Stream.of(
         Arguments.of("?name=Ada Lovelace", ""),
+        Arguments.of("/orders?a=b c", ""),
         Arguments.of("", "X-A: a\u001bb\r\n"),
         Arguments.of("", "X-A: " + "a".repeat(34_000) + "\r\n"),
         Arguments.of("", "Transfer-Encoding: chunked\r\n"));
