@@ -127,7 +127,7 @@ class FormBatchTest {
     assertThat(keyOf("ids", "ids=1&ids=3"))
         .isEqualTo(keyOf("ids", "ids=1&ids=3"))
         .isNotEqualTo(keyOf("ids", "ids=4&ids=3"));
-    assertThat(keyOf("ids", "ids=3&x=1&x=2").bytes()).asString(UTF_8).isEqualTo("3");
+    assertThat(keyOf("ids", "ids=3&ids=3&x=1&x=2").bytes()).asString(UTF_8).isEqualTo("3");
   }
 
   @ParameterizedTest

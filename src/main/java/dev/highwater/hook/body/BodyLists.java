@@ -42,8 +42,13 @@ public final class BodyLists {
       return false;
     }
     // Repeated fields with JSON lists are sibling lists, which a key covers item by item.
-    int steps = path.getFirst().contains("[]") ? 1 : path.size();
-    return fields.stream().filter(field -> field.stepsMatched(path) >= steps).count() > 1;
+    boolean isList = path.getFirst().contains("[]");
+    List<FormField> named =
+        fields.stream()
+            .filter(field -> field.stepsMatched(path) >= (isList ? 1 : path.size()))
+            .toList();
+    return named.size() > 1
+        && (isList || named.stream().map(FormField::value).distinct().limit(2).count() > 1);
   }
 
   @Nullable FormField fieldWithLinesAt(List<String> path) {
