@@ -6,9 +6,7 @@ import dev.highwater.cluster.erasure.TombstoneSynchronizer;
 import dev.highwater.cluster.erasure.TombstoneTable;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.member.ReplicatedState;
-import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.HookPart;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.queue.WriteQueueStatus;
@@ -227,46 +225,18 @@ public final class QuarantineMirror implements ReplicatedState {
     if (!page.isEmpty()
         && !transaction.exists(
             "SELECT FROM hw_member WHERE incarnation IS NOT NULL AND reconcile_seq IS NOT NULL")) {
-      Object ids = page.stream().map(QuarantineRow::id).toArray(HookId[]::new);
-      Object lastParts =
-          page.stream()
-              .map(row -> HookPart.idOf(row.id(), EnvelopeIds.MAX_PARTS))
-              .toArray(HookId[]::new);
-      // After the database lost a release, nobody uploads the deliveries that no node had claimed.
-      transaction.update(
-          """
-          INSERT INTO hw_delivery (hook_id, seq, body_bytes, due, sink)
-          SELECT id, seq, body_bytes, hw_now(), path
-          FROM unnest(?::uuid[], ?::uuid[]) parts (first_id, last_id), LATERAL (
-              SELECT id, seq, body_bytes, tenant, source, sinks FROM hw_hook
-              WHERE id BETWEEN first_id AND last_id
-                AND cardinality(sinks) > (SELECT count(*) FROM hw_delivery WHERE hook_id = id AND split_part(sink, '/', 3) = ANY (sinks))
-              FOR KEY SHARE) h,
-            unnest(sinks) AS name, concat_ws('/', tenant, source, name) AS path
-          ON CONFLICT DO NOTHING""",
-          ids,
-          lastParts);
       List<HookId> safe =
-          transaction.query(
-              """
-              SELECT q.id FROM unnest(?::uuid[], ?::uuid[]) parts (first_id, last_id)
-              JOIN hw_quarantine q ON q.id = first_id
-              WHERE NOT EXISTS (
-                SELECT FROM (
-                  SELECT owner, position, state FROM hw_delivery WHERE hook_id = q.released_as
-                  UNION ALL
-                  SELECT owner, position, state FROM hw_delivery WHERE hook_id BETWEEN first_id AND last_id) d
-                WHERE d.state + 0 < {CLOSED} AND NOT EXISTS (
-                  SELECT FROM hw_member m
-                  WHERE m.number = d.owner AND m.incarnation IS NOT NULL AND d.position <= m.durable_position)
-                OFFSET 0)""",
-              row -> Transaction.hookId(row, "id"),
-              ids,
-              lastParts);
-      TombstoneTable.lockLog(transaction);
-      QuarantineTable.remove(
-          transaction,
-          QuarantineTable.rows(transaction, "id = ANY (?)", (Object) safe.toArray(HookId[]::new)));
+          ReleasedEntryQueries.fsynced(transaction, page.stream().map(QuarantineRow::id).toList());
+      if (!safe.isEmpty()) {
+        ReleasedEntryQueries.restoreDeliveries(transaction, safe);
+        // Again, since this node or a peer may just have added deliveries.
+        safe = ReleasedEntryQueries.fsynced(transaction, safe);
+        TombstoneTable.lockLog(transaction);
+        QuarantineTable.remove(
+            transaction,
+            QuarantineTable.rows(
+                transaction, "id = ANY (?)", (Object) safe.toArray(HookId[]::new)));
+      }
     }
     releaseCursor = page.size() == QuarantineTable.PAGE_SIZE ? page.getLast().seq() : 0;
     return releaseCursor != 0;
