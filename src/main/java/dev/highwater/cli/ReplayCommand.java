@@ -152,7 +152,7 @@ final class ReplayCommand implements Callable<Integer> {
     if (skipped > 0) {
       out.println(
           skipped
-              + " skipped: behind an earlier hook of their key, which they follow; still failing verification; a handshake; or not in a state to replay.");
+              + " skipped: not in a state to replay; behind an earlier hook of their key, which they follow; still failing verification; or a handshake.");
     }
     String note = replay.path("note").asString("");
     if (!note.isEmpty()) {

@@ -54,7 +54,7 @@ public final class DeadLetterExpiryDetector implements TroubleDetector {
             "")
         .listed(
             Diagnosis.of(
-                    "Dead letters of sink " + origin + " expired undelivered",
+                    "Dead letters of " + origin + " expired undelivered",
                     "They were older than highwater.dispatch.max-dead-letter-age.",
                     "Replay the remaining dead letters before they expire, or raise that setting.")
                 .withCount(count)

@@ -50,7 +50,10 @@ final class DatabaseTroubleDetector implements TroubleDetector {
   private static Trouble describe(String reason, Instant since, boolean isAnnounced) {
     return Trouble.ofNode(
             TroubleKind.DATABASE,
-            isAnnounced ? "This node cannot use the cluster's database: " + reason : "",
+            isAnnounced
+                ? "This node cannot use the cluster's database: "
+                    + reason.replaceFirst("^database: ", "")
+                : "",
             "This node can use the cluster's database again.")
         .listed(
             Diagnosis.of(
