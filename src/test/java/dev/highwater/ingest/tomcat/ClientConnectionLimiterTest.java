@@ -145,7 +145,7 @@ class ClientConnectionLimiterTest extends PublicPortFixture {
     RawHttpClient surplus = begin(PROXY, "192.0.2.9, 2001:db8::ff");
     assertProblem(surplus.read(), 503, "overload");
     assertThat(surplus.isClosedByServer()).isTrue();
-    assertObserved("- overload 0");
+    assertObserved("default/open overload 0");
     assertThat(begin(PROXY, "192.0.2.9").send("x").read().status()).isEqualTo(201);
 
     assertThat(wires.getFirst().send("x").read().status()).isEqualTo(201);
