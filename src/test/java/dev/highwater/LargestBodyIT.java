@@ -180,7 +180,15 @@ class LargestBodyIT {
             .failFast(() -> assertThat(node.log()).doesNotContain("OutOfMemoryError:"))
             .until(() -> attempt(request.build()), Objects::nonNull);
     assertThat(Objects.requireNonNull(response).statusCode())
-        .as("%s %s", method, url)
+        .as(
+            () ->
+                method
+                    + " "
+                    + url
+                    + ": "
+                    + new String(response.body(), US_ASCII)
+                    + "\n"
+                    + node.log())
         .isBetween(200, 204);
     return response.body();
   }

@@ -64,6 +64,22 @@ class ReadBudgetFilterTest {
   }
 
   @Test
+  void theTimeBeforeTheFirstChunkIsNotHeldAgainstTheClient() throws Exception {
+    new ReadBudgetFilter(budget, Duration.ZERO)
+        .doFilter(
+            new MockHttpServletRequest(),
+            response,
+            (_, wrapped) -> {
+              ReadBudget.require(Long.MAX_VALUE);
+              refuseAnotherReader();
+              assertThat(ReadBudget.isBlockingOthersAfter(Duration.ZERO)).isTrue();
+              wrapped.getOutputStream().write(new byte[100]);
+            });
+
+    assertThat(response.getContentAsByteArray()).hasSize(100);
+  }
+
+  @Test
   void aSlowDownloadIsCutOffForAnotherReader() {
     assertThatThrownBy(() -> download(Duration.ZERO, this::refuseAnotherReader))
         .isInstanceOfSatisfying(

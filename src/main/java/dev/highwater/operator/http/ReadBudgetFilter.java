@@ -11,7 +11,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.apache.coyote.CloseNowException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,9 +48,14 @@ public final class ReadBudgetFilter extends HttpFilter {
       chain.doFilter(
           request,
           new HttpServletResponseWrapper(response) {
+            private @Nullable YieldingStream stream;
+
             @Override
             public ServletOutputStream getOutputStream() throws IOException {
-              return new YieldingStream(super.getOutputStream());
+              if (stream == null) {
+                stream = new YieldingStream(super.getOutputStream());
+              }
+              return stream;
             }
           });
     }
@@ -65,6 +72,9 @@ public final class ReadBudgetFilter extends HttpFilter {
 
     private final ServletOutputStream out;
 
+    /** Time before the first chunk, as for the audit entry's fsync, is not the client's. */
+    private OptionalLong beganAt = OptionalLong.empty();
+
     YieldingStream(ServletOutputStream out) {
       this.out = out;
     }
@@ -77,7 +87,10 @@ public final class ReadBudgetFilter extends HttpFilter {
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
       for (int sent = 0; sent < length; sent += CHUNK_BYTES) {
-        if (ReadBudget.isBlockingOthersAfter(grace)) {
+        if (beganAt.isEmpty()) {
+          beganAt = OptionalLong.of(System.nanoTime());
+        } else if (System.nanoTime() - beganAt.getAsLong() >= grace.toNanos()
+            && ReadBudget.isBlockingOthersAfter(grace)) {
           log.info(
               "Ended a download that was slower than {} s, because other readers need its memory",
               grace.toSeconds());
