@@ -195,9 +195,10 @@ public final class StagedValue implements AutoCloseable {
         transaction ->
             transaction.update(
                     """
-                    DELETE FROM hw_staged_part WHERE (reference, start) IN (
+                    WITH page AS MATERIALIZED (
                       SELECT reference, start FROM hw_staged_part WHERE staged_at < hw_now() - ?
-                      ORDER BY reference, start LIMIT 200 FOR UPDATE SKIP LOCKED)""",
+                      ORDER BY reference, start LIMIT 200 FOR UPDATE SKIP LOCKED)
+                    DELETE FROM hw_staged_part WHERE (reference, start) IN (TABLE page)""",
                     LIFETIME.toMillis())
                 > 0);
   }

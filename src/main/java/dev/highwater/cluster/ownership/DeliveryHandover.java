@@ -141,9 +141,10 @@ final class DeliveryHandover {
       left -=
           transaction.update(
               """
-          UPDATE hw_delivery d SET owner = {NO_OWNER} FROM (
+          WITH n AS MATERIALIZED (
             SELECT hook_id, sink FROM hw_delivery WHERE state < {CLOSED} AND owner = ? AND state = ? AND sink = ?
-            ORDER BY seq LIMIT ? FOR UPDATE SKIP LOCKED) n
+            ORDER BY seq LIMIT ? FOR UPDATE SKIP LOCKED)
+          UPDATE hw_delivery d SET owner = {NO_OWNER} FROM n
           WHERE d.hook_id = n.hook_id AND d.sink = n.sink""",
               queue.owner(),
               queue.state(),

@@ -149,17 +149,18 @@ final class OfferRows {
       throws SQLException {
     return transaction.query(
         """
+        WITH due AS MATERIALIZED (
+          SELECT sink, hook_id, expired, ahead FROM hw_pull_offer,
+            LATERAL (SELECT state = 'leased' AND expires_at <= hw_now() AS expired,
+              CASE WHEN leased_at > hw_now() + 60000 THEN leased_at - hw_now() ELSE 0 END AS ahead) e
+          WHERE collector = ? AND (changed OR state = 'leased') AND (changed OR expired OR ahead > 0)
+          LIMIT ? FOR UPDATE OF hw_pull_offer SKIP LOCKED)
         UPDATE hw_pull_offer o SET changed = false,
           state = CASE WHEN due.expired THEN 'retry' ELSE o.state END,
           detail = CASE WHEN due.expired THEN ? ELSE o.detail END,
           leased_at = o.leased_at - due.ahead, lifetime_ends_at = o.lifetime_ends_at - due.ahead,
           expires_at = o.expires_at - CASE WHEN o.expires_at > o.leased_at THEN due.ahead ELSE 0 END
-        FROM (
-          SELECT sink, hook_id, expired, ahead FROM hw_pull_offer,
-            LATERAL (SELECT state = 'leased' AND expires_at <= hw_now() AS expired,
-              CASE WHEN leased_at > hw_now() + 60000 THEN leased_at - hw_now() ELSE 0 END AS ahead) e
-          WHERE collector = ? AND (changed OR state = 'leased') AND (changed OR expired OR ahead > 0)
-          LIMIT ? FOR UPDATE OF hw_pull_offer SKIP LOCKED) due
+        FROM due
         WHERE o.sink = due.sink AND o.hook_id = due.hook_id
         RETURNING o.sink, o.hook_id, o.attempt, o.state, o.detail, o.delay, o.reason, o.reason_truncated,
           o.expires_at - o.leased_at AS lasted""",
@@ -170,9 +171,9 @@ final class OfferRows {
                 row.getInt("attempt"),
                 StoredOutcome.read(row),
                 Duration.ofMillis(Math.max(0, row.getLong("lasted")))),
-        OfferEvent.EXPIRED.detail(),
         collector,
-        limit);
+        limit,
+        OfferEvent.EXPIRED.detail());
   }
 
   /** Counts the rows whose outcomes this collector has yet to learn. */
@@ -197,13 +198,13 @@ final class OfferRows {
   static int sweep(Transaction transaction, int limit) throws SQLException {
     return transaction.update(
         """
-        DELETE FROM hw_pull_offer o USING (
+        WITH page AS MATERIALIZED (
           SELECT sink, hook_id FROM hw_pull_offer s
           WHERE (SELECT d.state = {PENDING} AND (s.state IN ('offered', 'leased', 'delivered') OR s.changed
               OR (d.redelivered_at, d.attempts) < (s.redelivered_at, s.attempt))
             FROM hw_delivery d WHERE d.hook_id = s.hook_id AND d.sink = s.sink) IS NOT TRUE
-          ORDER BY sink, hook_id LIMIT ? FOR UPDATE SKIP LOCKED) old
-        WHERE o.sink = old.sink AND o.hook_id = old.hook_id""",
+          ORDER BY sink, hook_id LIMIT ? FOR UPDATE SKIP LOCKED)
+        DELETE FROM hw_pull_offer o USING page WHERE o.sink = page.sink AND o.hook_id = page.hook_id""",
         limit);
   }
 

@@ -26,8 +26,8 @@ public final class RecoveryRowTransfer {
     long now = transaction.first("SELECT hw_now()", row -> row.getLong(1)).orElseThrow();
     transaction.update(
         """
-        DELETE FROM hw_erased_event WHERE mark IN (
-          SELECT mark FROM hw_erased_event WHERE mark < ? LIMIT ? FOR UPDATE SKIP LOCKED)""",
+        DELETE FROM hw_erased_event WHERE mark = ANY (ARRAY(
+          SELECT mark FROM hw_erased_event WHERE mark < ? LIMIT ? FOR UPDATE SKIP LOCKED))""",
         RecoveryKeyCodec.firstUnexpiredMark(now),
         PAGE_SIZE);
     return transaction.update(

@@ -126,7 +126,7 @@ final class DeadLetterQueries {
     return tx.query(
         SINKS
             + """
-            , oldest AS (
+            , oldest AS MATERIALIZED (
               SELECT d.* FROM sinks, LATERAL (
                 SELECT hook_id, sink FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = path AND due <= ?
                 ORDER BY due, seq LIMIT ? FOR UPDATE SKIP LOCKED) d

@@ -91,13 +91,14 @@ public final class DeliveryRequestTable {
       Transaction tx, Membership member, long storedPosition, int limit) throws SQLException {
     return tx.query(
         """
-        WITH r AS (
-          UPDATE hw_delivery_request SET taken = true WHERE (batch, ordinal) IN (
-            SELECT batch, ordinal FROM hw_delivery_request q
-            WHERE NOT taken AND requested_at > hw_now() - ? AND (
-              SELECT owner = ? AND position <= ? FROM hw_delivery
-              WHERE hook_id = q.hook_id AND sink = q.sink)
-            ORDER BY requested_at, batch, ordinal LIMIT ? FOR UPDATE SKIP LOCKED)
+        WITH page AS MATERIALIZED (
+          SELECT batch, ordinal FROM hw_delivery_request q
+          WHERE NOT taken AND requested_at > hw_now() - ? AND (
+            SELECT owner = ? AND position <= ? FROM hw_delivery
+            WHERE hook_id = q.hook_id AND sink = q.sink)
+          ORDER BY requested_at, batch, ordinal LIMIT ? FOR UPDATE SKIP LOCKED),
+        r AS (
+          UPDATE hw_delivery_request SET taken = true WHERE (batch, ordinal) IN (TABLE page)
           RETURNING *)
         SELECT * FROM r ORDER BY requested_at, batch, ordinal""",
         Request::read,

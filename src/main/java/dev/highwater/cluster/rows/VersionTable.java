@@ -169,9 +169,10 @@ public final class VersionTable {
     int expired =
         transaction.update(
             """
-            DELETE FROM hw_version WHERE (sink, order_key) IN (
+            WITH page AS MATERIALIZED (
               SELECT sink, order_key FROM hw_version WHERE expires_at <= hw_now()
-              ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED)""",
+              ORDER BY expires_at LIMIT ? FOR UPDATE SKIP LOCKED)
+            DELETE FROM hw_version WHERE (sink, order_key) IN (TABLE page)""",
             PAGE_ROWS);
     return expired == PAGE_ROWS;
   }

@@ -89,9 +89,9 @@ final class DatabaseTroubleLedger implements TroubleLedger {
         transaction ->
             transaction.query(
                 """
-        UPDATE hw_trouble SET announced = false WHERE key IN (
+        UPDATE hw_trouble SET announced = false WHERE key = ANY (ARRAY(
           SELECT key FROM hw_trouble WHERE announced AND used_at < (SELECT hw_now() - ?)
-          LIMIT 100 FOR UPDATE SKIP LOCKED)
+          LIMIT 100 FOR UPDATE SKIP LOCKED))
         RETURNING key""",
                 row -> row.getString(1),
                 ABANDONED_AFTER.toMillis()));
@@ -123,9 +123,9 @@ final class DatabaseTroubleLedger implements TroubleLedger {
   private static void deleteExpired(Transaction transaction) throws SQLException {
     transaction.update(
         """
-        DELETE FROM hw_trouble WHERE key IN (
+        DELETE FROM hw_trouble WHERE key = ANY (ARRAY(
           SELECT key FROM hw_trouble WHERE used_at < (SELECT hw_now() - ?)
-          LIMIT 100 FOR UPDATE SKIP LOCKED)""",
+          LIMIT 100 FOR UPDATE SKIP LOCKED))""",
         ROW_LIFETIME.toMillis());
   }
 }

@@ -1,0 +1,46 @@
+package dev.highwater.cluster.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.cluster.ClusterProperties;
+import dev.highwater.cluster.TestDatabase;
+import dev.highwater.cluster.TestPostgres;
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.store.StoreException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/**
+ * If its statistics say that a table is empty, PostgreSQL may run a subquery again for each row.
+ * With {@code LIMIT} and {@code FOR UPDATE}, each run then finds the next rows.
+ */
+class LockedPageTest {
+  private static final String FILL =
+      """
+      INSERT INTO hw_version (sink, order_key, rule, is_time, value, hook_id, expires_at)
+      SELECT 't/s/out', gen_random_uuid(), 1, false, 1, gen_random_uuid(), n
+      FROM generate_series(1, %d) n"""
+          .formatted(VersionTable.PAGE_ROWS + 100);
+
+  @Test
+  void aPageKeepsItsLimitWhenStatisticsSayThatTheTableIsEmpty() throws StoreException {
+    TestDatabase tables = TestPostgres.newDatabase();
+    var settings =
+        new ClusterProperties(
+            tables.url(), TestPostgres.USER, TestPostgres.PASSWORD, "a", Duration.ofSeconds(30));
+    try (var database = new Database(settings)) {
+      new SchemaMigrator(database).migrate();
+      tables.execute("ALTER TABLE hw_version SET (autovacuum_enabled = false)");
+      tables.execute(FILL);
+      tables.execute("DELETE FROM hw_version");
+      tables.execute("VACUUM (TRUNCATE false, ANALYZE) hw_version");
+      tables.execute(FILL);
+
+      boolean hasMore = database.transaction(VersionTable::expire);
+
+      assertThat(tables.number("SELECT count(*) FROM hw_version")).isEqualTo(100);
+      assertThat(hasMore).isTrue();
+    }
+  }
+}
