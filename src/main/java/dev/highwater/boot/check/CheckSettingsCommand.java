@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
@@ -89,13 +90,16 @@ public final class CheckSettingsCommand {
       }
       warnings.addAll(context.getBean(PortCertificateDetector.class).warnings());
       warnings.forEach(warning -> System.err.println("Warning: " + warning));
-      if (missingMembers.isEmpty()) {
-        return new CheckResult(true, Map.of("sources", sources, "sinks", sinks));
+      Map<String, Object> details = new HashMap<>(Map.of("sources", sources, "sinks", sinks));
+      if (!warnings.isEmpty()) {
+        details.put("warnings", warnings);
       }
-      // No failure, because this is also how a lost database is replaced.
-      System.out.println("Warning: " + MissingMemberDetector.describe(missingMembers));
-      return new CheckResult(
-          true, Map.of("sources", sources, "sinks", sinks, "missingMembers", missingMembers));
+      if (!missingMembers.isEmpty()) {
+        // No failure, because this is also how a lost database is replaced.
+        System.out.println("Warning: " + MissingMemberDetector.describe(missingMembers));
+        details.put("missingMembers", missingMembers);
+      }
+      return new CheckResult(true, details);
     } finally {
       FileSystemUtils.deleteRecursively(store.toFile());
     }

@@ -1,10 +1,14 @@
 package dev.highwater.boot.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.Highwater;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +53,28 @@ class CheckSettingsCommandTest {
 
     assertThatThrownBy(() -> CheckSettingsCommand.startTrialNode(Highwater.class, arguments))
         .hasStackTraceContaining("sinks[0].secret-access-key: the file it names does not exist");
+  }
+
+  @Test
+  void aSettingThatHasNoEffectPassesWithAWarning(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("sources.yml");
+    Files.writeString(
+        file,
+        """
+        highwater.sources.a:
+          type: none
+          allow-from: ${OFFICE}
+          sinks: [{name: out, type: http, url: "http://127.0.0.1:9"}]
+        """);
+    String[] arguments = {"--spring.config.additional-location=" + file, "--OFFICE="};
+
+    CheckResult result = CheckSettingsCommand.startTrialNode(Highwater.class, arguments);
+
+    assertThat(result.ok()).isTrue();
+    assertThat(result.details())
+        .containsEntry(
+            "warnings",
+            List.of("highwater.sources.a.allow-from has no effect, because its variable is empty"));
   }
 
   private static void check(Map<String, Object> settings) {
