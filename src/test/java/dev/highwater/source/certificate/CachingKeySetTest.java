@@ -199,6 +199,13 @@ class CachingKeySetTest {
   }
 
   @Test
+  void emptyListsInAKeyCountAsAbsent() {
+    String members = OLD.toPublicJWK().toString().substring(1);
+    server.respond(200, "{\"keys\":[{\"key_ops\":[],\"oth\":[],\"x5c\":[]," + members + "]}");
+    assertThat(send(OLD)).isEqualTo("verified");
+  }
+
+  @Test
   void keysWithoutIdsDoNotHideTheNamedKey() {
     String unnamed = new ECKey.Builder(NEW).keyID(null).build().toPublicJWK() + ",";
     server.respond(200, "{\"keys\":[" + unnamed.repeat(100) + OLD.toPublicJWK() + "]}");

@@ -24,6 +24,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads public keys in the formats that senders publish. */
@@ -91,9 +92,11 @@ public final class PublicKeyParser {
     }
   }
 
+  /** Some serializers write an empty {@code key_ops} for none. */
   private static boolean isForSignatures(JWK jwk) {
+    Set<KeyOperation> operations = jwk.getKeyOperations();
     return (jwk.getKeyUse() == null || jwk.getKeyUse().equals(KeyUse.SIGNATURE))
-        && (jwk.getKeyOperations() == null || jwk.getKeyOperations().contains(KeyOperation.VERIFY));
+        && (operations == null || operations.isEmpty() || operations.contains(KeyOperation.VERIFY));
   }
 
   /** Adds the SubjectPublicKeyInfo header of RFC 8410. Anyone can sign for a key of zeros. */
