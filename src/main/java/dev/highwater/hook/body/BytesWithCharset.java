@@ -194,7 +194,7 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
         }
         if (i + 1 < bytes.length && (bytes[i + 1] == '{' || bytes[i + 1] == '[')) {
           if (breaksLine) {
-            return looksLikeJson();
+            return looksLikeJson() && !isOneValue();
           }
           mayHave = true;
         }
@@ -235,6 +235,17 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
       escaped = escaped ? bytes[i] == 0 : bytes[i] == '\\';
     }
     return i;
+  }
+
+  /** JSON made from a template can have line breaks within its strings. */
+  private boolean isOneValue() {
+    try (JsonParser json = parser(JsonDocument.LENIENT, trimmedEnd())) {
+      json.nextToken();
+      json.skipChildren();
+      return json.nextToken() == null;
+    } catch (JacksonException notJsonOrOverBound) {
+      return false;
+    }
   }
 
   private boolean continuesAfterFirstValue(boolean withAnything) {

@@ -144,6 +144,11 @@ class RequestSplitterTest {
   }
 
   @Test
+  void aLineBreakBetweenBracketsInAStringMakesNoNdjson() {
+    assertThat(parts(source("$"), json("[{'m':'[FIRING]\n[db] down'},{'m':'ok'}]"))).hasSize(2);
+  }
+
+  @Test
   void linesOfNdjsonAreAList() {
     assertThat(parts(source("$"), json("{'a':1}\r\n{'a': 2}\n")))
         .map(Hook.Content::body)
