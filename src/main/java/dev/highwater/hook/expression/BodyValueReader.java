@@ -88,6 +88,10 @@ final class BodyValueReader {
   }
 
   private Object value(JsonParser json, FieldSelection wanted) {
+    if (json.currentToken() == JsonToken.VALUE_STRING && !wanted.needsText()) {
+      reserve(0);
+      return "";
+    }
     reserve(json.getStringLength());
     return switch (json.currentToken()) {
       case START_OBJECT -> object(json, wanted);

@@ -101,6 +101,7 @@ final class CelEnvironment {
                   .filterFunctions(
                       (_, overload) -> !StringOverload.DOUBLE_TO_STRING.equals(overload))
                   .build())
+          .addFunctionBindings(OptionalOverloads.BINDINGS)
           .addFunctionBindings(
               CelFunctionBinding.from(
                   "double_to_string",

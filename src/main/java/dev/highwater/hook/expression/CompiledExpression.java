@@ -48,7 +48,7 @@ public final class CompiledExpression {
     if (isCondition) {
       SyntaxRules.checkCondition(tree, tree.nodes().getFirst());
     }
-    this.program = CelEnvironment.program(ast);
+    this.program = CelEnvironment.program(OptionalOverloads.applyTo(ast, tree));
   }
 
   /**

@@ -212,7 +212,7 @@ public final class Expression {
         name ->
             stored != null && name.equals("envelope")
                 ? Optional.of(stored.value(tree.envelopeFields()))
-                : input.variables().find(name, tree.bodyFields()),
+                : input.variables().find(name, tree),
         converter);
   }
 

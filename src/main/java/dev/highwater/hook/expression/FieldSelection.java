@@ -1,16 +1,23 @@
 package dev.highwater.hook.expression;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a JSON value that are needed. The rest of a large body is skipped, not held. */
+/**
+ * The parts of a JSON value that are needed. The rest of a large body is skipped, not held. The
+ * selection of a list applies to each of its items.
+ */
 final class FieldSelection {
+  private static final FieldSelection PRESENCE = new FieldSelection();
+
   /** Most selections have no fields or few, and each expression holds several. */
   private Map<String, FieldSelection> fields = Map.of();
 
   private boolean whole;
+
+  /** Whether a string's text and all names of an object are needed. */
+  private boolean topLevel;
 
   static FieldSelection everything() {
     var all = new FieldSelection();
@@ -18,20 +25,43 @@ final class FieldSelection {
     return all;
   }
 
-  /** Selects everything at and below a path. */
-  void add(List<String> path) {
-    FieldSelection at = this;
-    for (String name : path) {
-      if (at.fields.isEmpty()) {
-        at.fields = HashMap.newHashMap(1);
+  /** Adds what the steps above a node of the tree take from its value. */
+  void addUseOf(SyntaxNode value, SyntaxTree tree) {
+    SyntaxNode user = value.parent;
+    if (user == null || user.children.getFirst() != value) {
+      whole = true;
+    } else if (user.field() != null) {
+      FieldSelection field = add(user.field());
+      if (!user.isPresenceTest()) {
+        field.addUseOf(user, tree);
       }
-      at = at.fields.computeIfAbsent(name, _ -> new FieldSelection());
+    } else if (user.takesItem() || user.function().equals("orValue")) {
+      addUseOf(user, tree);
+    } else if (user.function().equals("size")) {
+      topLevel = true;
+    } else if (user.isLoopWithOneVariable()) {
+      // Of a map, the variable has the names.
+      topLevel = true;
+      tree.itemsOf(user).forEach(item -> addUseOf(item, tree));
+    } else if (!user.function().equals("hasValue")) {
+      whole = true;
     }
-    at.whole = true;
+  }
+
+  private FieldSelection add(String name) {
+    if (fields.isEmpty()) {
+      fields = HashMap.newHashMap(1);
+    }
+    return fields.computeIfAbsent(name, _ -> new FieldSelection());
   }
 
   /** What is needed of a field; null if nothing. */
   @Nullable FieldSelection of(String name) {
-    return whole ? this : fields.get(name);
+    return whole ? this : fields.getOrDefault(name, topLevel ? PRESENCE : null);
+  }
+
+  /** Whether the text is needed if the value is a string. */
+  boolean needsText() {
+    return whole || topLevel;
   }
 }

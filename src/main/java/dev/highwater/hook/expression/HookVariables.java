@@ -47,13 +47,11 @@ final class HookVariables {
     this.bytesRead = bytesRead;
   }
 
-  Optional<Object> find(String name, FieldSelection bodyFields) {
+  Optional<Object> find(String name, SyntaxTree tree) {
     return Optional.ofNullable(
         switch (name) {
-          case "body" -> body(bodyFields);
-          case "envelope" ->
-              shared.computeIfAbsent(
-                  name, _ -> BodyValueReader.read(body.envelope(), FieldSelection.everything()));
+          case "body" -> body(tree.bodyFields());
+          case "envelope" -> envelope(tree.envelopeFields());
           case "headers" -> shared.computeIfAbsent(name, _ -> headers());
           case "query" -> shared.computeIfAbsent(name, _ -> query());
           case "event" -> event();
@@ -97,6 +95,13 @@ final class HookVariables {
     }
     bytesRead.accept(text.length());
     return BodyValueReader.read(body, wanted);
+  }
+
+  private Object envelope(FieldSelection wanted) {
+    return body.envelope() != body
+        ? shared.computeIfAbsent(
+            "envelope", _ -> BodyValueReader.read(body.envelope(), FieldSelection.everything()))
+        : body(wanted);
   }
 
   private Map<String, String> headers() {

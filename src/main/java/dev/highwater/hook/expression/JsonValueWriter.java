@@ -89,12 +89,15 @@ final class JsonValueWriter {
     };
   }
 
-  /** Java would write a Unix time such as 1700000000.5 with an exponent. */
+  /** Java would write a Unix time such as 1700000000.5, or a fee of 0.0005, with an exponent. */
   private static String decimal(double number) {
     if (!Double.isFinite(number)) {
       throw new EvaluationAbort("the result has a number that is not finite");
     }
     double size = Math.abs(number);
+    if (size >= 1e-9 && size < 1e-3) {
+      return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+    }
     return size >= 1e7 && size < 1e21
         ? BigDecimal.valueOf(number).toPlainString()
         : Double.toString(number);

@@ -54,6 +54,24 @@ final class SyntaxNode {
     return is(Kind.SELECT) || LOOKUPS.contains(function());
   }
 
+  /** Whether this takes the item at a fixed index from its first child. */
+  boolean takesItem() {
+    return isLookup() && children.getLast().isConstant(CelConstant.Kind.INT64_VALUE);
+  }
+
+  /** Whether this is {@code has()}. */
+  boolean isPresenceTest() {
+    return is(Kind.SELECT) && expr.select().testOnly();
+  }
+
+  boolean isLoopWithOneVariable() {
+    return is(Kind.COMPREHENSION) && expr.comprehension().iterVar2().isEmpty();
+  }
+
+  boolean isConstant(CelConstant.Kind kind) {
+    return is(Kind.CONSTANT) && expr.constant().getKind() == kind;
+  }
+
   /** The field that a lookup takes, unless it is computed. */
   @Nullable String field() {
     if (is(Kind.SELECT)) {
@@ -68,9 +86,7 @@ final class SyntaxNode {
   }
 
   @Nullable String stringLiteral() {
-    return is(Kind.CONSTANT) && expr.constant().getKind() == CelConstant.Kind.STRING_VALUE
-        ? expr.constant().stringValue()
-        : null;
+    return isConstant(CelConstant.Kind.STRING_VALUE) ? expr.constant().stringValue() : null;
   }
 
   /** Whether this is a literal that could be a credential, and not the name of a field. */
@@ -94,18 +110,24 @@ final class SyntaxNode {
 
   /** Whether this is the global variable, and not a macro's variable of the same name. */
   boolean isVariable(String name) {
-    if (!is(Kind.IDENT) || !expr.ident().name().equals(name)) {
-      return is(Kind.IDENT) && expr.ident().name().equals("." + name);
-    }
+    return isNamed(name) ? loopThatBinds(name) == null : isNamed("." + name);
+  }
+
+  boolean isNamed(String name) {
+    return is(Kind.IDENT) && expr.ident().name().equals(name);
+  }
+
+  /** The innermost macro around this that has a variable of that name. */
+  @Nullable SyntaxNode loopThatBinds(String name) {
     for (SyntaxNode outer = parent; outer != null; outer = outer.parent) {
       // The range and the initial value are outside the macro's scope.
       if (outer.is(Kind.COMPREHENSION) && index > outer.children.get(1).lastDescendant) {
         var loop = outer.expr.comprehension();
         if (List.of(loop.iterVar(), loop.iterVar2(), loop.accuVar()).contains(name)) {
-          return false;
+          return outer;
         }
       }
     }
-    return true;
+    return null;
   }
 }

@@ -110,8 +110,9 @@ final class SyntaxRules {
   }
 
   private static boolean reads(SyntaxNode node, String variable) {
-    boolean isPresenceTest = node.is(Kind.SELECT) && node.expr.select().testOnly();
-    return node.isLookup() && !isPresenceTest && node.children.getFirst().isVariable(variable);
+    return node.isLookup()
+        && !node.isPresenceTest()
+        && node.children.getFirst().isVariable(variable);
   }
 
   private static void checkField(SyntaxTree tree, SyntaxNode node) {

@@ -30,11 +30,11 @@ final class SyntaxTree {
     for (SyntaxNode node : nodes) {
       byId[(int) node.expr.id()] = node;
       if (node.isVariable("body")) {
-        bodyFields.add(pathFrom(node));
+        bodyFields.addUseOf(node, this);
       } else if (node.isVariable("envelope")) {
-        envelopeFields.add(pathFrom(node));
+        envelopeFields.addUseOf(node, this);
       } else if (node.isVariable(ResponseInput.VARIABLE)) {
-        responseFields.add(pathFrom(node));
+        responseFields.addUseOf(node, this);
       } else if (ast.isChecked() && node.function().equals("matches")) {
         node.regexSize = SyntaxRules.regexSize(this, node.children.getLast());
       }
@@ -76,12 +76,12 @@ final class SyntaxTree {
     };
   }
 
-  private static List<String> pathFrom(SyntaxNode variable) {
-    List<String> path = new ArrayList<>();
-    for (SyntaxNode at = variable; at != null && at.fieldTaken() != null; at = at.parent) {
-      path.add(at.fieldTaken());
-    }
-    return path;
+  /** The places where a loop reads its first variable. */
+  List<SyntaxNode> itemsOf(SyntaxNode loop) {
+    String name = loop.expr.comprehension().iterVar();
+    return nodes.subList(loop.index, loop.lastDescendant + 1).stream()
+        .filter(node -> node.isNamed(name) && node.loopThatBinds(name) == loop)
+        .toList();
   }
 
   List<SyntaxNode> nodes() {

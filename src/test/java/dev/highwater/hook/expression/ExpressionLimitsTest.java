@@ -96,6 +96,57 @@ class ExpressionLimitsTest {
     assertThatThrownBy(() -> evaluate("body.a", hook)).hasMessageContaining("16 MiB");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "body.files[0].name == 'a.pdf'",
+        "body.?files[?1].?name.orValue('') == 'b.png'",
+        "body.files.exists(f, f.name.endsWith('.png'))",
+        "body.?files.orValue([]).all(f, f.tags.exists(f, f.k == 'v'))",
+        "body.files.map(f, f.name) == ['a.pdf', 'b.png']",
+        "has(body.files) && has(body.html) && body.?html.hasValue()",
+        "size(body.files) == 2 && body.files[0].size() == 3 && size(body.to) == 3",
+        "envelope.to == 'ada'"
+      })
+  void skipsLargeStringsThatItDoesNotName(String condition) throws ExpressionException {
+    String mail =
+        """
+    {"html": "%1$s", "to": "ada", "files": [
+      {"name": "a.pdf", "content": "%1$s", "tags": [{"k": "v"}]},
+      {"name": "b.png", "content": "%1$s", "tags": [{"k": "v"}]}]}""";
+
+    assertThat(evaluate(condition, input(mail.formatted("x".repeat(1_200_000))))).isEqualTo("true");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "body.l.filter(i, i.n > 1)",
+        "body.l.map(i, i.m)",
+        "body.l[0]",
+        "body.l[1].exists(name, name == 's')",
+        "body.l[body.at].s",
+        "body.l.map(i, size(i))",
+        "body.l.map(i, i.m.map(k, i.m[k]))",
+        "body.l.map(i, i.m.map(i, i))",
+        "body.l[0].m.transformList(k, v, v)",
+        "body.l.transformList(at, i, i.s)",
+        "cel.bind(i, body.l[1], i.s)",
+        "body.?l.optMap(l, l[0].s)",
+        "body.?none.orValue(body.l[0]).s",
+        "'k' in body.l[0].m",
+        "body.l[0].s.size()"
+      })
+  void aLargeBodyGivesTheResultOfASmallOne(String text) throws ExpressionException {
+    String body =
+        """
+    {"padding": "%s", "at": 1, "l": [
+      {"n": 1, "s": "one", "m": {"k": "a", "j": ["b"]}}, {"n": 2, "s": "two", "m": {"k": "c"}}]}""";
+
+    assertThat(evaluate(text, input(body.formatted("x".repeat(300_000)))))
+        .isEqualTo(evaluate(text, input(body.formatted(""))));
+  }
+
   @Test
   void allExpressionsOnAHookShareABudget() {
     var hook = input(BODY);

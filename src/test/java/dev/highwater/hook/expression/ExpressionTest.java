@@ -52,6 +52,10 @@ class ExpressionTest {
       [{},{"a":1}] | body.exists(x, x.a == 1) | true
       [ALERT] disk | {"text": body} | {"text":"[ALERT] disk"}
       {"n":12345678.5} | [string(body.n), string(0.5), string(1.0 / 0.0)] | ["12345678.5","0.5","Infinity"]
+      {"fee":0.0005,"sat":1e-8} | [string(body.fee), body.sat] | ["0.0005",0.00000001]
+      {"l":[{"id":"a"}],"e":[]} | [body.?l[0].id, body.?l[?0].?id, body.?l[1], body.?e[0], body.?x[0]] | ["a","a",null,null,null]
+      {"l":["a"],"m":{"k":1},"i":0,"k":"k"} | [body.?l[body.i], body.?m[body.k], body.l[?0], body.l[body.i]] | ["a",1,"a","a"]
+      {"a":1,"n":null} | [body.?a != null, body.?n != null, body.?x != null, null == body.?x.?y] | [true,false,false,true]
       {} | event.verified && !has(headers.a) && !has(query.a) | true
       `` | has(body.a) | false
       {} | [event.id, event.source, event.receivedAt, event.verified] | ["","code","1970-01-01T00:00:00Z",true]
