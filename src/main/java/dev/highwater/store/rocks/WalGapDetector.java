@@ -1,14 +1,8 @@
 package dev.highwater.store.rocks;
 
-import dev.highwater.store.ColumnFamily;
-import dev.highwater.store.StoreBatch;
-import dev.highwater.store.StoreBatchDecoder;
-import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.StoreBatchScanner;
 import dev.highwater.store.codec.MetadataKeyCodec;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -18,18 +12,13 @@ import java.util.Arrays;
  * number where the previous one ended. The findings only show what was acknowledged; nothing is
  * restored from them.
  *
- * <pre>
- * batch   sequence number(8, little-endian)  number of changes(4, little-endian)  changes
- * </pre>
- *
  * <p>A body crafted to look like a record can at worst cause an already corrupt log to be rejected.
  */
 final class WalGapDetector implements RocksLogSalvageReader.Visitor {
-  private static final int MAX_BATCH_BYTES = 64 * 1024 * 1024;
   private static final byte[] KNOWN_DURABLE = MetadataKeyCodec.knownDurable();
   private static final byte[] NEXT_SEQ = MetadataKeyCodec.nextSeq();
 
-  private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+  private final StoreBatchScanner batch = new StoreBatchScanner(this::marker);
   private boolean inBatch;
   private String file = "";
   private String location = "";
@@ -37,6 +26,10 @@ final class WalGapDetector implements RocksLogSalvageReader.Visitor {
   private long nextSeq;
   private long seqBeforeHole = -1;
   private long knownDurable;
+
+  // The markers of the current batch, which count once it is whole.
+  private long nextSeqInBatch;
+  private long knownDurableInBatch;
 
   private WalGapDetector() {}
 
@@ -75,53 +68,42 @@ final class WalGapDetector implements RocksLogSalvageReader.Visitor {
   @Override
   public void record(byte[] block, int from, int length, int type, long at) {
     if (type == RocksLogSalvageReader.WHOLE || type == RocksLogSalvageReader.FIRST) {
-      parts.reset();
+      batch.reset();
+      nextSeqInBatch = nextSeq;
+      knownDurableInBatch = 0;
       inBatch = true;
     }
-    if (!inBatch || parts.size() > MAX_BATCH_BYTES) {
+    if (!inBatch) {
       return;
     }
-    parts.write(block, from, length);
+    batch.add(block, from, length);
     if (type == RocksLogSalvageReader.WHOLE || type == RocksLogSalvageReader.LAST) {
       inBatch = false;
-      batch(parts.toByteArray(), at);
+      endBatch(at);
     }
   }
 
-  private void batch(byte[] encoded, long at) {
-    if (encoded.length < StoreBatch.HEADER) {
+  private void marker(byte[] key, long value) {
+    if (Arrays.equals(key, KNOWN_DURABLE)) {
+      knownDurableInBatch = Math.max(knownDurableInBatch, value);
+    } else if (Arrays.equals(key, NEXT_SEQ)) {
+      nextSeqInBatch = value;
+    }
+  }
+
+  private void endBatch(long at) {
+    if (batch.changes() < 0) {
       return;
     }
-    var header = ByteBuffer.wrap(encoded).order(ByteOrder.LITTLE_ENDIAN);
-    long sequence = header.getLong();
-    if (sequenceEnd >= 0 && sequence != sequenceEnd && seqBeforeHole < 0) {
+    if (sequenceEnd >= 0 && batch.sequence() != sequenceEnd && seqBeforeHole < 0) {
       seqBeforeHole = Math.max(0, nextSeq - 1);
       if (location.isEmpty()) {
         location = " (records are missing before byte " + at + " of " + file + ")";
       }
     }
-    int changes = header.getInt();
     // After a repair RocksDB starts its log with an empty batch, which does not count.
-    sequenceEnd = changes == 0 ? -1 : sequence + changes;
-    try {
-      new StoreBatchDecoder(encoded, StoreBatch.HEADER, encoded.length).forEach(new Markers());
-    } catch (IllegalStateException | IndexOutOfBoundsException | IllegalArgumentException e) {
-      // An internal RocksDB batch with other change types; it carries no marker.
-      return;
-    }
-  }
-
-  private final class Markers implements StoreBatch.Visitor {
-    @Override
-    public void put(ColumnFamily family, byte[] key, byte[] value) {
-      if (family != ColumnFamily.DEFAULT || value.length != Long.BYTES) {
-        return;
-      }
-      if (Arrays.equals(key, KNOWN_DURABLE)) {
-        knownDurable = Math.max(knownDurable, HookKeyCodec.numberOf(value));
-      } else if (Arrays.equals(key, NEXT_SEQ)) {
-        nextSeq = HookKeyCodec.numberOf(value);
-      }
-    }
+    sequenceEnd = batch.changes() == 0 ? -1 : batch.sequence() + batch.changes();
+    nextSeq = nextSeqInBatch;
+    knownDurable = Math.max(knownDurable, knownDurableInBatch);
   }
 }

@@ -172,6 +172,21 @@ class WalCorruptionTest {
   }
 
   @Test
+  void aBatchOfOver64MiBIsNoHoleAndItsMarkersCount() throws Exception {
+    try (var crash = new Crash()) {
+      crash.engine.write(TestStores.group(1, 0, 10), false);
+      crash.engine.write(TestStores.group(2, 1, 65 << 20), false);
+      crash.engine.write(TestStores.group(3, 0, 10), false);
+      crash.engine.syncWal();
+      crash.now();
+    }
+
+    assertThat(WalGapDetector.of(settings().database()))
+        .isEqualTo(new WalGapDetector.Findings("", 1, -1));
+    assertThat(hooksAfterOpening()).isEqualTo(3);
+  }
+
+  @Test
   void aPageOfZerosInTheMiddleIsRefused() throws Exception {
     acknowledged(HOOKS);
     Path log = log();
