@@ -120,8 +120,10 @@ final class ClusterDataDownloader {
         transaction.query(
             """
   SELECT id, seq, sinks, content FROM (
-    SELECT *, sum(octet_length(content)) OVER (ORDER BY seq) - octet_length(content) AS before
-    FROM (SELECT * FROM hw_hook WHERE seq > ? ORDER BY seq LIMIT ?) page) sized
+    SELECT *, sum(size) OVER (ORDER BY seq) - size AS before
+    FROM (SELECT * FROM hw_hook WHERE seq > ? ORDER BY seq LIMIT ?) page, LATERAL (
+      SELECT octet_length(content) + coalesce(sum(octet_length(detail)), 0) AS size
+      FROM hw_delivery WHERE hook_id = page.id) measured) sized
   WHERE before < ? ORDER BY seq""",
             row ->
                 new EncodedHook(

@@ -110,7 +110,7 @@ final class HookUploader {
         Hook hook = LocalHookReader.hook(handle, last);
         if (hook != null) {
           hooks.add(hook);
-          bytes += hook.content().body().length;
+          bytes += hook.content().body().length + LocalHookReader.deliveryBytes(handle, last);
           ReadBudget.requireToWrite(bytes);
         }
       }

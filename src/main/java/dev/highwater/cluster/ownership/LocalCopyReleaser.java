@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalCopyReleaser {
   private static final int MAX_HOOKS = 500;
+
+  /** Bounds the past attempts in one update, which the writer reads and writes again. */
+  static final long MAX_DETAIL_BYTES = 4 << 20;
 
   /** Rows that are still needed are checked again this often. */
   private static final long STANDBY_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -64,6 +68,7 @@ final class LocalCopyReleaser {
     var rules =
         rules(transaction, member, copies.stream().map(copy -> copy.content().id()).toList());
     for (Hook copy : copies) {
+      update.noteBodyBytes(copy.content().id(), copy.content().body().length);
       update.reviseCopy(copy.content().id(), copy.seq(), rules.apply(copy.content().id()));
     }
   }
@@ -86,6 +91,30 @@ final class LocalCopyReleaser {
         };
   }
 
+  /**
+   * Returns how many of the hooks, from the first, fit into the update, and tells it their sizes.
+   */
+  private static int fit(Transaction transaction, List<HookId> ids, LocalCopyUpdate update)
+      throws SQLException {
+    record Size(HookId id, long body, long details) {}
+    Map<HookId, Long> details = new HashMap<>();
+    for (Size size :
+        transaction.query(
+            """
+            SELECT id, body_bytes, (SELECT sum(octet_length(detail)) FROM hw_delivery WHERE hook_id = h.id)
+            FROM hw_hook h WHERE id = ANY (?)""",
+            row -> new Size(Transaction.hookId(row, "id"), row.getLong(2), row.getLong(3)),
+            (Object) ids.toArray(HookId[]::new))) {
+      update.noteBodyBytes(size.id(), size.body());
+      details.put(size.id(), size.details());
+    }
+    int count = 0;
+    for (long bytes = 0; count < ids.size() && bytes < MAX_DETAIL_BYTES; count++) {
+      bytes += Objects.requireNonNullElse(details.remove(ids.get(count)), 0L);
+    }
+    return count;
+  }
+
   private static Map<DeliveryKey, DeliveryRow> byKey(List<DeliveryRow> rows) {
     Map<DeliveryKey, DeliveryRow> byKey = new HashMap<>();
     rows.forEach(row -> byKey.put(new DeliveryKey(row.hookId(), row.sink()), row));
@@ -95,6 +124,7 @@ final class LocalCopyReleaser {
   /** Applies one batch of notices and returns whether there may be more. */
   boolean applyNotices(Membership member) throws StoreException {
     List<Map.Entry<Long, HookId>> notices = new ArrayList<>();
+    List<Map.Entry<Long, HookId>> applied = new ArrayList<>();
     session
         .commitDurably(
             member,
@@ -106,7 +136,14 @@ final class LocalCopyReleaser {
                       member.number(),
                       MAX_HOOKS));
               LocalCopyUpdate update = updates.create(member);
-              List<HookId> ids = notices.stream().map(Map.Entry::getValue).distinct().toList();
+              applied.addAll(
+                  notices.subList(
+                      0,
+                      fit(
+                          transaction,
+                          notices.stream().map(Map.Entry::getValue).toList(),
+                          update)));
+              List<HookId> ids = applied.stream().map(Map.Entry::getValue).distinct().toList();
               var rules = rules(transaction, member, ids);
               ids.forEach(id -> update.reviseAllCopies(id, rules.apply(id)));
               return update;
@@ -117,8 +154,8 @@ final class LocalCopyReleaser {
             transaction.update(
                 "DELETE FROM hw_notice WHERE member = ? AND number = ANY (?)",
                 member.number(),
-                notices.stream().mapToLong(Map.Entry::getKey).toArray()));
-    return notices.size() == MAX_HOOKS;
+                applied.stream().mapToLong(Map.Entry::getKey).toArray()));
+    return notices.size() == MAX_HOOKS || applied.size() < notices.size();
   }
 
   long standbyCopies() throws StoreException {
@@ -152,17 +189,24 @@ final class LocalCopyReleaser {
             Map<DeliveryKey, DeliveryRow> discarded =
                 byKey(DeliveryTable.discarded(transaction, ids));
             LocalCopyUpdate update = updates.create(member);
-            page.forEach(
-                (seq, value) -> {
-                  HookId id = ClusterKeyCodec.idOfStandby(value);
-                  if (!needed.contains(id)) {
-                    update.deleteIndexRow(ClusterKeyCodec.standby(seq));
-                    update.reviseCopy(
-                        id,
-                        seq,
-                        (sink, local) -> release(local, discarded.get(new DeliveryKey(id, sink))));
-                  }
-                });
+            List<Map.Entry<Long, HookId>> free =
+                page.entrySet().stream()
+                    .map(
+                        row -> Map.entry(row.getKey(), ClusterKeyCodec.idOfStandby(row.getValue())))
+                    .filter(copy -> !needed.contains(copy.getValue()))
+                    .toList();
+            int count = fit(transaction, free.stream().map(Map.Entry::getValue).toList(), update);
+            if (count < free.size()) {
+              standbyCursor = free.get(count).getKey();
+            }
+            for (Map.Entry<Long, HookId> copy : free.subList(0, count)) {
+              HookId id = copy.getValue();
+              update.deleteIndexRow(ClusterKeyCodec.standby(copy.getKey()));
+              update.reviseCopy(
+                  id,
+                  copy.getKey(),
+                  (sink, local) -> release(local, discarded.get(new DeliveryKey(id, sink))));
+            }
             return update;
           });
     }

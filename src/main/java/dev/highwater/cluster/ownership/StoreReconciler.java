@@ -192,6 +192,7 @@ final class StoreReconciler {
       while (rows.next()) {
         long seq = HookKeyCodec.seqOfHook(rows.key());
         bytes += add(batch, LocalHookReader.decode(seq, rows.value()));
+        bytes += LocalHookReader.deliveryBytes(handle, seq);
         ReadBudget.requireToWrite(bytes);
         if (batch.size() >= batchSize.rows() || bytes >= batchSize.bytes()) {
           return seq;
@@ -224,6 +225,7 @@ final class StoreReconciler {
         if (!LocalHookReader.delivery(rows.key(), rows.value()).isFinished()
             && (batch.isEmpty() || batch.getLast().seq() != seq)) {
           bytes += add(batch, LocalHookReader.hook(handle, seq));
+          bytes += LocalHookReader.deliveryBytes(handle, seq);
           ReadBudget.requireToRead(bytes);
         }
       }

@@ -33,6 +33,9 @@ public record DeliveryRow(
   public static final String COLUMNS =
       "d.hook_id, d.sink, d.owner, d.state, d.attempts, d.due, d.redelivered_at, d.replay, d.detail";
 
+  /** The same for a reader that needs no past attempts, which can take many kilobytes. */
+  static final String COLUMNS_WITHOUT_DETAIL = COLUMNS.replace("d.detail", "NULL::bytea AS detail");
+
   /**
    * Begins the last error of a transferred delivery that was discarded. A state of its own would
    * stop an older release.

@@ -51,23 +51,26 @@ public final class DeliveryTable {
 
   private DeliveryTable() {}
 
-  /** Reads all deliveries of the hooks, waiting for changes in progress and holding off others. */
+  /**
+   * Reads all deliveries of the hooks without their past attempts, waiting for changes in progress
+   * and holding off others.
+   */
   public static List<DeliveryRow> lock(Transaction transaction, Collection<HookId> hookIds)
       throws SQLException {
     return transaction.query(
         "SELECT "
-            + DeliveryRow.COLUMNS
+            + DeliveryRow.COLUMNS_WITHOUT_DETAIL
             + " FROM hw_delivery d WHERE hook_id = ANY (?) ORDER BY hook_id, sink FOR SHARE",
         DeliveryRow::read,
         (Object) hookIds.toArray(HookId[]::new));
   }
 
-  /** Reads the discarded deliveries of the hooks. */
+  /** Reads the discarded deliveries of the hooks, without their past attempts. */
   public static List<DeliveryRow> discarded(Transaction transaction, Collection<HookId> hookIds)
       throws SQLException {
     return transaction.query(
         "SELECT "
-            + DeliveryRow.COLUMNS
+            + DeliveryRow.COLUMNS_WITHOUT_DETAIL
             + " FROM hw_delivery d WHERE hook_id = ANY (?) AND state = {DISCARDED}",
         DeliveryRow::read,
         (Object) hookIds.toArray(HookId[]::new));

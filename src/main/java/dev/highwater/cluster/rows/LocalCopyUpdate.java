@@ -6,6 +6,7 @@ import dev.highwater.cluster.member.Membership;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.NewlyDueCount;
 import dev.highwater.queue.command.ErasedDelivery;
@@ -14,6 +15,7 @@ import dev.highwater.queue.command.WriteCommand.Change;
 import dev.highwater.queue.rows.ConfiguredSinks;
 import dev.highwater.queue.rows.HookCopyIndex;
 import dev.highwater.queue.rows.SinkIdTable;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.ClusterKeyCodec;
@@ -102,6 +104,7 @@ public final class LocalCopyUpdate implements LocalWrite {
   private final Membership member;
   private final List<Copy> copies = new ArrayList<>();
   private final List<Revision> revisions = new ArrayList<>();
+  private final Map<HookId, Long> bodyBytes = new HashMap<>();
   private final Set<Long> uploaded = new HashSet<>();
   private final List<Change> obsoleteMarks = new ArrayList<>();
 
@@ -128,6 +131,11 @@ public final class LocalCopyUpdate implements LocalWrite {
   /** The same for one copy. */
   public void reviseCopy(HookId id, long seq, StateRule rule) {
     revisions.add(new Revision(id, seq, rule));
+  }
+
+  /** Spares the writer a read of the whole hook when it gives up one of its deliveries. */
+  public void noteBodyBytes(HookId id, long bytes) {
+    bodyBytes.put(id, bytes);
   }
 
   /** Records that a hook accepted without the database has been uploaded. */
@@ -209,6 +217,7 @@ public final class LocalCopyUpdate implements LocalWrite {
           Change.put(RowKind.COPY, ClusterKeyCodec.copy(content.id(), group.nextSeq()), EMPTY));
     }
     for (long seq : earlier) {
+      noteBodyBytes(content.id(), content.body().length);
       // Rolling back the new copy deletes the id row, and this one must still be found.
       group.changePermanently(
           Change.put(RowKind.COPY, ClusterKeyCodec.copy(content.id(), seq), EMPTY));
@@ -287,8 +296,7 @@ public final class LocalCopyUpdate implements LocalWrite {
   private Delivery giveUp(Group group, HookId id, String sink, Delivery local, Delivery next)
       throws StoreException {
     long seq = local.seq();
-    Hook hook = LocalHookReader.hook(group.view(), seq);
-    long bytes = hook == null ? 0 : hook.content().body().length;
+    long bytes = bodyBytesOf(group, id, seq);
     Delivery changed = next.with(next.state(), group.at());
     var row =
         Change.put(
@@ -314,6 +322,16 @@ public final class LocalCopyUpdate implements LocalWrite {
       watch(group, id, local.sinkId());
     }
     return changed;
+  }
+
+  private long bodyBytesOf(Group group, HookId id, long seq) throws StoreException {
+    Long bytes = bodyBytes.get(id);
+    if (bytes == null) {
+      HookHead head = HookReader.headIfSound(group.view(), seq);
+      bytes = head == null ? 0L : head.bodyBytes();
+      bodyBytes.put(id, bytes);
+    }
+    return bytes;
   }
 
   private static boolean has(List<Delivery> deliveries, Delivery.State state) {

@@ -48,6 +48,13 @@ public final class LocalHookReader {
     return HookReader.deliveries(handle, seq).list(row -> delivery(row.key(), row.value()));
   }
 
+  /** The size of a hook's deliveries, which with their past attempts can dwarf its body. */
+  public static long deliveryBytes(StoreHandle handle, long seq) throws StoreException {
+    return HookReader.deliveries(handle, seq).list(row -> row.value().length).stream()
+        .mapToLong(Integer::longValue)
+        .sum();
+  }
+
   /** A corrupt delivery counts as pending, as it does for dispatch. */
   public static Delivery delivery(byte[] key, byte[] value) {
     long seq = HookKeyCodec.seqOfDelivery(key);
