@@ -98,8 +98,8 @@ final class CachingKeySet implements SenderKeys {
 
   private Result fetchAndCheck(Reason reason, SignedBytes signed, int heldBytes) {
     ProviderFetchCoordinator.Outcome<KeySet> outcome =
-        fetches.get(reason, heldBytes, host, download);
-    failures.update(source, fetches.lastingFailure());
+        failures.around(
+            source, () -> fetches.get(reason, heldBytes, host, download), fetches::lastingFailure);
     return switch (outcome) {
       case ProviderFetchCoordinator.Fetched(var keys) -> new Checked(keys.verifies(signed));
       case ProviderFetchCoordinator.RetryLater(var after) -> new Unavailable(after);

@@ -82,8 +82,10 @@ final class CachingPlaidKeys implements SenderKeys {
 
   private Result fetchAndCheck(String id, SignedBytes signed, int heldBytes) {
     ProviderFetchCoordinator.Outcome<List<PublicSenderKey>> outcome =
-        fetches.get(id, heldBytes, client.host(), () -> client.fetch(id));
-    failures.update(source, fetches.lastingFailure());
+        failures.around(
+            source,
+            () -> fetches.get(id, heldBytes, client.host(), () -> client.fetch(id)),
+            fetches::lastingFailure);
     return switch (outcome) {
       case ProviderFetchCoordinator.Fetched(var found) ->
           SenderKeys.of(found).check(signed, heldBytes);

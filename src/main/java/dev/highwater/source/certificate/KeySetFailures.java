@@ -6,6 +6,8 @@ import dev.highwater.source.SourceChangeListener;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,18 +16,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeySetFailures implements SourceChangeListener {
   private final Map<SourceRef, String> causes = new ConcurrentHashMap<>();
+  private final AtomicLong changes = new AtomicLong();
 
   /** The latest cause for each such source. */
   public Map<SourceRef, String> bySource() {
     return new HashMap<>(causes);
   }
 
-  /** Notes the state of a source's fetches; the cause is null unless they keep failing. */
-  void update(SourceRef source, @Nullable String cause) {
-    causes.compute(source, (_, _) -> cause);
+  /**
+   * Runs a source's fetch and then notes its state, unless a source has changed meanwhile.
+   *
+   * @param lastingFailure gives null unless the fetches keep failing
+   */
+  <T> T around(SourceRef source, Supplier<T> fetch, Supplier<@Nullable String> lastingFailure) {
+    long before = changes.get();
+    T outcome = fetch.get();
+    String cause = lastingFailure.get();
+    causes.compute(source, (_, old) -> cause == null || changes.get() == before ? cause : old);
+    return outcome;
   }
 
   private void clear(SourceRef source) {
+    changes.incrementAndGet();
     causes.remove(source);
   }
 
