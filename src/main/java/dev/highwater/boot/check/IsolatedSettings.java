@@ -37,14 +37,22 @@ final class IsolatedSettings {
 
   private final List<String> missingImports = new ArrayList<>();
 
-  /** Loads the file as a start would, and throws as a start would. */
-  IsolatedSettings(Path file, List<String> profiles, UnaryOperator<@Nullable String> variables) {
+  /**
+   * Loads the file as a start would, and throws as a start would.
+   *
+   * @param alone whether the profiles replace those that the file activates, or join them
+   */
+  IsolatedSettings(
+      Path file, List<String> profiles, boolean alone, UnaryOperator<@Nullable String> variables) {
     var sources = environment.getPropertySources();
     boolean hasExtension = file.toString().matches("(?i).*\\.(ya?ml|properties)");
     Map<String, Object> loading = new HashMap<>();
     loading.put(
         "spring.config.location",
         "classpath:/," + SettingsFileLocation.of(file.toString()) + (hasExtension ? "" : "[.yml]"));
+    if (alone) {
+      loading.put("spring.profiles.active", String.join(",", profiles));
+    }
     sources.addLast(new MapPropertySource("check", loading));
     sources.addLast(
         new PropertySource<>("variables") {

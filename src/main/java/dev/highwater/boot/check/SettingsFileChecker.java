@@ -46,9 +46,10 @@ final class SettingsFileChecker implements SettingsChecker {
     }
     List<Report> reports = new ArrayList<>();
     try {
-      for (List<String> profiles : profilesIn(file)) {
-        reports.add(
-            new SettingsFileCheck(file, new IsolatedSettings(file, profiles, variables)).run());
+      List<List<String>> choices = profilesIn(file);
+      List<String> own = ownProfiles(file);
+      for (List<String> profiles : choices) {
+        reports.add(check(file, profiles, own));
       }
     } catch (IOException | RuntimeException e) {
       return failed(SettingsErrorMasker.of(Map.of()).explain(StartFailureReporter.explain(e)));
@@ -65,6 +66,44 @@ final class SettingsFileChecker implements SettingsChecker {
             : errors,
         all(reports, Report::warnings),
         all(reports, Report::unresolved));
+  }
+
+  /** A start may choose other profiles instead of the file's own, or in addition to them. */
+  private Report check(Path file, List<String> profiles, @Nullable List<String> own) {
+    if (own != null && (own.isEmpty() || own.containsAll(profiles))) {
+      return run(file, profiles, false);
+    }
+    Report alone = run(file, profiles, true);
+    Report joined = own == null || alone.errors().isEmpty() ? alone : run(file, profiles, false);
+    if (alone.errors().isEmpty() || !joined.errors().isEmpty()) {
+      return alone;
+    }
+    String condition = "with " + String.join(",", profiles) + " as the only profile, ";
+    return new Report(
+        joined.sources(),
+        joined.sinks(),
+        List.of(),
+        Stream.concat(joined.warnings().stream(), alone.errors().stream().map(condition::concat))
+            .toList(),
+        joined.unresolved());
+  }
+
+  private Report run(Path file, List<String> profiles, boolean alone) {
+    return new SettingsFileCheck(file, new IsolatedSettings(file, profiles, alone, variables))
+        .run();
+  }
+
+  /** The profiles that the file activates; null if it cannot tell, as with an unset variable. */
+  private @Nullable List<String> ownProfiles(Path file) {
+    try {
+      return List.of(
+          new IsolatedSettings(file, List.of(), false, variables)
+              .environment()
+              .getActiveProfiles());
+    } catch (RuntimeException e) {
+      // Any other fault recurs in the check itself.
+      return null;
+    }
   }
 
   private static List<List<String>> profilesIn(Path file) throws IOException {

@@ -139,10 +139,8 @@ final class StandIn {
 
   /** Whether the setting has text of its own, which may be what is wrong. */
   boolean isPartial() {
-    // Variables that only punctuation separates all get one form, which may fit none of them.
-    return references.size() > 1
-        ? VARIABLE.matcher(written).replaceAll("").chars().anyMatch(Character::isLetterOrDigit)
-        : !references.contains(written);
+    // Several variables all get one form, which may fit none of them, so only a scheme is judged.
+    return references.size() > 1 ? written.matches("(?s)\\w+://.*") : !references.contains(written);
   }
 
   /** Puts the next form in place; false if none is left. */

@@ -131,6 +131,57 @@ class SettingsFileCheckerTest {
     assertThat(check(text, Map.of()).errors()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"dev", "${STAGE:dev}", "${STAGE}"})
+  void anotherProfileIsCheckedInPlaceOfTheFilesOwn(String active) throws IOException {
+    String text =
+        """
+        spring.profiles.active: %s
+        highwater.sources.shop.sinks: [{name: a, type: http, url: "https://app.example"}]
+        ---
+        spring.config.activate.on-profile: prod
+        highwater.sources.shop: {type: github, secrets: [a-secret], max-body: %s}
+        ---
+        spring.config.activate.on-profile: dev
+        highwater.sources.shop: {type: none}
+        """;
+
+    assertThat(check(text.formatted(active, "1MB"), Map.of()).errors()).isEmpty();
+    assertThat(check(text.formatted(active, "900MB"), Map.of()).errors())
+        .singleElement()
+        .asString()
+        .contains("max-body");
+  }
+
+  @Test
+  void aProfileThatIsValidOnlyBesideTheFilesOwnGetsAWarning() throws IOException {
+    String profile =
+        "---\nspring.config.activate.on-profile: %s\nhighwater.sources.shop.max-body: %s\n";
+    String text =
+        "spring.profiles.active: dev\n"
+            + VALID
+            + profile.formatted("prod", "900MB")
+            + profile.formatted("dev", "1MB");
+
+    var report = check(text, Map.of());
+
+    assertThat(report.errors()).isEmpty();
+    assertThat(report.warnings())
+        .anyMatch(warning -> warning.matches("with prod as the only profile, .*max-body.*"));
+  }
+
+  @Test
+  void variablesThatNeedDifferentFormsAreNoError() throws IOException {
+    String text =
+        """
+        highwater.sources.shop:
+          type: none
+          sinks: [{name: a, type: redis, stream: s, url: "${SCHEME}://${HOST}:6379"}]
+        """;
+
+    assertThat(check(text, Map.of()).errors()).isEmpty();
+  }
+
   @Test
   void profilesThatTheFileActivatesAreCheckedTogether() throws IOException {
     String text =
