@@ -55,10 +55,8 @@ final class MangledSettingDetector {
     }
     Map<String, String> byUniformName = new HashMap<>();
     for (String source : sources) {
+      warnIfRenamed(source, warnings);
       String read = DROPPED.matcher(source).replaceAll("");
-      if (!read.equals(source)) {
-        warnings.add(source + " is read as " + read + "; use only a-z, 0-9 and - in a name");
-      }
       String twin = byUniformName.putIfAbsent(read.replace("-", ""), source);
       if (twin != null) {
         warnings.add(
@@ -68,12 +66,18 @@ final class MangledSettingDetector {
                 + " differ only in dashes, so an environment variable sets both. Each needs its own type, or they share their settings");
       }
     }
-    warnings.addAll(similarTokensAndTargets(environment));
+    warnings.addAll(ofTokensAndTargets(environment));
     return warnings.stream().limit(MAX_WARNINGS).toList();
   }
 
-  /** Files keep these apart, but a variable has no dashes. */
-  private static List<String> similarTokensAndTargets(ConfigurableEnvironment environment) {
+  private static void warnIfRenamed(String key, List<String> warnings) {
+    String read = DROPPED.matcher(key).replaceAll("");
+    if (!read.equals(key)) {
+      warnings.add(key + " is read as " + read + "; use only a-z, 0-9 and - in a name");
+    }
+  }
+
+  private static List<String> ofTokensAndTargets(ConfigurableEnvironment environment) {
     Map<String, Set<String>> spellings = new TreeMap<>();
     for (PropertySource<?> properties : environment.getPropertySources()) {
       if (properties instanceof EnumerablePropertySource<?> listed) {
@@ -88,12 +92,16 @@ final class MangledSettingDetector {
                         .add(name));
       }
     }
-    return spellings.values().stream()
+    List<String> warnings = new ArrayList<>();
+    spellings.values().forEach(names -> names.forEach(name -> warnIfRenamed(name, warnings)));
+    // Files keep these apart, but a variable has no dashes.
+    spellings.values().stream()
         .filter(names -> names.size() > 1)
         .map(
             names ->
                 String.join(" and ", names)
                     + " differ only in dashes, so an environment variable sets both")
-        .toList();
+        .forEach(warnings::add);
+    return warnings;
   }
 }

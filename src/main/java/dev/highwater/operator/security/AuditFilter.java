@@ -10,6 +10,7 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -135,8 +136,9 @@ final class AuditFilter extends HttpFilter {
 
   /** Adds the last X-Forwarded-For address, if any. Earlier ones can be forged. */
   private static String addressOf(HttpServletRequest request) {
-    @Nullable String forwardedFor = request.getHeader("X-Forwarded-For");
-    return forwardedFor == null
+    // HAProxy adds a line of its own instead of appending to the client's.
+    String forwardedFor = String.join(",", Collections.list(request.getHeaders("X-Forwarded-For")));
+    return forwardedFor.isEmpty()
         ? request.getRemoteAddr()
         : forwardedFor.substring(forwardedFor.lastIndexOf(',') + 1).strip()
             + " through "

@@ -147,11 +147,14 @@ final class OidcTokenVerifier {
 
   /** Looks up a claim by its literal name, then as a dotted path. */
   private static @Nullable Object claim(Map<?, ?> claims, String name) {
-    Object whole = claims.get(name);
-    int dot = name.indexOf('.');
-    return whole == null && dot > 0 && claims.get(name.substring(0, dot)) instanceof Map<?, ?> inner
-        ? claim(inner, name.substring(dot + 1))
-        : whole;
+    Object found = claims.get(name);
+    // Any step may have dots of its own, as the id of a Keycloak client does.
+    for (int dot = name.indexOf('.'); found == null && dot > 0; dot = name.indexOf('.', dot + 1)) {
+      if (claims.get(name.substring(0, dot)) instanceof Map<?, ?> inner) {
+        found = claim(inner, name.substring(dot + 1));
+      }
+    }
+    return found;
   }
 
   /** Accepts a list, one value, or several with spaces between them as in {@code scope}. */

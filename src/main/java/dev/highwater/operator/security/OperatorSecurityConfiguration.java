@@ -13,6 +13,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.server.ConditionalOnManagementPort;
@@ -22,7 +24,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
 import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.oauth2.server.resource.web.DefaultBearerTokenResolver;
+import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationConverter;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
 import org.springframework.security.web.DefaultSecurityFilterChain;
 import org.springframework.security.web.FilterChainProxy;
@@ -44,6 +49,7 @@ import org.springframework.security.web.util.matcher.AnyRequestMatcher;
 @ConditionalOnManagementPort(ManagementPortType.DIFFERENT)
 @ConditionalOnBean(AuditRecorder.class)
 class OperatorSecurityConfiguration {
+  private static final Pattern BEARER = Pattern.compile("(?i)bearer (\\p{Graph}+)");
 
   @Bean
   LoopbackAndErrorValveInstaller operatorPort() {
@@ -116,9 +122,19 @@ class OperatorSecurityConfiguration {
 
   private static Filter bearerTokenFilter(
       StaticTokenVerifier tokens, @Nullable OidcTokenVerifier oidc) {
+    var standard = new DefaultBearerTokenResolver();
+    var converter = new BearerTokenAuthenticationConverter();
+    // The token behind a hash may have symbols that RFC 6750 does not allow.
+    converter.setBearerTokenResolver(
+        request -> {
+          Matcher bearer =
+              BEARER.matcher(String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION)));
+          return bearer.matches() ? bearer.group(1) : standard.resolve(request);
+        });
     var filter =
         new BearerTokenAuthenticationFilter(
-            new BearerTokenAuthenticator(tokens, oidc, new FailedLoginLimiter(System::nanoTime)));
+            new BearerTokenAuthenticator(tokens, oidc, new FailedLoginLimiter(System::nanoTime)),
+            converter);
     filter.setAuthenticationEntryPoint(OperatorSecurityConfiguration::refuse);
     filter.setAuthenticationFailureHandler(OperatorSecurityConfiguration::refuse);
     return filter;

@@ -325,13 +325,14 @@ class SettingsAsTypedTest {
             Map.of("SECRET", "canary\uFFFD"),
             file(
                 "yml",
-                "highwater.sources: {my shop: {type: none}, a-b: {type: none}, ab: {type: none}}"));
+                "highwater.sources: {my shop: {type: none}, a-b: {type: none}, ab: {type: none}}\nhighwater.access.tokens: {al@corp: {role: admin}, '[bo@example.com]': {role: admin}}"));
     assertThat(MangledSettingDetector.of(environment))
-        .hasSize(3)
+        .hasSize(4)
         .asString()
         .contains(
             "SECRET cannot be decoded",
             "is read as highwater.sources.myshop",
+            "is read as highwater.access.tokens.alcorp",
             "differ only in dashes")
         .doesNotContain("canary");
   }

@@ -122,7 +122,14 @@ class AuditFilterTest {
 
   @Test
   void recordsTheLastForwardedAddress() throws Exception {
-    call("POST", CHANGE, 202, "X-Forwarded-For", "forged, 203.0.113.9");
+    call(
+        "POST",
+        CHANGE,
+        202,
+        "X-Forwarded-For",
+        "first line",
+        "X-Forwarded-For",
+        "forged, 203.0.113.9");
 
     assertThat(entries)
         .extracting(AuditEntry::address)
@@ -146,8 +153,8 @@ class AuditFilterTest {
     int mark = target.indexOf('?');
     var request = new MockHttpServletRequest(method, mark < 0 ? target : target.substring(0, mark));
     request.setQueryString(mark < 0 ? null : target.substring(mark + 1));
-    if (header.length > 0) {
-      request.addHeader(header[0], header[1]);
+    for (int i = 0; i < header.length; i += 2) {
+      request.addHeader(header[i], header[i + 1]);
     }
     var chain =
         new MockFilterChain(

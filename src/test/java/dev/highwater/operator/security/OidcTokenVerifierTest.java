@@ -82,6 +82,15 @@ class OidcTokenVerifierTest {
   }
 
   @Test
+  void aStepOfAClaimsPathMayHaveDots() {
+    Map<String, Object> claims =
+        Map.of("resource_access", Map.of("hooks.example.com", Map.of("roles", List.of("staff"))));
+
+    assertThat(tokens("", "resource_access.hooks.example.com.roles").find(issuer.token(claims)))
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+  }
+
+  @Test
   void aWordInTheNameOfAUsersOnlyGroupGrantsNoRole() {
     String token = issuer.token(Map.of("groups", "Sales on-call"));
 

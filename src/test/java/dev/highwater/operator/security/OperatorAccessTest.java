@@ -123,7 +123,8 @@ class OperatorAccessTest {
   }
 
   private static String tokenOf(Role role) {
-    return "the-random-token-of-" + nameOf(role);
+    // As from a password manager.
+    return "the-random-token-of-" + nameOf(role) + (role == Role.VIEWER ? "!#&^*" : "");
   }
 
   @AfterAll
