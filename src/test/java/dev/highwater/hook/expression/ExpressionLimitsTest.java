@@ -113,9 +113,10 @@ class ExpressionLimitsTest {
         """
     {"html": "%1$s", "to": "ada", "files": [
       {"name": "a.pdf", "content": "%1$s", "tags": [{"k": "v"}]},
-      {"name": "b.png", "content": "%1$s", "tags": [{"k": "v"}]}]}""";
+      {"name": "b.png", "content": "%1$s", "tags": [{"k": "v"}]}]}"""
+            .formatted("x".repeat(1_200_000));
 
-    assertThat(evaluate(condition, input(mail.formatted("x".repeat(1_200_000))))).isEqualTo("true");
+    assertThat(evaluate(condition, input(mail))).isEqualTo("true");
   }
 
   @ParameterizedTest
