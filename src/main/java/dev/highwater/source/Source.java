@@ -152,6 +152,11 @@ public record Source(
     return split.lists();
   }
 
+  @Override
+  public boolean splitsAtProvidersLists() {
+    return split.configuredPath() == null;
+  }
+
   /**
    * Returns the sinks whose filters match, possibly none. NATS sinks come first and SQS sinks last,
    * because the stored order decides which sink may use the bare hook id as a broker's dedupe id.

@@ -113,6 +113,11 @@ public final class ExpressionInput {
     return lists.isEmpty() || HookPart.isPart(hook.headers()) ? List.of() : lists;
   }
 
+  /** Whether an object in place of such a list may be its only element. A provider's never is. */
+  public boolean mayHaveLoneElement() {
+    return !scope.splitsAtProvidersLists();
+  }
+
   /** The same hook, with {@code event.id} and {@code event.type} of one event of its batch. */
   public ExpressionInput at(BodyValues event) {
     var other = new ExpressionInput(scope, hook, body).with(envelopes);

@@ -26,4 +26,7 @@ public interface ExpressionScope {
 
   /** The paths at which the source splits a request; none if it does not. */
   List<List<String>> splitLists();
+
+  /** Whether those are a provider's lists, whose format is known, and not a path of the user's. */
+  boolean splitsAtProvidersLists();
 }

@@ -1,9 +1,11 @@
 package dev.highwater.hook.filter;
 
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.ElementValues;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
 import dev.highwater.hook.expression.ExpressionInput;
@@ -33,7 +35,8 @@ final class UnsplitFilter {
               ? list
               : ElementValues.inSeveralRequests(hook.body(), list);
       if ((found != null && mayPassIn(found, rules, hook))
-          || (rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
+          || (hook.mayHaveLoneElement()
+              && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
               && LoneObjectFilter.mayPass(list, rules, hook.body()))) {
         return true;
       }
@@ -55,9 +58,20 @@ final class UnsplitFilter {
   private static boolean holdsForAllElements(Rule rule, ExpressionInput hook) {
     return switch (rule) {
       case HeaderRule header -> header.condition().holds(header.valueIn(hook));
-      case WhenRule(var expression) -> expression.readsEvent() || mayHold(expression, hook);
+      case WhenRule(var expression) ->
+          readsEventInBody(expression, hook) || mayHold(expression, hook);
       case BodyRule _ -> true;
     };
+  }
+
+  /** An id or type that is there without a body comes from a header, which all elements share. */
+  private static boolean readsEventInBody(Expression expression, ExpressionInput hook) {
+    if (!expression.readsEvent()) {
+      return false;
+    }
+    List<Object> withoutBody =
+        expression.eventValuesIn(hook.at(new LazyDecodedBody(Headers.none(), new byte[0])));
+    return withoutBody.contains("") || !withoutBody.equals(expression.eventValuesIn(hook));
   }
 
   private static boolean holds(

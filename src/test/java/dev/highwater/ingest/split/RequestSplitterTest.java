@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -285,6 +286,25 @@ class RequestSplitterTest {
 
     assertThat(passes(source(list), "t", "paid", type, body)).isTrue();
     assertThat(passes(source(list), "t", "other", type, body)).isFalse();
+  }
+
+  @Test
+  void anObjectInPlaceOfAProvidersListIsNoElement() {
+    Source gitlab = source("true", "type", "gitlab", "secrets[0]", "a-secret");
+    String merge = "{'action':'update','changes':{'title':{'current':'new'}}}";
+    Predicate<String> passes =
+        when -> passes(gitlab, Map.of("filter[0].when", when), "application/json", merge);
+
+    assertThat(passes).accepts("body.action == 'update'").rejects("body.action == 'merge'");
+  }
+
+  @Test
+  void aTypeFromAHeaderAlsoDecidesForALoneObject() {
+    Source source = source("events", "event-type.header", "content-type");
+    Predicate<String> passes =
+        when -> passes(source, Map.of("filter[0].when", when), "text/json", "{'events':{'t':1}}");
+
+    assertThat(passes).accepts("event.type == 'text/json'").rejects("event.type == 'other'");
   }
 
   @Test
