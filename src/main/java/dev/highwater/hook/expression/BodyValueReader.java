@@ -95,19 +95,25 @@ final class BodyValueReader {
     reserve(json.getStringLength());
     return switch (json.currentToken()) {
       case START_OBJECT -> object(json, wanted);
-      case START_ARRAY -> {
-        List<Object> items = new ArrayList<>();
-        while (json.nextToken() != JsonToken.END_ARRAY) {
-          items.add(value(json, wanted));
-        }
-        yield items;
-      }
+      case START_ARRAY -> list(json, wanted.ofItems());
       case VALUE_STRING -> json.getString();
       case VALUE_NUMBER_INT -> integer(json);
       case VALUE_NUMBER_FLOAT -> json.getDoubleValue();
       case VALUE_TRUE, VALUE_FALSE -> json.getBooleanValue();
       default -> NullValue.NULL_VALUE;
     };
+  }
+
+  private Object list(JsonParser json, @Nullable FieldSelection wanted) {
+    List<Object> items = new ArrayList<>();
+    if (wanted == null) {
+      json.skipChildren();
+      return items;
+    }
+    while (json.nextToken() != JsonToken.END_ARRAY) {
+      items.add(value(json, wanted));
+    }
+    return items;
   }
 
   private Object object(JsonParser json, FieldSelection wanted) {

@@ -101,7 +101,7 @@ final class CelEnvironment {
                   .filterFunctions(
                       (_, overload) -> !StringOverload.DOUBLE_TO_STRING.equals(overload))
                   .build())
-          .addFunctionBindings(OptionalOverloads.BINDINGS)
+          .addFunctionBindings(OptionalOverloads.bindings(OPTIONS))
           .addFunctionBindings(
               CelFunctionBinding.from(
                   "double_to_string",

@@ -4,15 +4,15 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The parts of a JSON value that are needed. The rest of a large body is skipped, not held. The
- * selection of a list applies to each of its items.
- */
+/** The parts of a JSON value that are needed. The rest of a large body is skipped, not held. */
 final class FieldSelection {
   private static final FieldSelection PRESENCE = new FieldSelection();
 
   /** Most selections have no fields or few, and each expression holds several. */
   private Map<String, FieldSelection> fields = Map.of();
+
+  /** What is needed of each item if the value is a list; null if not even their number. */
+  private @Nullable FieldSelection items;
 
   private boolean whole;
 
@@ -35,14 +35,17 @@ final class FieldSelection {
       if (!user.isPresenceTest()) {
         field.addUseOf(user, tree);
       }
-    } else if (user.takesItem() || user.function().equals("orValue")) {
+    } else if (user.takesItem()) {
+      addItems().addUseOf(user, tree);
+    } else if (user.function().equals("orValue")) {
       addUseOf(user, tree);
-    } else if (user.function().equals("size")) {
+    } else if (user.function().equals("size") || user.isLoopWithOneVariable()) {
+      // In a loop over a map, the variable has the names.
       topLevel = true;
-    } else if (user.isLoopWithOneVariable()) {
-      // Of a map, the variable has the names.
-      topLevel = true;
-      tree.itemsOf(user).forEach(item -> addUseOf(item, tree));
+      FieldSelection each = addItems();
+      if (user.isLoopWithOneVariable()) {
+        tree.itemsOf(user).forEach(item -> each.addUseOf(item, tree));
+      }
     } else if (!user.function().equals("hasValue")) {
       whole = true;
     }
@@ -53,6 +56,18 @@ final class FieldSelection {
       fields = HashMap.newHashMap(1);
     }
     return fields.computeIfAbsent(name, _ -> new FieldSelection());
+  }
+
+  private FieldSelection addItems() {
+    if (items == null) {
+      items = new FieldSelection();
+    }
+    return items;
+  }
+
+  /** What is needed of a list's items; null if nothing. */
+  @Nullable FieldSelection ofItems() {
+    return whole ? this : items;
   }
 
   /** What is needed of a field; null if nothing. */

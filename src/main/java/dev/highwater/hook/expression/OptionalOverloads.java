@@ -1,32 +1,34 @@
 package dev.highwater.hook.expression;
 
+import static dev.highwater.hook.expression.JsonValueWriter.unwrap;
+
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.ast.CelConstant;
+import dev.cel.common.CelOptions;
 import dev.cel.common.ast.CelReference;
+import dev.cel.common.types.ListType;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelFunctionBinding;
+import dev.cel.runtime.RuntimeEquality;
+import dev.cel.runtime.RuntimeHelpers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replaces two operations on optionals. CEL 0.15 fails on {@code body.?commits[0]}, because a
- * number fits both its overload for lists and that for maps. And its optionals never equal null, so
- * {@code body.?action != null} would pass every hook.
+ * Replaces two kinds of operations on optionals. CEL 0.15 fails on {@code body.?commits[0]},
+ * because a number fits both its overload for lists and that for maps. And its optionals never
+ * equal a plain value, so {@code body.?action != null} would pass every hook.
  */
 final class OptionalOverloads {
   private static final String INDEX = "optional_dyn_index";
-  private static final String IS_NULL = "optional_is_null";
-  private static final String IS_NOT_NULL = "optional_is_not_null";
+  private static final String EQUALS = "optional_equals_value";
+  private static final String NOT_EQUALS = "optional_not_equals_value";
+  private static final String IN = "optional_in";
 
-  static final List<CelFunctionBinding> BINDINGS =
-      List.of(
-          CelFunctionBinding.from(INDEX, Optional.class, Object.class, OptionalOverloads::itemOf),
-          CelFunctionBinding.from(IS_NULL, Object.class, Object.class, OptionalOverloads::areNull),
-          CelFunctionBinding.from(
-              IS_NOT_NULL, Object.class, Object.class, (one, other) -> !areNull(one, other)));
+  private static final Map<String, String> COMPARISONS =
+      Map.of("_==_", EQUALS, "_!=_", NOT_EQUALS, "@in", IN);
 
   private static final List<List<String>> AMBIGUOUS_INDEXES =
       List.of(
@@ -35,7 +37,32 @@ final class OptionalOverloads {
 
   private OptionalOverloads() {}
 
-  /** Returns the checked expression, with those calls bound to {@link #BINDINGS}. */
+  static List<CelFunctionBinding> bindings(CelOptions options) {
+    var equality = RuntimeEquality.create(RuntimeHelpers.create(), options);
+    return List.of(
+        CelFunctionBinding.from(
+            INDEX,
+            Optional.class,
+            Object.class,
+            (optional, index) -> itemOf(optional, index, equality)),
+        CelFunctionBinding.from(
+            EQUALS,
+            Object.class,
+            Object.class,
+            (one, other) -> equality.objectEquals(unwrap(one), unwrap(other))),
+        CelFunctionBinding.from(
+            NOT_EQUALS,
+            Object.class,
+            Object.class,
+            (one, other) -> !equality.objectEquals(unwrap(one), unwrap(other))),
+        CelFunctionBinding.from(
+            IN,
+            Object.class,
+            Object.class,
+            (value, container) -> isIn(unwrap(value), unwrap(container), equality)));
+  }
+
+  /** Returns the checked expression, with those calls bound to the {@link #bindings}. */
   static CelAbstractSyntaxTree applyTo(CelAbstractSyntaxTree ast, SyntaxTree tree) {
     Map<Long, CelReference> calls = new HashMap<>(ast.getReferenceMap());
     for (List<String> pair : AMBIGUOUS_INDEXES) {
@@ -43,21 +70,30 @@ final class OptionalOverloads {
           (_, call) -> call.overloadIds().containsAll(pair) ? replace(call, pair, INDEX) : call);
     }
     for (SyntaxNode node : tree.nodes()) {
-      boolean isEquals = node.function().equals("_==_");
-      if ((isEquals || node.function().equals("_!=_")) && takesOptionalAndNull(node, ast)) {
+      String overload = COMPARISONS.get(node.function());
+      if (overload != null && mixesOptionalsAndValues(node, ast)) {
         calls.computeIfPresent(
-            node.expr.id(),
-            (_, call) -> replace(call, call.overloadIds(), isEquals ? IS_NULL : IS_NOT_NULL));
+            node.expr.id(), (_, call) -> replace(call, call.overloadIds(), overload));
       }
     }
     return CelAbstractSyntaxTree.newCheckedAst(
         ast.getExpr(), ast.getSource(), calls, ast.getTypeMap());
   }
 
-  private static boolean takesOptionalAndNull(SyntaxNode call, CelAbstractSyntaxTree ast) {
-    return call.children.stream().anyMatch(side -> side.isConstant(CelConstant.Kind.NULL_VALUE))
-        && call.children.stream()
-            .anyMatch(side -> ast.getType(side.expr.id()).orElse(null) instanceof OptionalType);
+  private static boolean mixesOptionalsAndValues(SyntaxNode call, CelAbstractSyntaxTree ast) {
+    SyntaxNode right = call.children.getLast();
+    boolean listsOptionals =
+        ast.getType(right.expr.id()).orElse(null) instanceof ListType list
+            && list.elemType() instanceof OptionalType;
+    return !listsOptionals && isOptional(call.children.getFirst(), ast) != isOptional(right, ast);
+  }
+
+  /** After an index, the type checker knows an optional only as dyn. */
+  private static boolean isOptional(SyntaxNode value, CelAbstractSyntaxTree ast) {
+    return ast.getType(value.expr.id()).orElse(null) instanceof OptionalType
+        || (value.isLookup()
+            && !value.isPresenceTest()
+            && (value.function().contains("?") || isOptional(value.children.getFirst(), ast)));
   }
 
   private static CelReference replace(CelReference call, List<String> overloads, String by) {
@@ -68,15 +104,19 @@ final class OptionalOverloads {
         .build();
   }
 
-  private static boolean areNull(Object one, Object other) {
-    return JsonValueWriter.unwrap(one) instanceof NullValue
-        && JsonValueWriter.unwrap(other) instanceof NullValue;
+  private static boolean isIn(Object value, Object container, RuntimeEquality equality) {
+    return switch (container) {
+      case NullValue _ -> false;
+      case List<?> list -> list.stream().anyMatch(item -> equality.objectEquals(value, item));
+      case Map<?, ?> map -> equality.findInMap(map, value).isPresent();
+      default -> throw new IllegalArgumentException("not a list or a map");
+    };
   }
 
-  private static Optional<?> itemOf(Optional<?> optional, Object index) {
+  private static Optional<?> itemOf(Optional<?> optional, Object index, RuntimeEquality equality) {
     return switch (optional.orElse(null)) {
       case null -> optional;
-      case Map<?, ?> map -> Optional.ofNullable(map.get(index));
+      case Map<?, ?> map -> equality.findInMap(map, index);
       case List<?> list when index instanceof Long at ->
           at >= 0 && at < list.size() ? Optional.of(list.get(at.intValue())) : Optional.empty();
       default -> throw new IllegalArgumentException("not a list or a map");

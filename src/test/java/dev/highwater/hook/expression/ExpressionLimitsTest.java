@@ -93,6 +93,7 @@ class ExpressionLimitsTest {
 
     assertThat(evaluate("[body.a.id, body['ref'], body.?a.?id, has(body.x)]", hook))
         .isEqualTo("[7,\"main\",7,false]");
+    assertThat(evaluate("has(body.a.big)", hook)).isEqualTo("true");
     assertThatThrownBy(() -> evaluate("body.a", hook)).hasMessageContaining("16 MiB");
   }
 
@@ -106,6 +107,7 @@ class ExpressionLimitsTest {
         "body.files.map(f, f.name) == ['a.pdf', 'b.png']",
         "has(body.files) && has(body.html) && body.?html.hasValue()",
         "size(body.files) == 2 && body.files[0].size() == 3 && size(body.to) == 3",
+        "body.files[1].exists(name, name == 'content')",
         "envelope.to == 'ada'"
       })
   void skipsLargeStringsThatItDoesNotName(String condition) throws ExpressionException {
@@ -125,6 +127,7 @@ class ExpressionLimitsTest {
         "body.l.filter(i, i.n > 1)",
         "body.l.map(i, i.m)",
         "body.l[0]",
+        "[body.?l[1].hasValue(), body.?l[2].hasValue(), has(body.l), size(body.l)]",
         "body.l[1].exists(name, name == 's')",
         "body.l[body.at].s",
         "body.l.map(i, size(i))",

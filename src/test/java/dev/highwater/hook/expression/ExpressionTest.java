@@ -56,6 +56,10 @@ class ExpressionTest {
       {"l":[{"id":"a"}],"e":[]} | [body.?l[0].id, body.?l[?0].?id, body.?l[1], body.?e[0], body.?x[0]] | ["a","a",null,null,null]
       {"l":["a"],"m":{"k":1},"i":0,"k":"k"} | [body.?l[body.i], body.?m[body.k], body.l[?0], body.l[body.i]] | ["a",1,"a","a"]
       {"a":1,"n":null} | [body.?a != null, body.?n != null, body.?x != null, null == body.?x.?y] | [true,false,false,true]
+      {"l":[{"n":1,"t":["a"]}]} | [body.?l[0].n == 1.0, body.?l[0].n != 1, body.l[?0].n in [1], "a" in body.?l[0].t] | [true,false,true,true]
+      {"l":[]} | [body.?l[0].n == 1, body.?l[0] != null, body.l[?0] == null, body.?x[0] in [1], 1 in body.?l[0].t] | [false,false,true,false,false]
+      {"l":[1]} | [body.?l[0] == optional.of(1), body.?l[1] == optional.none(), body.?x in [optional.none()]] | [true,true,true]
+      {"d":1.0} | {"c": dyn({1: "one"})}.?c[body.d].orValue("none") | one
       {} | event.verified && !has(headers.a) && !has(query.a) | true
       `` | has(body.a) | false
       {} | [event.id, event.source, event.receivedAt, event.verified] | ["","code","1970-01-01T00:00:00Z",true]
