@@ -46,8 +46,12 @@ final class SettingsFileChecker implements SettingsChecker {
     }
     List<Report> reports = new ArrayList<>();
     try {
-      List<List<String>> choices = profilesIn(file);
+      List<List<String>> choices = new ArrayList<>(profilesIn(file));
       List<String> own = ownProfiles(file);
+      // Their settings may be in files of their own.
+      if (own != null && !own.isEmpty() && choices.stream().noneMatch(own::containsAll)) {
+        choices.add(own);
+      }
       for (List<String> profiles : choices) {
         reports.add(check(file, profiles, own));
       }

@@ -171,6 +171,22 @@ class SettingsFileCheckerTest {
   }
 
   @Test
+  void theFilesOwnProfileIsCheckedAlthoughItHasNoDocument() throws IOException {
+    Files.writeString(directory.resolve("own-prod.yml"), "highwater.sources.shop.max-body: 900MB");
+    Path file =
+        Files.writeString(
+            directory.resolve("own.yml"),
+            "spring.profiles.active: prod\n"
+                + VALID
+                + "---\nspring.config.activate.on-profile: dev\nlogging.level.root: debug\n");
+
+    assertThat(new SettingsFileChecker(Map.of()).check(file).errors())
+        .singleElement()
+        .asString()
+        .contains("max-body");
+  }
+
+  @Test
   void variablesThatNeedDifferentFormsAreNoError() throws IOException {
     String text =
         """
