@@ -57,17 +57,26 @@ final class BodyValueReader {
 
   /** A JSON object in {@code payload} stands for the body, as GitHub and Slack intend. */
   private Object form(List<FormField> fields, FieldSelection wanted) {
-    Map<Object, Object> form = new LinkedHashMap<>();
+    Map<Object, Object> members = new LinkedHashMap<>();
+    List<FormField> others = new ArrayList<>();
+    boolean hasPayload = false;
     for (FormField field : fields) {
       String name = field.name();
       reserve(name.length());
       if (name.equals(PAYLOAD) && json(field.text(), wanted) instanceof Map<?, ?> payload) {
-        payload.forEach(form::putIfAbsent);
+        payload.forEach(members::putIfAbsent);
+        hasPayload = true;
       } else if (!name.isEmpty() && wanted.of(name) != null) {
-        form.put(name, string(field.text()));
+        others.add(field);
       }
     }
-    return form;
+    if (hasPayload) {
+      return others.isEmpty()
+          ? members
+          : new FormPayload(members, others, field -> string(field.text()));
+    }
+    others.forEach(field -> members.put(field.name(), string(field.text())));
+    return members;
   }
 
   private String string(BodyText text) {

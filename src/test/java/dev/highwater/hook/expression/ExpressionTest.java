@@ -87,6 +87,21 @@ class ExpressionTest {
   }
 
   @Test
+  void aFormsOtherFieldsAreFoundByNameButAreNoPartOfItsPayload() throws Exception {
+    var hook =
+        input(
+            "token=canary&type=form&payload=%7B%22type%22%3A%22paid%22%7D&id=7",
+            "Content-Type", FORM);
+
+    assertThat(evaluate("body", hook)).isEqualTo("{\"type\":\"paid\"}");
+    assertThat(
+            evaluate(
+                "[body.type, body.id, body['id'], body.?id, has(body.id), 'id' in body, has(body.x)]",
+                hook))
+        .isEqualTo("[\"paid\",\"7\",\"7\",\"7\",true,true,false]");
+  }
+
+  @Test
   void readsFormsAndCompressedBodies() throws Exception {
     assertThat(evaluate("body", input("a=1+%C3%A9&b%5Bc%5D=2", "Content-Type", FORM)))
         .isEqualTo("{\"a\":\"1 é\",\"b[c]\":\"2\"}");
