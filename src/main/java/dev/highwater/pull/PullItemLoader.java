@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +66,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     return ReadBudget.retrying(
         () -> {
           try {
-            return render(sink, leases);
+            return render(sink, leases, false);
           } catch (ReadBudgetExceededException e) {
             timer.pause();
             throw e;
@@ -90,50 +92,90 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     if (small.isEmpty()) {
       throw shortage;
     }
-    Batch batch = render(sink, small);
+    Batch batch = render(sink, small, true);
+    if (batch.items().isEmpty() && batch.ended().isEmpty()) {
+      throw shortage;
+    }
     batch.surplus().addAll(left);
     return batch;
   }
 
-  private Batch render(PullSinks.Installed sink, List<Lease> leases) throws StoreException {
+  /**
+   * Renders the leases in order, until the response is full.
+   *
+   * @param skipsOnShortage whether a hook that grows beyond the free memory is surplus
+   */
+  private Batch render(PullSinks.Installed sink, List<Lease> leases, boolean skipsOnShortage)
+      throws StoreException {
     long stored = leases.stream().mapToLong(Lease::bytes).sum();
     ReadBudget.requireToRead(stored);
     var hooks = new SlicedHookReader(board, leases);
     var batch = new Batch(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
     long bytes = 0;
     for (Lease lease : leases) {
-      Hook.Content hook = bytes <= MAX_BYTES ? hooks.next() : null;
-      List<PullMessage> rendered = new ArrayList<>(1);
-      if (bytes <= MAX_BYTES) {
-        DeliveryOutcome outcome = hook == null ? UNREADABLE : render(sink, lease, hook, rendered);
-        if (rendered.isEmpty()) {
-          batch.ended().computeIfAbsent(outcome, _ -> new ArrayList<>()).add(lease.id());
-          continue;
-        }
-        // A transform or decompression can make it larger than it is stored.
-        bytes += rendered.getFirst().bytes() + SlicedHookReader.surplusHeapOf(rendered.getFirst());
+      if (bytes > MAX_BYTES) {
+        batch.surplus().add(lease.id());
+        continue;
       }
-      if (hook != null && !rendered.isEmpty() && (bytes <= MAX_BYTES || batch.items().isEmpty())) {
-        ReadBudget.require(stored + bytes);
-        batch
-            .items()
-            .add(new PullItem(lease, hook.receivedAt(), eventOf(hook), rendered.getFirst()));
-      } else {
+      Hook.Content hook = hooks.next();
+      try {
+        bytes += add(batch, sink, lease, hook, stored, bytes);
+      } catch (ReadBudgetExceededException e) {
+        if (!skipsOnShortage) {
+          throw e;
+        }
         batch.surplus().add(lease.id());
       }
     }
     return batch;
   }
 
+  /**
+   * Puts a lease into the batch, and returns the size of its message.
+   *
+   * @param stored the stored size of all the batch's hooks
+   * @param before the size of the messages so far
+   */
+  private long add(
+      Batch batch,
+      PullSinks.Installed sink,
+      Lease lease,
+      Hook.@Nullable Content hook,
+      long stored,
+      long before)
+      throws StoreException {
+    List<PullMessage> rendered = new ArrayList<>(1);
+    LongConsumer memory = body -> ReadBudget.require(stored + before + body);
+    DeliveryOutcome outcome =
+        hook == null ? UNREADABLE : render(sink, lease, hook, memory, rendered);
+    if (hook == null || rendered.isEmpty()) {
+      batch.ended().computeIfAbsent(outcome, _ -> new ArrayList<>()).add(lease.id());
+      return 0;
+    }
+    // A transform or decompression can make it larger than it is stored.
+    long bytes = rendered.getFirst().bytes() + SlicedHookReader.surplusHeapOf(rendered.getFirst());
+    if (before + bytes <= MAX_BYTES || batch.items().isEmpty()) {
+      memory.accept(bytes);
+      batch.items().add(new PullItem(lease, hook.receivedAt(), eventOf(hook), rendered.getFirst()));
+    } else {
+      batch.surplus().add(lease.id());
+    }
+    return bytes;
+  }
+
   private static DeliveryOutcome render(
-      PullSinks.Installed sink, Lease lease, Hook.Content content, List<PullMessage> rendered)
+      PullSinks.Installed sink,
+      Lease lease,
+      Hook.Content content,
+      LongConsumer memory,
+      List<PullMessage> rendered)
       throws StoreUnavailableException {
     var hook = new Hook(lease.seq(), content.arrivedAt(), content, new int[] {sink.sinkId()});
     var attempt =
         new DeliveryAttempt(
             hook, lease.attempt(), lease.replay(), sink.sinkId(), lease.redeliveredAt(), null);
     try {
-      return PullSink.render(sink.sink(), attempt, rendered::add);
+      return PullSink.render(sink.sink(), attempt, memory, rendered::add);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StoreUnavailableException("the request was interrupted");

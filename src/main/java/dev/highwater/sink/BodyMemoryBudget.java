@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 
 /**
  * Memory for the bodies that attempts compute. Thread-safe.
@@ -21,6 +22,9 @@ public final class BodyMemoryBudget {
 
   /** If the attempt's thread binds it, counts the attempts that wait because of other sinks. */
   public static final ScopedValue<AtomicInteger> CROWDED_OUT = ScopedValue.newInstance();
+
+  /** If the attempt's thread binds it, it accounts for the bytes in place of this budget. */
+  public static final ScopedValue<LongConsumer> OWN_ACCOUNT = ScopedValue.newInstance();
 
   private static final int FREE_PER_HELD = 3;
 
@@ -161,6 +165,10 @@ public final class BodyMemoryBudget {
 
     /** Waits for the memory and holds it while sending. A body over the share is sent alone. */
     public DeliveryOutcome holding(long length, Sending sending) throws InterruptedException {
+      if (OWN_ACCOUNT.isBound()) {
+        OWN_ACCOUNT.get().accept(length);
+        return sending.run();
+      }
       var waiter = new Waiter(this, Math.clamp(length, 1, bytesPerSink()));
       enqueue(waiter);
       try {

@@ -95,6 +95,22 @@ public abstract class PullConformance extends OperatorConformance {
   }
 
   @Test
+  protected void whileMemoryIsShortSmallHooksAreLeasedWithoutOneThatGrows() {
+    definePull(",'transform':{'body':'body.replace(\\\"x\\\", body)'}");
+    String grows = send(0, "x".repeat(1_100));
+    String small = send(0, "small");
+    awaitOffers(2);
+
+    try (var _ = UsedReadBudget.take()) {
+      assertThat(ids(items("'max':2"))).containsExactly(small);
+    }
+
+    JsonNode item = lease(1, "").getFirst();
+    assertThat(item.path("id").asString()).isEqualTo(grows);
+    assertThat(item.path("attempt").asInt()).isOne();
+  }
+
+  @Test
   protected void theDrainsAdviceSaysThatAConsumerNeedsTheNodesOwnAddress() {
     definePull("");
     send(0, "waiting");

@@ -17,6 +17,7 @@ import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.source.Source;
+import dev.highwater.store.ReadBudget;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -145,8 +146,11 @@ public final class ExpressionSink implements Sink {
         return plan;
       }
     }
-    return LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
-        source.ref(), () -> plan(attempt, allowedBytes, envelopes));
+    // Waits for the envelope's memory outside the turn, for which those who hold it may be waiting.
+    return ReadBudget.PROCESS.inAnyAccount(
+        () ->
+            LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
+                source.ref(), () -> plan(attempt, allowedBytes, envelopes)));
   }
 
   private Plan plan(DeliveryAttempt attempt, int allowedBytes, EnvelopeSource from) {

@@ -2,6 +2,7 @@ package dev.highwater.sink.pull;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPath;
+import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.ClaimCheckDocument;
 import dev.highwater.sink.ClaimCheckReference;
 import dev.highwater.sink.DeliveryAttempt;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The innermost sink of type {@code pull}. Dispatch never calls it. A consumer's request does,
@@ -34,12 +36,16 @@ public final class PullSink implements Sink {
   /**
    * Runs an attempt through a wrapped pull sink on this thread.
    *
+   * @param memory is told the size of a body before it is computed. The call keeps that body, and
+   *     must not wait for the memory of other sinks while its leases run
    * @param receiver gets the message if, and only if, the result is {@code Delivered}
    */
   public static DeliveryOutcome render(
-      Sink wrapped, DeliveryAttempt attempt, Consumer<PullMessage> receiver)
+      Sink wrapped, DeliveryAttempt attempt, LongConsumer memory, Consumer<PullMessage> receiver)
       throws InterruptedException {
-    return ScopedValue.where(RECEIVER, receiver).call(() -> wrapped.deliver(attempt));
+    return ScopedValue.where(RECEIVER, receiver)
+        .where(BodyMemoryBudget.OWN_ACCOUNT, memory)
+        .call(() -> wrapped.deliver(attempt));
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.ingest.claim.ClaimCheckHookLookup;
 import dev.highwater.sink.BodyMemoryBudget;
@@ -23,6 +24,7 @@ import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.store.ReadAccount;
 import dev.highwater.store.ReadBudget;
+import dev.highwater.store.UsedReadBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +91,28 @@ class StoredEnvelopesTest {
       database.complete(ENVELOPE);
     }
     for (var attempt : attempts.subList(0, cpus)) {
+      assertThat(attempt.get()).isInstanceOf(DeliveryOutcome.Delivered.class);
+    }
+  }
+
+  @Test
+  void anAttemptThatWaitsForMemoryLeavesItsTurnToThoseWhoHoldIt() throws Exception {
+    isLocal = true;
+    List<FutureTask<DeliveryOutcome>> attempts = new ArrayList<>();
+    try (var _ = UsedReadBudget.take()) {
+      for (int i = 1; i <= Runtime.getRuntime().availableProcessors(); i++) {
+        attempts.add(new FutureTask<>(() -> sink.deliver(PART)));
+        Thread.startVirtualThread(attempts.getLast());
+      }
+      await().until(() -> ReadBudget.PROCESS.waiting() >= attempts.size());
+
+      var turn =
+          new FutureTask<>(
+              () -> LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(ENVELOPE.source(), () -> true));
+      Thread.startVirtualThread(turn);
+      assertThat(turn).succeedsWithin(NOT_FOREVER);
+    }
+    for (var attempt : attempts) {
       assertThat(attempt.get()).isInstanceOf(DeliveryOutcome.Delivered.class);
     }
   }
