@@ -93,10 +93,23 @@ public final class LocalCopyEraser {
   }
 
   void eraseHooks(List<HookId> ids) throws StoreException {
-    if (hooks.eraseCopies(copiesOf(ids)) instanceof EraseOutcome.Refused(var refusal)) {
+    // A hook has a copy for each ordered sink, and the writer serves no one else during a write.
+    Map<Long, HookId> copies = new HashMap<>();
+    for (HookId id : ids) {
+      copies.putAll(copiesOf(List.of(id)));
+      if (copies.size() >= TombstoneTable.PAGE_SIZE) {
+        erase(copies);
+        copies.clear();
+      }
+    }
+    erase(copies);
+    hooks.versions().eraseSetBy(ids);
+  }
+
+  private void erase(Map<Long, HookId> copies) throws StoreException {
+    if (hooks.eraseCopies(copies) instanceof EraseOutcome.Refused(var refusal)) {
       throw new StoreUnavailableException("the store cannot erase: " + refusal.code().code());
     }
-    hooks.versions().eraseSetBy(ids);
   }
 
   boolean hasSetVersion(HookId id) throws StoreException {

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -168,6 +169,7 @@ final class DeliveryClaimer {
     download.retain(queues);
     Map<OwnerSinkQueue, Long> cursors = new LinkedHashMap<>();
     queues.forEach(queue -> cursors.put(queue, 0L));
+    var siblings = new SiblingQueues(queues, sinks);
     while (!cursors.isEmpty() && System.nanoTime() - began < SLICE_NANOS) {
       for (var turns = cursors.entrySet().iterator(); turns.hasNext(); ) {
         var turn = turns.next();
@@ -180,7 +182,7 @@ final class DeliveryClaimer {
               capacity == 0 || download.isRunningFor(turn.getKey())
                   ? OptionalLong.empty()
                   : batchSize.measure(
-                      () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity));
+                      () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity, siblings));
           reached.ifPresentOrElse(turn::setValue, turns::remove);
         } catch (ReadBudgetExceededException e) {
           // Waiting for the memory holds up every other sink, so that is the last resort.
@@ -238,9 +240,16 @@ final class DeliveryClaimer {
   }
 
   /** Returns the seq to go on from, if more is likely. */
-  private OptionalLong claimBatch(Membership member, OwnerSinkQueue queue, long after, int limit)
+  private OptionalLong claimBatch(
+      Membership member, OwnerSinkQueue queue, long after, int capacity, SiblingQueues families)
       throws StoreException {
     boolean ordered = queue.isPending() && sinks.isOrdered(queue.sink());
+    List<OwnerSinkQueue> siblings =
+        ordered
+            ? List.of()
+            : families.of(queue).stream().filter(other -> capacityFor(other) >= capacity).toList();
+    int rowsPerHook = 1 + siblings.size();
+    int limit = Math.clamp(batchSize.rows() / rowsPerHook, 1, capacity);
     Statements sql = ordered ? ORDERED : UNORDERED;
     List<Object> selection =
         ordered
@@ -249,6 +258,7 @@ final class DeliveryClaimer {
     LargeHookDownload.Result downloaded = download.resultFor(queue);
     HookId downloadedId = downloaded == null ? NO_HOOK : downloaded.id();
     List<Claimed> claimed = new ArrayList<>();
+    List<DeliveryRow> rows = new ArrayList<>();
     List<HookId> toDownload = new ArrayList<>();
     Map<HookId, HookRow> found = new HashMap<>();
     session
@@ -273,6 +283,8 @@ final class DeliveryClaimer {
               claimed.forEach(one -> ids.add(one.row().hookId()));
               long bytes = HookTable.storedBytes(transaction, ids);
               ReadBudget.requireToWrite(bytes);
+              claimed.forEach(one -> rows.add(one.row()));
+              rows.addAll(SiblingQueues.claim(transaction, siblings, ids, member, position));
               if (ids.remove(downloadedId) && downloaded != null && downloaded.hook() != null) {
                 found.put(downloadedId, downloaded.hook());
               }
@@ -285,19 +297,7 @@ final class DeliveryClaimer {
                   update.store(envelope, List.of(), LocalCopyUpdate.Reason.DUPLICATED);
                 }
               }
-              for (Claimed one : claimed) {
-                HookRow hook = found.get(one.row().hookId());
-                if (hook != null) {
-                  update.store(
-                      hook,
-                      List.of(one.row()),
-                      ordered
-                          ? LocalCopyUpdate.Reason.CLAIMED_IN_ORDER
-                          : LocalCopyUpdate.Reason.CLAIMED);
-                } else {
-                  deadLetterCorrupt(transaction, one.row());
-                }
-              }
+              store(transaction, rows, found, ordered, update);
               return update;
             })
         .notifyDispatch();
@@ -306,7 +306,7 @@ final class DeliveryClaimer {
       gate.addLease(queue.sink());
     }
     if (queue.owner() != SqlConstants.NO_OWNER) {
-      takenOver.addAndGet(claimed.size());
+      takenOver.addAndGet(rows.size());
     }
     if (claimed.isEmpty()
         || claimed.stream().anyMatch(one -> one.row().hookId().equals(downloadedId))) {
@@ -317,10 +317,32 @@ final class DeliveryClaimer {
       return ready ? OptionalLong.of(after) : OptionalLong.empty();
     }
     boolean large =
-        claimed.size() >= batchSize.rows() / 2
+        claimed.size() * rowsPerHook >= batchSize.rows() / 2
             || found.values().stream().mapToLong(hook -> hook.content().body().length).sum()
                 >= batchSize.bytes() / 5;
     return large ? OptionalLong.of(claimed.getLast().seq()) : OptionalLong.empty();
+  }
+
+  /** Stores one copy of each hook, in the order of the rows. */
+  private static void store(
+      Transaction transaction,
+      List<DeliveryRow> rows,
+      Map<HookId, HookRow> found,
+      boolean ordered,
+      LocalCopyUpdate update)
+      throws SQLException {
+    Map<HookId, List<DeliveryRow>> byHook = new LinkedHashMap<>();
+    for (DeliveryRow row : rows) {
+      if (found.containsKey(row.hookId())) {
+        byHook.computeIfAbsent(row.hookId(), _ -> new ArrayList<>()).add(row);
+      } else {
+        deadLetterCorrupt(transaction, row);
+      }
+    }
+    var reason = ordered ? LocalCopyUpdate.Reason.CLAIMED_IN_ORDER : LocalCopyUpdate.Reason.CLAIMED;
+    byHook.forEach(
+        (id, deliveries) ->
+            update.store(Objects.requireNonNull(found.get(id)), deliveries, reason));
   }
 
   /** Leaves out corrupt hooks, which must not block the others. */
