@@ -44,7 +44,8 @@ final class OptionalOverloads {
             INDEX,
             Optional.class,
             Object.class,
-            (optional, index) -> itemOf(optional, index, equality)),
+            (optional, index) ->
+                optional.isEmpty() ? optional : itemOf(optional.get(), index, equality)),
         CelFunctionBinding.from(
             EQUALS,
             Object.class,
@@ -113,9 +114,8 @@ final class OptionalOverloads {
     };
   }
 
-  private static Optional<?> itemOf(Optional<?> optional, Object index, RuntimeEquality equality) {
-    return switch (optional.orElse(null)) {
-      case null -> optional;
+  private static Optional<?> itemOf(Object container, Object index, RuntimeEquality equality) {
+    return switch (container) {
       case Map<?, ?> map -> equality.findInMap(map, index);
       case List<?> list when index instanceof Long at ->
           at >= 0 && at < list.size() ? Optional.of(list.get(at.intValue())) : Optional.empty();
