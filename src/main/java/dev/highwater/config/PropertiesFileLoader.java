@@ -13,6 +13,7 @@ import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 
 /**
@@ -25,8 +26,16 @@ final class PropertiesFileLoader extends PropertiesPropertySourceLoader {
   public List<PropertySource<?>> load(String name, Resource resource, @Nullable Charset charset)
       throws IOException {
     var limits = new SettingsFileLimits(resource);
-    // A pipe can be read only once.
-    byte[] text = resource.isFile() && resource.getFile().isFile() ? limits.read() : null;
+    byte[] text = resource.isFile() ? limits.read() : null;
+    Resource input =
+        text == null || limits.pipe() == null
+            ? resource
+            : new ByteArrayResource(text, resource.getDescription()) {
+              @Override
+              public @Nullable String getFilename() {
+                return resource.getFilename();
+              }
+            };
     if (text != null) {
       // Spring Boot splits the value of "name[]" at commas.
       limits.addNodes(SettingsFileLimits.count(text, '\n') + SettingsFileLimits.count(text, ','));
@@ -34,7 +43,7 @@ final class PropertiesFileLoader extends PropertiesPropertySourceLoader {
     List<PropertySource<?>> documents = new ArrayList<>();
     Map<String, Object> all = new HashMap<>();
     for (PropertySource<?> document :
-        super.load(name, resource, charset == null ? charsetOf(resource, text) : charset)) {
+        super.load(name, input, charset == null ? charsetOf(resource, text) : charset)) {
       Map<String, Object> properties = ((OriginTrackedMapPropertySource) document).getSource();
       limits.addDocument();
       properties.forEach(limits::addValue);
@@ -55,7 +64,7 @@ final class PropertiesFileLoader extends PropertiesPropertySourceLoader {
 
   /**
    * UTF-8 if the file is valid UTF-8; Spring Boot's default, ISO-8859-1, would alter secrets. Null
-   * otherwise, for XML, which declares its encoding, and for a pipe, which can be read only once.
+   * otherwise, and for XML, which declares its encoding.
    */
   private static @Nullable Charset charsetOf(Resource resource, byte @Nullable [] text) {
     String file = resource.getFilename();

@@ -2,10 +2,13 @@ package dev.highwater.config;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 
 /**
@@ -34,6 +37,9 @@ final class SettingsFileLimits {
 
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^${}:]*)");
 
+  /** What each pipe gave. It cannot be read again, but a reload reads all settings. */
+  private static final Map<Path, byte[]> PIPED = new ConcurrentHashMap<>();
+
   private final Resource file;
   private final long allowance;
   private long nodes;
@@ -60,11 +66,17 @@ final class SettingsFileLimits {
     }
   }
 
-  /** Reads the file once, as a stream: it may be a pipe. */
+  /** Reads the file as a stream: it may be a pipe. */
   byte[] read() throws IOException {
-    byte[] bytes;
-    try (InputStream in = file.getInputStream()) {
-      bytes = in.readNBytes(maxBytes() + 1);
+    Path pipe = pipe();
+    byte[] bytes = pipe == null ? null : PIPED.get(pipe);
+    if (bytes == null) {
+      try (InputStream in = file.getInputStream()) {
+        bytes = in.readNBytes(maxBytes() + 1);
+      }
+      if (pipe != null) {
+        PIPED.put(pipe, bytes);
+      }
     }
     if (bytes.length > maxBytes()) {
       throw tooLarge();
@@ -74,6 +86,12 @@ final class SettingsFileLimits {
       throw tooMany("lines");
     }
     return bytes;
+  }
+
+  /** The file's path if it is a pipe, and otherwise null. */
+  @Nullable Path pipe() throws IOException {
+    Path path = file.isFile() ? file.getFile().toPath().toAbsolutePath() : null;
+    return path != null && WatchedFiles.isPipe(path) ? path : null;
   }
 
   static long count(byte[] bytes, char wanted) {

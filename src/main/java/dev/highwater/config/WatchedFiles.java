@@ -32,7 +32,6 @@ public final class WatchedFiles {
   private final Map<Path, String> secrets = new ConcurrentHashMap<>();
   private final Set<String> shortenedSecrets = ConcurrentHashMap.newKeySet();
   private final Map<Path, String> earlierSecrets;
-  private volatile boolean settingsFromPipe;
 
   public WatchedFiles() {
     this(Map.of());
@@ -53,9 +52,7 @@ public final class WatchedFiles {
   }
 
   void addSettingsFile(Path file) {
-    if (isPipe(file)) {
-      settingsFromPipe = true;
-    } else if (!Files.isDirectory(file)) {
+    if (!isPipe(file) && !Files.isDirectory(file)) {
       add(file);
     }
   }
@@ -100,11 +97,6 @@ public final class WatchedFiles {
     return Set.copyOf(shortenedSecrets);
   }
 
-  /** Whether some settings cannot be read a second time. */
-  public boolean hasSettingsFromPipe() {
-    return settingsFromPipe;
-  }
-
   /** The changed files. Two results are equal if nothing was written between the calls. */
   public Map<Path, Object> changes() {
     Map<Path, Object> changes = new HashMap<>();
@@ -118,7 +110,7 @@ public final class WatchedFiles {
     return changes;
   }
 
-  private static boolean isPipe(Path file) {
+  static boolean isPipe(Path file) {
     return Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
   }
 

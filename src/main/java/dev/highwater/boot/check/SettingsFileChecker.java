@@ -34,12 +34,12 @@ final class SettingsFileChecker implements SettingsChecker {
 
   @Override
   public Report check(Path file) {
-    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+    if (Files.isDirectory(file) || !Files.isReadable(file)) {
       return failed(
           file
               + (!Files.exists(file)
                   ? " does not exist"
-                  : Files.isRegularFile(file) ? " cannot be read" : " is not a file"));
+                  : Files.isDirectory(file) ? " is not a file" : " cannot be read"));
     }
     if (file.toString().matches(".*[,;*].*")) {
       return failed("the name of a settings file must not contain a comma, semicolon or asterisk");

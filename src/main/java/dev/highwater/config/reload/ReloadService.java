@@ -63,7 +63,7 @@ public final class ReloadService {
     this.running = startup;
     this.runningFiles = files;
     this.lastRead = files;
-    boolean watching = !properties.interval().isZero() && !files.hasSettingsFromPipe();
+    boolean watching = !properties.interval().isZero();
     this.status =
         new ReloadStatus(
             node,
@@ -96,9 +96,6 @@ public final class ReloadService {
 
   /** Reloads at an operator's request, removals included. */
   public synchronized ReloadStatus reload() {
-    if (runningFiles.hasSettingsFromPipe()) {
-      return failed("the settings came from a pipe, which cannot be read again");
-    }
     read(true);
     return status;
   }

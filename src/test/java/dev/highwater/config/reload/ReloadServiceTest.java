@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,6 +126,23 @@ class ReloadServiceTest {
     assertThat(change(service, SETTINGS.replace("first", "second")).state())
         .isEqualTo(State.CURRENT);
     assertThat(target.secret).isEqualTo("second");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"piped.yml", "piped.properties"})
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void keepsWhatAPipeGaveAndReloadsTheRest(String name) throws Exception {
+    String pipe = directory.resolve(name).toString();
+    assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+    new ProcessBuilder("sh", "-c", "echo 'suffix: piped' >\"$0\"", pipe).start();
+    String settings =
+        "spring.config.import: file:" + pipe + "\n" + SETTINGS.replace("first", "first-${suffix}");
+    var service = start(settings);
+
+    ReloadStatus status = change(service, settings.replace("first", "second"));
+
+    assertThat(status.watching()).isTrue();
+    assertThat(target.secret).isEqualTo("second-piped");
   }
 
   @Test
