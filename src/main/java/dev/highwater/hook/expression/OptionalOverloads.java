@@ -5,7 +5,6 @@ import static dev.highwater.hook.expression.JsonValueWriter.unwrap;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
 import dev.cel.common.ast.CelReference;
-import dev.cel.common.types.ListType;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelFunctionBinding;
@@ -47,20 +46,17 @@ final class OptionalOverloads {
             (optional, index) ->
                 optional.isEmpty() ? optional : itemOf(optional.get(), index, equality)),
         CelFunctionBinding.from(
-            EQUALS,
-            Object.class,
-            Object.class,
-            (one, other) -> equality.objectEquals(unwrap(one), unwrap(other))),
+            EQUALS, Object.class, Object.class, (one, other) -> areEqual(one, other, equality)),
         CelFunctionBinding.from(
             NOT_EQUALS,
             Object.class,
             Object.class,
-            (one, other) -> !equality.objectEquals(unwrap(one), unwrap(other))),
+            (one, other) -> !areEqual(one, other, equality)),
         CelFunctionBinding.from(
             IN,
             Object.class,
             Object.class,
-            (value, container) -> isIn(unwrap(value), unwrap(container), equality)));
+            (value, container) -> isIn(value, container, equality)));
   }
 
   /** Returns the checked expression, with those calls bound to the {@link #bindings}. */
@@ -70,9 +66,11 @@ final class OptionalOverloads {
       calls.replaceAll(
           (_, call) -> call.overloadIds().containsAll(pair) ? replace(call, pair, INDEX) : call);
     }
+    // After an index, the type checker knows an optional only as dyn, so any operand may be one.
+    boolean hasOptionals = tree.nodes().stream().anyMatch(node -> isOptional(node, ast));
     for (SyntaxNode node : tree.nodes()) {
       String overload = COMPARISONS.get(node.function());
-      if (overload != null && mixesOptionalsAndValues(node, ast)) {
+      if (overload != null && hasOptionals) {
         calls.computeIfPresent(
             node.expr.id(), (_, call) -> replace(call, call.overloadIds(), overload));
       }
@@ -81,20 +79,9 @@ final class OptionalOverloads {
         ast.getExpr(), ast.getSource(), calls, ast.getTypeMap());
   }
 
-  private static boolean mixesOptionalsAndValues(SyntaxNode call, CelAbstractSyntaxTree ast) {
-    SyntaxNode right = call.children.getLast();
-    boolean listsOptionals =
-        ast.getType(right.expr.id()).orElse(null) instanceof ListType list
-            && list.elemType() instanceof OptionalType;
-    return !listsOptionals && isOptional(call.children.getFirst(), ast) != isOptional(right, ast);
-  }
-
-  /** After an index, the type checker knows an optional only as dyn. */
   private static boolean isOptional(SyntaxNode value, CelAbstractSyntaxTree ast) {
     return ast.getType(value.expr.id()).orElse(null) instanceof OptionalType
-        || (value.isLookup()
-            && !value.isPresenceTest()
-            && (value.function().contains("?") || isOptional(value.children.getFirst(), ast)));
+        || value.function().equals("_[?_]");
   }
 
   private static CelReference replace(CelReference call, List<String> overloads, String by) {
@@ -105,11 +92,17 @@ final class OptionalOverloads {
         .build();
   }
 
+  private static boolean areEqual(Object one, Object other, RuntimeEquality equality) {
+    return one instanceof Optional && other instanceof Optional
+        ? equality.objectEquals(one, other)
+        : equality.objectEquals(unwrap(one), unwrap(other));
+  }
+
   private static boolean isIn(Object value, Object container, RuntimeEquality equality) {
-    return switch (container) {
-      case NullValue _ -> false;
-      case List<?> list -> list.stream().anyMatch(item -> equality.objectEquals(value, item));
-      case Map<?, ?> map -> equality.findInMap(map, value).isPresent();
+    return switch (unwrap(container)) {
+      case NullValue _ when container instanceof Optional -> false;
+      case List<?> list -> list.stream().anyMatch(item -> areEqual(value, item, equality));
+      case Map<?, ?> map -> equality.findInMap(map, unwrap(value)).isPresent();
       default -> throw new IllegalArgumentException("not a list or a map");
     };
   }

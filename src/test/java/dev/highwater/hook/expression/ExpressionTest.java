@@ -60,6 +60,7 @@ class ExpressionTest {
       {"l":[]} | [body.?l[0].n == 1, body.?l[0] != null, body.l[?0] == null, body.?x[0] in [1], 1 in body.?l[0].t] | [false,false,true,false,false]
       {"l":[1]} | [body.?l[0] == optional.of(1), body.?l[1] == optional.none(), body.?x in [optional.none()]] | [true,true,true]
       {"d":1.0} | {"c": dyn({1: "one"})}.?c[body.d].orValue("none") | one
+      {"t":"a","s":["a"]} | [body.?t in [optional.of("a"), "x"], body.t in [body.?s[0]], cel.bind(x, body.?s[0], x == "a"), cel.bind(x, body.?s[5], x == null)] | [true,true,true,true]
       {} | event.verified && !has(headers.a) && !has(query.a) | true
       `` | has(body.a) | false
       {} | [event.id, event.source, event.receivedAt, event.verified] | ["","code","1970-01-01T00:00:00Z",true]
