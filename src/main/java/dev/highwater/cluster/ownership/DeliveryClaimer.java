@@ -123,6 +123,7 @@ final class DeliveryClaimer {
   private final Store store;
   private final LargeHookDownload<OwnerSinkQueue> download;
   private final ClaimedEnvelopes envelopes;
+  private final SiblingQueues families;
   private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize(System::nanoTime);
   private final AtomicLong takenOver = new AtomicLong();
 
@@ -143,6 +144,7 @@ final class DeliveryClaimer {
     this.session = session;
     this.hooks = hooks;
     this.sinks = sinks;
+    this.families = new SiblingQueues(sinks);
     this.gate = gate;
     this.updates = updates;
     this.limits = limits;
@@ -169,7 +171,7 @@ final class DeliveryClaimer {
     download.retain(queues);
     Map<OwnerSinkQueue, Long> cursors = new LinkedHashMap<>();
     queues.forEach(queue -> cursors.put(queue, 0L));
-    var siblings = new SiblingQueues(queues, sinks);
+    families.retain(queues);
     while (!cursors.isEmpty() && System.nanoTime() - began < SLICE_NANOS) {
       for (var turns = cursors.entrySet().iterator(); turns.hasNext(); ) {
         var turn = turns.next();
@@ -182,7 +184,7 @@ final class DeliveryClaimer {
               capacity == 0 || download.isRunningFor(turn.getKey())
                   ? OptionalLong.empty()
                   : batchSize.measure(
-                      () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity, siblings));
+                      () -> claimBatch(member, turn.getKey(), turn.getValue(), capacity));
           reached.ifPresentOrElse(turn::setValue, turns::remove);
         } catch (ReadBudgetExceededException e) {
           // Waiting for the memory holds up every other sink, so that is the last resort.
@@ -240,15 +242,14 @@ final class DeliveryClaimer {
   }
 
   /** Returns the seq to go on from, if more is likely. */
-  private OptionalLong claimBatch(
-      Membership member, OwnerSinkQueue queue, long after, int capacity, SiblingQueues families)
+  private OptionalLong claimBatch(Membership member, OwnerSinkQueue queue, long after, int capacity)
       throws StoreException {
     boolean ordered = queue.isPending() && sinks.isOrdered(queue.sink());
     List<OwnerSinkQueue> siblings =
         ordered
             ? List.of()
             : families.of(queue).stream().filter(other -> capacityFor(other) >= capacity).toList();
-    int rowsPerHook = 1 + siblings.size();
+    int rowsPerHook = families.expectedRowsPerHook(queue, siblings.size());
     int limit = Math.clamp(batchSize.rows() / rowsPerHook, 1, capacity);
     Statements sql = ordered ? ORDERED : UNORDERED;
     List<Object> selection =
@@ -301,6 +302,7 @@ final class DeliveryClaimer {
               return update;
             })
         .notifyDispatch();
+    families.noteClaim(queue, claimed.size(), rows.size());
     if (ordered && !claimed.isEmpty()) {
       // Only the lease holder gets rows. The hand-over would notice the lease too, but later.
       gate.addLease(queue.sink());
