@@ -93,7 +93,7 @@ final class OptionalOverloads {
   }
 
   private static boolean areEqual(Object one, Object other, RuntimeEquality equality) {
-    return one instanceof Optional && other instanceof Optional
+    return (one instanceof Optional && other instanceof Optional)
         ? equality.objectEquals(one, other)
         : equality.objectEquals(unwrap(one), unwrap(other));
   }
