@@ -49,7 +49,17 @@ final class ProbeTurnExchange {
         exchange,
         exchange.bids().isEmpty()
             ? List.of()
-            : database.transaction(tx -> bid(tx, exchange.bids())));
+            : database.transaction(
+                tx -> {
+                  List<String> granted = bid(tx, exchange.bids());
+                  freeOwnTurns(
+                      tx,
+                      exchange.bids().stream()
+                          .map(Bid::sink)
+                          .filter(sink -> !granted.contains(sink))
+                          .toList());
+                  return granted;
+                }));
   }
 
   /** A probe made without a turn sets the pause too, unless another node is probing. */
@@ -77,6 +87,21 @@ final class ProbeTurnExchange {
         DELETE FROM hw_probe_bid WHERE (sink, bidder) IN (
           SELECT sink, bidder FROM hw_probe_bid WHERE renewed_at < hw_now() - ? FOR UPDATE SKIP LOCKED)""",
         CLEANUP_AGE.toMillis());
+  }
+
+  /**
+   * A bidder is not probing, so a turn in its name is one whose grant or release an outage has
+   * lost. That would hold up every member until the probe's time limit.
+   */
+  private void freeOwnTurns(Transaction tx, List<String> sinks) throws SQLException {
+    if (!sinks.isEmpty()) {
+      tx.update(
+          """
+          UPDATE hw_probe_turn SET holder = NULL, free_at = hw_now() WHERE sink = ANY (ARRAY(
+            SELECT sink FROM hw_probe_turn WHERE sink = ANY (?) AND holder = ? FOR UPDATE SKIP LOCKED))""",
+          sinks.toArray(String[]::new),
+          process);
+    }
   }
 
   /** Returns the sinks whose turn was free, and for which no other node has a better bid. */

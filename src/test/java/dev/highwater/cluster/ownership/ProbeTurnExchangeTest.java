@@ -128,6 +128,15 @@ class ProbeTurnExchangeTest {
   }
 
   @Test
+  void aTurnWhoseReleaseAnOutageHasLostIsFreedByItsHoldersNextBid() throws StoreException {
+    assertThat(a.getsTurn()).isTrue();
+    a.turns.release(source, "out", Duration.ofSeconds(1));
+    pass(6);
+
+    assertThat(winnerAfter(2, a)).isSameAs(a);
+  }
+
+  @Test
   void aBackwardStepOfTheDatabasesClockHoldsUpNoProbe() throws StoreException {
     assertThat(a.getsTurn()).isTrue();
     b.untriedAge = Duration.ZERO;
