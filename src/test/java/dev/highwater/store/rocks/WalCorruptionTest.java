@@ -173,16 +173,19 @@ class WalCorruptionTest {
 
   @Test
   void aBatchOfOver64MiBIsNoHoleAndItsMarkersCount() throws Exception {
+    Path logs = Files.createDirectory(directory.resolve("logs"));
     try (var crash = new Crash()) {
       crash.engine.write(TestStores.group(1, 0, 10), false);
+      // The large batch fills the memtable, whose flush may delete this log at any time.
+      linkLogsInto(logs);
       crash.engine.write(TestStores.group(2, 1, 65 << 20), false);
       crash.engine.write(TestStores.group(3, 0, 10), false);
       crash.engine.syncWal();
+      linkLogsInto(logs);
       crash.now();
     }
 
-    assertThat(WalGapDetector.of(settings().database()))
-        .isEqualTo(new WalGapDetector.Findings("", 1, -1));
+    assertThat(WalGapDetector.of(logs)).isEqualTo(new WalGapDetector.Findings("", 1, -1));
     assertThat(hooksAfterOpening()).isEqualTo(3);
   }
 
@@ -414,6 +417,15 @@ class WalCorruptionTest {
       var logs = files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
       assertThat(logs).hasSizeGreaterThanOrEqualTo(3);
       return logs;
+    }
+  }
+
+  private void linkLogsInto(Path target) throws IOException {
+    for (Path log : RocksLogSalvageReader.logs(settings().database())) {
+      Path link = target.resolve(log.getFileName());
+      if (!Files.exists(link)) {
+        Files.createLink(link, log);
+      }
     }
   }
 
