@@ -141,7 +141,7 @@ class NotificationConfiguration {
       ClusterInspector cluster) {
     return new BackgroundTroubleDetector(
         backups::trouble,
-        () -> archiver.stats().lastError(),
+        () -> archiver.stats().trouble(),
         cleanup::status,
         tasks::causes,
         () -> queue.marks().fenced() || cluster.find().map(ClusterStatus::trouble).isPresent());

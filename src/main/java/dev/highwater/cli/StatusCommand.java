@@ -25,7 +25,7 @@ final class StatusCommand implements Callable<Integer> {
 
   /** The kinds of problem that stand as a sink's state, worst first. */
   private static final List<String> SINK_PROBLEMS =
-      List.of("stalled", "failing", "not_pulled", "behind");
+      List.of("sink_unusable", "stalled", "failing", "not_pulled", "behind");
 
   private static final int MAX_REPLAY_HINTS = 5;
 

@@ -35,6 +35,7 @@ public final class SinkStats {
   private volatile int inFlight;
   private volatile int concurrencyLimit;
   private volatile long oldestDue = NONE;
+  private volatile boolean waitsForCluster;
   private volatile long waitInPlace;
   private volatile BreakerStatus breaker = BreakerStatus.NEVER_OPEN;
   private volatile @Nullable Failure lastFailure;
@@ -316,6 +317,17 @@ public final class SinkStats {
 
   public void running(int attempts) {
     inFlight = attempts;
+  }
+
+  public void waitsForCluster(boolean waits) {
+    waitsForCluster = waits;
+  }
+
+  /**
+   * Whether deliveries are held until the cluster's database confirms that they are this node's.
+   */
+  public boolean waitsForCluster() {
+    return waitsForCluster;
   }
 
   /** {@link Long#MAX_VALUE} for none. */

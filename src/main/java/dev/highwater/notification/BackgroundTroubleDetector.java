@@ -81,7 +81,7 @@ public final class BackgroundTroubleDetector implements TroubleDetector {
                       archiveError,
                       "If the location is the cause, make it reachable and writable, or correct"
                           + " highwater.archive and restart. Hooks stay on disk until they are"
-                          + " archived.")));
+                          + " archived, unless the disk fills up and allow-gaps is true.")));
     }
     ErasureCleanupStatus cleanup = erasure.get();
     if (cleanup.state() == ErasureCleanupStatus.State.OVERDUE) {

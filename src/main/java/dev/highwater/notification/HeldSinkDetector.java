@@ -267,7 +267,10 @@ public final class HeldSinkDetector implements TroubleDetector {
                 + " limit."
             : "Let it catch up, speed up the consumer, or raise the sink's concurrency or rate"
                 + " limit.";
-    if (failure != null) {
+    if (sink.waitsForCluster()) {
+      cause = "They wait until the cluster's database confirms that this node may send them.";
+      remedy = "Make sure that this node reaches the database. They then go on by themselves.";
+    } else if (failure != null) {
       cause = "The last attempt failed: " + failure.reason();
     } else if (sink.pull().isLimited() && sink.pull().offered() == 0) {
       // While offers wait, more of them would not help the consumer.

@@ -92,9 +92,11 @@ class ClusterDispatchTest extends KeyedOrderFixture {
         .during(Duration.ofMillis(150))
         .until(() -> reads.getAndSet(rig.markReads()) == reads.get());
     assertThat(sink.attempts()).isZero();
+    assertThat(stats().waitsForCluster()).isTrue();
 
     openGate();
     assertDelivered(3);
+    assertThat(stats().waitsForCluster()).isFalse();
   }
 
   @ParameterizedTest

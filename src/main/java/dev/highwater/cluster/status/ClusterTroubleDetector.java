@@ -133,7 +133,7 @@ final class ClusterTroubleDetector implements TroubleDetector {
                 "It cannot deliver to "
                     + String.join(", ", missing.examples())
                     + (missing.count() > missing.examples().size() ? " and others" : ""),
-                "Give every node the same sources and sinks.")
+                "Give every node the same sources and sinks. If no node has a sink any more, add it again, or discard the deliveries that wait for it.")
             .withClusterCount(missing.count())
             .withNode(missing.member()));
   }
@@ -157,7 +157,8 @@ final class ClusterTroubleDetector implements TroubleDetector {
                 "Some hooks are only in the database",
                 "The member that had them is gone, and no other has claimed them yet.",
                 "Make sure that a member has their sinks and free space. It then claims them by"
-                    + " itself.")
+                    + " itself, unless it is at a sink's limit of waiting deliveries or dead letters;"
+                    + " replay or discard some then.")
             .withClusterCount(hooks));
   }
 }

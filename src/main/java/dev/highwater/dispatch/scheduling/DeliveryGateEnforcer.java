@@ -67,6 +67,7 @@ public final class DeliveryGateEnforcer {
     long seq = heldUpToSeq(lane);
     gated.add(lane);
     lane.gate().holdUpTo(seq);
+    lane.stats().waitsForCluster(seq > 0);
     if (seq != Long.MAX_VALUE && !lane.isOrdered()) {
       lane.clearReady();
     }
@@ -76,6 +77,7 @@ public final class DeliveryGateEnforcer {
   void release(DeliveryLane lane) {
     if (gated.remove(lane)) {
       lane.lowerFloor(lane.gate().release());
+      lane.stats().waitsForCluster(false);
     }
   }
 

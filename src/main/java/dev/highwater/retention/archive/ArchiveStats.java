@@ -32,6 +32,13 @@ public record ArchiveStats(
     return new ArchiveStats(location, upTo, upTo, null, 0, 0, 0, 0, null);
   }
 
+  /** Why archiving is failing, and what that has cost; null if it works. */
+  public @Nullable String trouble() {
+    return lastError == null || missed == 0
+        ? lastError
+        : lastError + "; " + missed + " hooks have been deleted without being archived";
+  }
+
   ArchiveStats with(SegmentHeader put) {
     return new ArchiveStats(
         location,

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -34,6 +36,7 @@ public final class BackupScheduler implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupScheduler.class);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
+  private static final int HEARTBEATS_PER_TAKEOVER = 4;
   private static final Duration MIN_OVERDUE_AGE = Duration.ofMinutes(30);
 
   private final BackupProperties settings;
@@ -171,6 +174,7 @@ public final class BackupScheduler implements AutoCloseable {
     private @Nullable StoreGeneration generation;
     private long nextHeartbeat = System.nanoTime();
     private long nextBackup = System.nanoTime();
+    private int failedHeartbeats;
 
     Worker(
         ObjectStore location,
@@ -199,8 +203,10 @@ public final class BackupScheduler implements AutoCloseable {
       try {
         StoreGeneration mine = generation == null ? confirmOwnership() : generation;
         if (mine == null) {
-          publishAttemptIn(settings.takeOverAfter());
-          return settings.takeOverAfter();
+          Duration delay =
+              Collections.min(List.of(settings.takeOverAfter(), TaskStatus.MAX_RETRY_DELAY));
+          publishAttemptIn(delay);
+          return delay;
         }
         long began = System.nanoTime();
         if (began - nextBackup >= 0) {
@@ -336,11 +342,13 @@ public final class BackupScheduler implements AutoCloseable {
       if (mine == null || System.nanoTime() - nextHeartbeat < 0) {
         return;
       }
-      nextHeartbeat = System.nanoTime() + settings.takeOverAfter().toNanos() / 4;
+      nextHeartbeat =
+          System.nanoTime() + settings.takeOverAfter().toNanos() / HEARTBEATS_PER_TAKEOVER;
       if (!owner.heartbeat(mine.asOwner())) {
         throw new StorageLocationTakenException(
             location + " is also used by another node; restart for details");
       }
+      failedHeartbeats = 0;
     }
 
     private void heartbeatBetweenBackups() throws StorageLocationTakenException {
@@ -350,6 +358,11 @@ public final class BackupScheduler implements AutoCloseable {
         throw e;
       } catch (IOException e) {
         log.debug("Cannot write the backup heartbeat: {}", e.getMessage());
+        if (++failedHeartbeats >= HEARTBEATS_PER_TAKEOVER && stats.lastError() == null) {
+          // Otherwise nobody would be told before the next backup, which may be a day away.
+          failedHeartbeats = 0;
+          nextBackup = System.nanoTime();
+        }
       }
     }
   }

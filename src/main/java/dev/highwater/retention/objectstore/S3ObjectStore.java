@@ -45,6 +45,7 @@ final class S3ObjectStore implements ObjectStore {
   private static final int FORBIDDEN = 403;
   private static final int PRECONDITION_FAILED = 412;
   private static final int CONFLICT = 409;
+  private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
   private static final int NOT_IMPLEMENTED = 501;
 
@@ -328,7 +329,10 @@ final class S3ObjectStore implements ObjectStore {
 
   /** A wrong region is otherwise a bare 301 or 400. */
   private String regionHint(S3Exception e) {
-    if (e.awsErrorDetails() == null || e.awsErrorDetails().sdkHttpResponse() == null) {
+    // S3 also names the region when it denies access or misses a key.
+    if (e.statusCode() > BAD_REQUEST
+        || e.awsErrorDetails() == null
+        || e.awsErrorDetails().sdkHttpResponse() == null) {
       return "";
     }
     return e.awsErrorDetails()

@@ -101,6 +101,9 @@ final class RedisDialer {
               ? connection.execute(CommandType.AUTH, login.password())
               : connection.execute(CommandType.AUTH, username, login.password());
       if (reply instanceof RedisReply.ErrorReply error) {
+        if (RedisRefusedException.isUnknownCommand(error)) {
+          throw new RedisRefusedException(RedisRefusedException.NO_AUTH_COMMAND);
+        }
         boolean isPasswordError =
             error.code().equals("ERR") && error.message().contains("password");
         throw new RedisRefusedException(

@@ -9,6 +9,8 @@ final class RedisRefusedException extends IOException {
   // These have spaces, which the code of an error reply cannot have.
   static final String NO_DATABASE = "no database";
   static final String AUTH_FAILED = "auth failed";
+  static final String NO_AUTH_COMMAND = "no auth command";
+  static final String NO_XADD_COMMAND = "no xadd command";
   static final String SENTINEL_LOGIN = "sentinel login";
   static final String SENTINEL_PERMISSION = "sentinel permission";
   static final String UNKNOWN_MASTER = "unknown master";
@@ -39,6 +41,10 @@ final class RedisRefusedException extends IOException {
     this.code = code;
   }
 
+  static boolean isUnknownCommand(RedisReply.ErrorReply error) {
+    return error.message().startsWith("ERR unknown command");
+  }
+
   String code() {
     return code;
   }
@@ -52,6 +58,9 @@ final class RedisRefusedException extends IOException {
     return switch (code) {
       case "WRONGPASS" -> "the server refuses the credentials";
       case AUTH_FAILED -> "the server refuses the credentials, or has no password set";
+      case NO_AUTH_COMMAND -> "the server has no command AUTH";
+      case NO_XADD_COMMAND ->
+          "the server has no command XADD; it is disabled, or older than Redis 5";
       case "DENIED" -> "the server is in protected mode";
       case "NOAUTH" -> "the server asks for credentials";
       case "NOPERM" -> "the user may not append to the stream";

@@ -133,7 +133,11 @@ final class RedisSink implements Sink {
           ENTRY_ID.matcher(id.text()).matches()
               ? new DeliveryOutcome.Delivered("appended to the stream")
               : failed("not a valid reply");
-      case RedisReply.ErrorReply refusal -> throw new RedisRefusedException(refusal.code());
+      case RedisReply.ErrorReply refusal ->
+          throw new RedisRefusedException(
+              RedisRefusedException.isUnknownCommand(refusal)
+                  ? RedisRefusedException.NO_XADD_COMMAND
+                  : refusal.code());
       case RedisReply.Nil none -> failed("the server has appended nothing");
       case RedisReply.ArrayReply array -> failed("not a valid reply");
     };

@@ -162,7 +162,7 @@ public final class ConfiguredSourceReloader {
       throw new ReloadException(
           "source "
               + ref
-              + " was already created through the API; use another name, delete it, or restart to override it");
+              + " was already created through the API; use another name or delete it; a restart would hide it until this one is removed");
     }
   }
 

@@ -48,24 +48,27 @@ class BackupSchedulerTest {
     objects = open(location);
     node = BackupTestNode.start(home.resolve("node"), objects);
     node.writeHooks(3);
-    backups =
-        new BackupScheduler(
-            new BackupProperties(
-                location.toString(),
-                Duration.ofSeconds(10),
-                2,
-                DataSize.ofMegabytes(100),
-                Duration.ofSeconds(5),
-                true,
-                S3Properties.DEFAULTS),
-            node.settings,
-            objects,
-            to -> node.store.checkpoint(to),
-            () -> BackupTestNode.durable(node.last()),
-            hasFreeSpace::get,
-            () -> revoked.get() && Files.exists(home.resolve("node/backing-up")),
-            () -> clock.instant(),
-            nanos::get);
+    backups = schedulerFor(Duration.ofSeconds(10));
+  }
+
+  private BackupScheduler schedulerFor(Duration every) {
+    return new BackupScheduler(
+        new BackupProperties(
+            home.resolve("elsewhere").toString(),
+            every,
+            2,
+            DataSize.ofMegabytes(100),
+            Duration.ofSeconds(5),
+            true,
+            S3Properties.DEFAULTS),
+        node.settings,
+        objects,
+        to -> node.store.checkpoint(to),
+        () -> BackupTestNode.durable(node.last()),
+        hasFreeSpace::get,
+        () -> revoked.get() && Files.exists(home.resolve("node/backing-up")),
+        () -> clock.instant(),
+        nanos::get);
   }
 
   @AfterEach
@@ -265,5 +268,16 @@ class BackupSchedulerTest {
     await().until(() -> backups.stats().lastError() != null);
     assertThat(backups.stats().lastError()).contains("mount its volume again");
     assertThat(objects.list("")).isEmpty();
+  }
+
+  @Test
+  void aLocationThatIsLostBetweenBackupsIsTroubleBeforeTheNextIsDue() throws IOException {
+    backups = schedulerFor(Duration.ofHours(24));
+    backups.task().start();
+    await().until(() -> backups.stats().completed() == 1);
+
+    Files.move(home.resolve("elsewhere"), home.resolve("unmounted"));
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> backups.trouble() != null);
   }
 }

@@ -170,4 +170,14 @@ class S3ResponsesTest {
         .map(line -> line.substring(line.lastIndexOf('/') + 1))
         .toList();
   }
+
+  @Test
+  void aDenialIsNotBlamedOnTheRegion() {
+    S3.faultHeaders = Map.of("x-amz-bucket-region", "eu-west-1");
+    S3.respond("GET .*", 1, 403, error("AccessDenied"));
+
+    assertThatIOException()
+        .isThrownBy(() -> store.list(""))
+        .withMessageEndingWith("AccessDenied (403)");
+  }
 }

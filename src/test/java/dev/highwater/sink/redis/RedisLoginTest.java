@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failed login at a real server names its cause. */
 class RedisLoginTest {
@@ -56,6 +58,27 @@ class RedisLoginTest {
         new ServerProcess(directory, "redis-server", "--bind", "127.0.0.1", "--port", "PORT")) {
       assertThat(deliver("redis://my_service:" + server.port(), "canary", true))
           .isEqualTo("the server refuses the credentials, or has no password set");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"AUTH", "XADD"})
+  void namesACommandThatTheServerHasDisabled(String command) throws Exception {
+    try (var server =
+        new ServerProcess(
+            directory,
+            "redis-server",
+            "--bind",
+            "127.0.0.1",
+            "--port",
+            "PORT",
+            "--requirepass",
+            "password",
+            "--rename-command",
+            command,
+            "other")) {
+      assertThat(deliver("redis://my_service:" + server.port(), "password", true))
+          .startsWith("the server has no command " + command);
     }
   }
 
