@@ -15,13 +15,15 @@ import org.slf4j.LoggerFactory;
 final class LeaseTimer {
   private static final Logger log = LoggerFactory.getLogger(LeaseTimer.class);
 
-  private static final long LARGE_BYTES = 1 << 20;
+  static final int LARGE_BYTES = 1 << 20;
+  private static final Duration SLOW = Duration.ofMillis(200);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   private final LeaseBoard board;
   private final PullAddress sink;
   private final List<Lease> leases;
   private final Duration duration;
+  private final long began = System.nanoTime();
   private boolean isPaused;
 
   LeaseTimer(LeaseBoard board, PullAddress sink, List<Lease> leases, Duration duration) {
@@ -33,6 +35,13 @@ final class LeaseTimer {
 
   void pauseIfLarge(long bytes) throws StoreException {
     if (bytes > LARGE_BYTES) {
+      pause();
+    }
+  }
+
+  /** Call between steps whose cost is not known beforehand. */
+  void pauseIfSlow() throws StoreException {
+    if (System.nanoTime() - began > SLOW.toNanos()) {
       pause();
     }
   }

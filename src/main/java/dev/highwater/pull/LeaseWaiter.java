@@ -7,6 +7,7 @@ import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
@@ -24,6 +25,7 @@ final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
   private final LeaseBoard board;
   private final OfferSignals signals;
   private final IntSupplier maxConnections;
+  private final BooleanSupplier hasTenants;
   private final AtomicInteger waiting = new AtomicInteger();
   private volatile boolean isStopping;
 
@@ -35,10 +37,15 @@ final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
     List<Lease> tryLease() throws StoreException, PullRefusal;
   }
 
-  LeaseWaiter(LeaseBoard board, OfferSignals signals, IntSupplier maxConnections) {
+  LeaseWaiter(
+      LeaseBoard board,
+      OfferSignals signals,
+      IntSupplier maxConnections,
+      BooleanSupplier hasTenants) {
     this.board = board;
     this.signals = signals;
     this.maxConnections = maxConnections;
+    this.hasTenants = hasTenants;
   }
 
   /**
@@ -58,7 +65,8 @@ final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
     int limit = Math.max(2, maxConnections.getAsInt() / CONNECTION_DIVISOR);
     OfferSignals.Waiters waiters = signals.join(sink);
     try {
-      if (waiting.incrementAndGet() > limit || waiters.count() > limit / 2) {
+      int all = waiting.incrementAndGet();
+      if (all > limit || (all > limit / 2 && sharersOf(sink, waiters) > limit / 2)) {
         throw new PullRefusal(
             ProblemResponse.of(IngestErrorCode.TOO_MANY_PULLERS),
             PullCallCounts.Result.TOO_MANY_PULLERS);
@@ -68,6 +76,11 @@ final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
       waiting.decrementAndGet();
       signals.leave(sink);
     }
+  }
+
+  /** Counts the calls that may take half of the places together. */
+  private int sharersOf(PullAddress sink, OfferSignals.Waiters waiters) {
+    return hasTenants.getAsBoolean() ? signals.waitingIn(sink.source().tenant()) : waiters.count();
   }
 
   private List<Lease> awaitTurn(OfferSignals.Waiters waiters, long deadline, Caller caller)

@@ -62,6 +62,14 @@ public final class OfferSignals {
     return waiters == null ? 0 : waiters.count();
   }
 
+  /** Counts the calls that wait for any of the tenant's sinks. */
+  int waitingIn(String tenant) {
+    return bySink.entrySet().stream()
+        .filter(sink -> sink.getKey().source().tenant().equals(tenant))
+        .mapToInt(sink -> sink.getValue().count())
+        .sum();
+  }
+
   /** Counts the calls that wait for any sink. */
   public int waiting() {
     return bySink.values().stream().mapToInt(Waiters::count).sum();

@@ -3,6 +3,7 @@ package dev.highwater.pull;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.PullSinks;
 import dev.highwater.ingest.tomcat.PublicPortCustomizer;
+import dev.highwater.queue.admission.MultiTenantFlag;
 import dev.highwater.source.SourceDirectory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -26,8 +27,9 @@ class PullConfiguration {
   }
 
   @Bean
-  LeaseWaiter leaseWaiter(LeaseBoard board, OfferSignals signals, PublicPortCustomizer port) {
-    return new LeaseWaiter(board, signals, port::maxConnections);
+  LeaseWaiter leaseWaiter(
+      LeaseBoard board, OfferSignals signals, PublicPortCustomizer port, MultiTenantFlag tenancy) {
+    return new LeaseWaiter(board, signals, port::maxConnections, tenancy);
   }
 
   @Bean

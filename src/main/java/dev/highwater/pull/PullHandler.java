@@ -45,6 +45,12 @@ record PullHandler(
   private static final DeliveryOutcome ACKNOWLEDGED = new DeliveryOutcome.Delivered("acknowledged");
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(30);
 
+  /**
+   * How long after its wait a call still looks behind hooks that a filter withholds. A consumer may
+   * take an empty response for an empty queue, but gives up on one that never comes.
+   */
+  private static final Duration MAX_OVERRUN = Duration.ofSeconds(3);
+
   /** The growing buffer, its copy, the JSON tree, and the leases as text, ids and parameters. */
   private static final long HEAP_PER_BODY_BYTE = 12;
 
@@ -192,11 +198,10 @@ record PullHandler(
             return sink.stats().isPaused() ? List.of() : board.lease(address, demand);
           }
         };
-    while (true) {
+    do {
       List<Lease> leases = waiter.await(address, deadline, caller);
       if (leases.isEmpty()) {
-        PullResponses.writeItems(response, List.of(), duration, () -> {});
-        return Result.EMPTY;
+        break;
       }
       try {
         if (send(leases, address, duration, ReadBudget.CALLER_WAIT, request, response)) {
@@ -208,7 +213,9 @@ record PullHandler(
         }
         return Result.LEASED;
       }
-    }
+    } while (System.nanoTime() - deadline < MAX_OVERRUN.toNanos() && caller.isPresent());
+    PullResponses.writeItems(response, List.of(), duration, () -> {});
+    return Result.EMPTY;
   }
 
   /**

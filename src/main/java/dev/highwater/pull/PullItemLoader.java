@@ -2,6 +2,7 @@ package dev.highwater.pull;
 
 import dev.highwater.dispatch.PullSinks;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.EventReader;
@@ -14,6 +15,7 @@ import dev.highwater.store.ReadBudget;
 import dev.highwater.store.ReadBudgetExceededException;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
 record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
   /** The most that the bodies and headers of a response have, unless it has only one item. */
   static final long MAX_BYTES = 4 << 20;
+
+  /** Filters and large batches can take seconds for each hook, while the consumer waits. */
+  private static final Duration MAX_TIME = Duration.ofSeconds(1);
 
   private static final Logger log = LoggerFactory.getLogger(PullItemLoader.class);
   private static final EventReader.Event NO_EVENT = new EventReader.Event(null, null);
@@ -49,7 +54,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     try {
       batch = renderInTurn(sink, leases, timer);
     } catch (ReadBudgetExceededException e) {
-      batch = renderSmall(sink, leases, e);
+      batch = renderSmall(sink, leases, timer, e);
     }
     if (!batch.surplus().isEmpty()) {
       board.release(sink.address(), batch.surplus());
@@ -66,7 +71,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     return ReadBudget.retrying(
         () -> {
           try {
-            return render(sink, leases, false);
+            return render(sink, leases, timer, false);
           } catch (ReadBudgetExceededException e) {
             timer.pause();
             throw e;
@@ -76,7 +81,10 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
 
   /** Leaves out the hooks that need the budget, so that they do not hold up the others. */
   private Batch renderSmall(
-      PullSinks.Installed sink, List<Lease> leases, ReadBudgetExceededException shortage)
+      PullSinks.Installed sink,
+      List<Lease> leases,
+      LeaseTimer timer,
+      ReadBudgetExceededException shortage)
       throws StoreException {
     List<Lease> small = new ArrayList<>();
     List<LeaseId> left = new ArrayList<>();
@@ -92,7 +100,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     if (small.isEmpty()) {
       throw shortage;
     }
-    Batch batch = render(sink, small, true);
+    Batch batch = render(sink, small, timer, true);
     if (batch.items().isEmpty() && batch.ended().isEmpty()) {
       throw shortage;
     }
@@ -101,23 +109,29 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
   }
 
   /**
-   * Renders the leases in order, until the response is full.
+   * Renders the leases in order, until the response is full or has taken too long.
    *
    * @param skipsOnShortage whether a hook that grows beyond the free memory is surplus
    */
-  private Batch render(PullSinks.Installed sink, List<Lease> leases, boolean skipsOnShortage)
+  private Batch render(
+      PullSinks.Installed sink, List<Lease> leases, LeaseTimer timer, boolean skipsOnShortage)
       throws StoreException {
     long stored = leases.stream().mapToLong(Lease::bytes).sum();
     ReadBudget.requireToRead(stored);
     var hooks = new SlicedHookReader(board, leases);
     var batch = new Batch(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
     long bytes = 0;
+    long deadline = System.nanoTime() + MAX_TIME.toNanos();
     for (Lease lease : leases) {
-      if (bytes > MAX_BYTES) {
+      boolean hasResult = !batch.items().isEmpty() || !batch.ended().isEmpty();
+      if (bytes > MAX_BYTES || (hasResult && System.nanoTime() - deadline > 0)) {
         batch.surplus().add(lease.id());
         continue;
       }
       Hook.Content hook = hooks.next();
+      if (hook != null && hook.headers().first("content-encoding") != null) {
+        timer.pauseIfLarge(LazyDecodedBody.of(hook).sizeUpTo(LeaseTimer.LARGE_BYTES));
+      }
       try {
         bytes += add(batch, sink, lease, hook, stored, bytes);
       } catch (ReadBudgetExceededException e) {
@@ -126,6 +140,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
         }
         batch.surplus().add(lease.id());
       }
+      timer.pauseIfSlow();
     }
     return batch;
   }

@@ -12,6 +12,7 @@
       "store",
       "store::codec",
       "queue",
+      "queue::admission",
       "queue::command",
       "sink",
       "sink::pull",
