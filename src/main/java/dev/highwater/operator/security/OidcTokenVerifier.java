@@ -160,7 +160,14 @@ final class OidcTokenVerifier {
   /** Accepts a list, one value, several with spaces between them as in {@code scope}, or a map. */
   private Set<String> textsOf(@Nullable Object claim) {
     return switch (claim) {
-      case Collection<?> list -> list.stream().map(String::valueOf).collect(Collectors.toSet());
+      case Collection<?> list ->
+          list.stream()
+              .flatMap(
+                  item ->
+                      item instanceof Map<?, ?>
+                          ? textsOf(item).stream()
+                          : Stream.of(String.valueOf(item)))
+              .collect(Collectors.toSet());
       case String words when settings.splitsRoles() ->
           Stream.of(words.split(" ")).collect(Collectors.toSet());
       case String value -> Set.of(value);

@@ -113,6 +113,8 @@ class OidcTokenVerifierTest {
 
     assertThat(tokens("", name).find(issuer.token(Map.of(name, roles))))
         .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+    assertThat(tokens("", name).find(issuer.token(Map.of(name, List.of(roles)))))
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
   }
 
   @Test
