@@ -3,6 +3,7 @@ package dev.highwater.hook;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +15,11 @@ public final class ConfiguredSecrets {
   public static final ConfiguredSecrets NONE = new ConfiguredSecrets(List.of());
 
   static final int MIN_LENGTH = 12;
+
+  /** The sender chooses the parameters and their names. */
+  private static final int MAX_RECORDED = 4;
+
+  private static final int MAX_RECORDED_LENGTH = 128;
 
   /** One char for each byte, as headers have. */
   private final List<String> values;
@@ -53,6 +59,34 @@ public final class ConfiguredSecrets {
         .flatMap(value -> Stream.of(value, SecretText.decode(value)))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Adds to a hook's headers which of its parameters have one of these, so that the API still hides
+   * them and their copies after the source has changed.
+   */
+  public Headers recordIn(Headers received, String target) {
+    int mark = target.indexOf('?');
+    if (mark < 0 || values.stream().noneMatch(target::contains)) {
+      return received;
+    }
+    Headers recorded = received;
+    for (String name :
+        Stream.of(target.substring(mark + 1).split("&", -1))
+            .map(parameter -> parameter.split("=", 2))
+            .filter(parts -> parts.length == 2 && values.stream().anyMatch(parts[1]::contains))
+            .map(parts -> SecretText.decode(parts[0]))
+            .filter(
+                name ->
+                    name.length() <= MAX_RECORDED_LENGTH
+                        && values.stream().noneMatch(name::contains))
+            .distinct()
+            .limit(MAX_RECORDED)
+            .toList()) {
+      String encoded = HexFormat.of().withPrefix("%").formatHex(name.getBytes(ISO_8859_1));
+      recorded = recorded.plus(SecretLocations.RECORDED_FOR_API, encoded);
+    }
+    return recorded;
   }
 
   List<String> values() {

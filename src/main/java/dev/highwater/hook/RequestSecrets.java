@@ -59,7 +59,7 @@ public final class RequestSecrets {
   private final Hook.Content hook;
   private final boolean includesTokens;
   private final boolean guessesNames;
-  private boolean isForSinks;
+  private final boolean isForSinks;
   private final Set<String> headers = new HashSet<>();
   private final Set<String> parameters = new HashSet<>();
   private final SecretText text = new SecretText(this::isSecretParameter);
@@ -67,7 +67,7 @@ public final class RequestSecrets {
   /** The secrets that no user of the API may see. */
   public static RequestSecrets of(
       SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {
-    var secrets = new RequestSecrets(source, configured, hook, true);
+    var secrets = new RequestSecrets(source, configured, hook, false);
     // Not for sinks, whose consumers may verify the token that has it.
     EncodedCatchToken.formsIn(hook).forEach(secrets::addValue);
     if (hook.verification() == VerificationStatus.FAILED) {
@@ -89,14 +89,7 @@ public final class RequestSecrets {
    * so a provider's token passes.
    */
   public static RequestSecrets forSinks(SecretLocations source, Hook.Content hook) {
-    var secrets =
-        new RequestSecrets(
-            source,
-            ConfiguredSecrets.NONE,
-            hook,
-            hook.verification() != VerificationStatus.NOT_CHECKED);
-    secrets.isForSinks = true;
-    return secrets;
+    return new RequestSecrets(source, ConfiguredSecrets.NONE, hook, true);
   }
 
   /**
@@ -142,12 +135,10 @@ public final class RequestSecrets {
   }
 
   private RequestSecrets(
-      SecretLocations source,
-      ConfiguredSecrets configured,
-      Hook.Content hook,
-      boolean includesTokens) {
+      SecretLocations source, ConfiguredSecrets configured, Hook.Content hook, boolean isForSinks) {
     this.hook = hook;
-    this.includesTokens = includesTokens;
+    this.isForSinks = isForSinks;
+    this.includesTokens = !isForSinks || hook.verification() != VerificationStatus.NOT_CHECKED;
     source.headers().forEach(name -> headers.add(SecretLocations.normalize(name)));
     for (String name : source.parameters()) {
       parameters.add(parameterName(new String(name.getBytes(UTF_8), ISO_8859_1)));
@@ -158,6 +149,11 @@ public final class RequestSecrets {
     }
     for (String name : hook.headers().all(SecretLocations.RECORDED_PARAMETER)) {
       parameters.add(parameterName(name));
+    }
+    if (!isForSinks) {
+      hook.headers()
+          .all(SecretLocations.RECORDED_FOR_API)
+          .forEach(name -> parameters.add(parameterName(name)));
     }
     // First, because the number of values is bounded.
     configured.values().forEach(text::add);
@@ -276,7 +272,8 @@ public final class RequestSecrets {
     return header.equalsIgnoreCase(SecretLocations.RECORDED_HEADER)
         || header.equalsIgnoreCase(SecretLocations.RECORDED_PARAMETER)
         || header.equalsIgnoreCase(SecretLocations.RECORDED_FIELD)
-        || header.equalsIgnoreCase(SecretLocations.RECORDED_PREFIX);
+        || header.equalsIgnoreCase(SecretLocations.RECORDED_PREFIX)
+        || header.equalsIgnoreCase(SecretLocations.RECORDED_FOR_API);
   }
 
   private boolean isSecret(String header, String value) {

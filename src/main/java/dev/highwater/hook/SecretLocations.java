@@ -84,6 +84,9 @@ public record SecretLocations(
   static final String RECORDED_FIELD = "highwater-secret-field";
   static final String RECORDED_PREFIX = "highwater-secret-prefix";
 
+  /** A parameter that only the API hides; see {@link ConfiguredSecrets#recordIn}. */
+  static final String RECORDED_FOR_API = "highwater-hidden-parameter";
+
   /** Bounds the work for a sender that adds such records itself. Ours are the last. */
   private static final int MAX_RECORDED_FIELDS = 8;
 

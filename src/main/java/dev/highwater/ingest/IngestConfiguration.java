@@ -8,6 +8,7 @@ import dev.highwater.ingest.tomcat.ConnectionDrainer;
 import dev.highwater.ingest.tomcat.KeepAliveShutdownFlag;
 import dev.highwater.ingest.tomcat.PublicPortCustomizer;
 import dev.highwater.queue.HookSubmitter;
+import dev.highwater.queue.QueueProperties;
 import dev.highwater.queue.admission.IntakeLimiter;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.CatchUrlDirectory;
@@ -81,7 +82,8 @@ class IngestConfiguration {
       RateLimiter limiter,
       IngestObserver observer,
       IntakeTracer tracer,
-      ClusterClock clock) {
+      ClusterClock clock,
+      QueueProperties queue) {
     return new IngestPipeline(
         intakeLimiter,
         intake,
@@ -93,7 +95,8 @@ class IngestConfiguration {
         limiter,
         observer,
         tracer,
-        clock);
+        clock,
+        queue.commitDeadline());
   }
 
   @Bean

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,10 @@ final class IngestPipeline {
   private final IngestObserver observer;
   private final IntakeTracer tracer;
   private final ClusterClock clock;
+
+  /** Without it, a burst of costly hooks would be worked off for senders that have long gone. */
+  private final Duration maxWaitForTurn;
+
   private final LargeBodyTurns largeBodies = new LargeBodyTurns();
 
   /** Separate, because verification may wait for a key, and anyone can ask for it. */
@@ -94,7 +99,8 @@ final class IngestPipeline {
       RateLimiter limiter,
       IngestObserver observer,
       IntakeTracer tracer,
-      ClusterClock clock) {
+      ClusterClock clock,
+      Duration maxWaitForTurn) {
     this.intakeLimiter = intakeLimiter;
     this.intake = intake;
     this.sinkIds = sinkIds;
@@ -106,6 +112,7 @@ final class IngestPipeline {
     this.observer = observer;
     this.tracer = tracer;
     this.clock = clock;
+    this.maxWaitForTurn = maxWaitForTurn;
   }
 
   /**
@@ -357,10 +364,20 @@ final class IngestPipeline {
     UnverifiedRequest received = incoming.with(body);
     // The network paces other bodies, but compressed ones and forms arrive faster than they are
     // read.
-    Checked checked =
-        incoming.headers().first("content-encoding") == null && !received.view().isForm()
-            ? check(source, received)
-            : verifications.run(source.ref(), received.view(), () -> check(source, received));
+    Checked checked;
+    try {
+      checked =
+          incoming.headers().first("content-encoding") == null && !received.view().isForm()
+              ? check(source, received)
+              : verifications.run(
+                  source.ref(),
+                  received.view(),
+                  false,
+                  maxWaitForTurn,
+                  () -> check(source, received));
+    } catch (TimeoutException _) {
+      return new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD), body.length);
+    }
     return switch (checked) {
       case Checked.Handshake(var response) -> new Result(response, body.length);
       case Checked.Event(var verdict) -> actOn(verdict, incoming, received, reservation);
@@ -449,11 +466,17 @@ final class IngestPipeline {
     if (wait != null) {
       return new Result(ProblemResponse.rateLimited(wait), body.length);
     }
-    return largeBodies.run(
-        source.ref(),
-        verified.request().view(),
-        source.hasCostlyFilters(),
-        () -> route(incoming, verified, rates, reservation));
+    try {
+      return largeBodies.run(
+          source.ref(),
+          verified.request().view(),
+          source.hasCostlyFilters(),
+          maxWaitForTurn,
+          () -> route(incoming, verified, rates, reservation));
+    } catch (TimeoutException _) {
+      rates.refundTenant(source, IngestErrorCode.OVERLOAD, 1, body.length);
+      return new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD), body.length);
+    }
   }
 
   private Progress route(
@@ -547,7 +570,7 @@ final class IngestPipeline {
       UnverifiedRequest request,
       VerificationStatus verification,
       @Nullable DedupeKey dedupe) {
-    Headers headers = incoming.source().secretLocations().recordIn(request.headers());
+    Headers headers = incoming.source().recordSecretsIn(request.headers(), request.target());
     return new Hook.Content(
         incoming.id().get(),
         incoming.source().ref(),

@@ -143,7 +143,7 @@ record ReleasePreparer(
         held.source(),
         held.method(),
         held.target(),
-        source.secretLocations().recordIn(held.headers()),
+        source.recordSecretsIn(held.headers(), held.target()),
         held.body(),
         verified.request().receivedAt(),
         verified.verification(),

@@ -191,4 +191,9 @@ public record Source(
       default -> 0;
     };
   }
+
+  /** Adds to a request's headers where its secrets are, which a later change here would forget. */
+  public Headers recordSecretsIn(Headers received, String target) {
+    return secrets().recordIn(secretLocations().recordIn(received), target);
+  }
 }

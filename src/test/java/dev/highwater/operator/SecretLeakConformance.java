@@ -222,6 +222,31 @@ abstract class SecretLeakConformance {
   }
 
   @Test
+  void aTokenOfTheSourcesOwnUrlStaysMaskedInIdsAndAfterTheUrlHasChanged() {
+    source = "leak-former-url";
+    String address = "/webhooks/default/" + source + "?token=" + plant();
+    String document =
+        document(
+                "\"type\":\"trello\",\"external-url\":\"https://example.com" + address + '"',
+                "a-token")
+            .replace("\"header\": \"x-original-uri\"", "\"body\": \"callback\"");
+    api().post(sourcePath(), document).is(201);
+    String id =
+        provider()
+            .call("POST", address, "{\"callback\":\"https://example.com" + address + "\"}")
+            .response()
+            .headers()
+            .firstValue("webhook-id")
+            .orElseThrow();
+    assertNothingShows(List.of(id));
+
+    String tag = api().get(sourcePath()).response().headers().firstValue("etag").orElseThrow();
+    api().call("PUT", sourcePath(), document.replace(address, "/new"), "If-Match", tag).is(200);
+
+    assertNothingShows(List.of(id));
+  }
+
+  @Test
   void aCatchUrlThatASenderRepeatsInTheBodyIsMasked() {
     source = "leak-ping";
     api().post(sourcePath(), document("\"type\":\"gitlab\"", "a-token")).is(201);

@@ -1,9 +1,12 @@
 package dev.highwater.hook.body;
 
 import dev.highwater.hook.SourceRef;
+import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -78,21 +81,24 @@ public final class LargeBodyTurns {
     this.mediumTurns = new Semaphore(maxRunning, true);
   }
 
-  /** Runs work that reads the body. A large body first waits for its turn. */
-  public <T> T run(SourceRef source, LazyDecodedBody body, Supplier<T> work) {
-    return run(source, body, false, work);
-  }
-
-  /** The same, where work that is known to be costly waits whatever the body's size. */
-  public <T> T run(SourceRef source, LazyDecodedBody body, boolean isCostly, Supplier<T> work) {
+  /**
+   * Runs work that reads the body. A large body first waits for its turn.
+   *
+   * @param isCostly whether the work waits whatever the body's size
+   * @throws TimeoutException if the work has not begun within {@code maxWait}; it then never does
+   */
+  public <T> T run(
+      SourceRef source, LazyDecodedBody body, boolean isCostly, Duration maxWait, Supplier<T> work)
+      throws TimeoutException {
     if (!isCostly && !body.isLarge()) {
       return work.get();
     }
-    Wait<RuntimeException> wait =
+    long deadline = System.nanoTime() + maxWait.toNanos();
+    Wait<TimeoutException> wait =
         turn -> {
           // The intake budget covers only the bytes as they were received.
           body.dropCopies();
-          turn.acquireUninterruptibly();
+          acquireBy(deadline, turn);
         };
     var turn = new Turn(body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns, body);
     return run(
@@ -103,6 +109,17 @@ public final class LargeBodyTurns {
           turn.since = System.nanoTime();
           return ScopedValue.where(CURRENT, turn).call(work::get);
         });
+  }
+
+  private static void acquireBy(long deadline, Semaphore turn) throws TimeoutException {
+    try {
+      if (turn.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new TimeoutException();
   }
 
   /** Lets waiting sources go first if the caller has had its turn for long. Call between steps. */

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * quote values, which must not reach logs and dead-letter lists.
  */
 final class FailureDescriber {
+  /** A shorter name in brackets, such as {@code address_line1}, is hardly a credential. */
+  private static final int MIN_KEY_LENGTH = 20;
+
   private static final Pattern OFFSET = Pattern.compile("evaluation error at <input>:(\\d{1,9}): ");
   private static final Pattern PRINTABLE_FIELD = Pattern.compile("\\P{C}{1,80}");
 
@@ -50,7 +53,11 @@ final class FailureDescriber {
     SyntaxNode node = step.node();
     String field = node.field();
     if (field != null && PRINTABLE_FIELD.matcher(field).matches()) {
-      return missing(node.children.getFirst(), step.types().getFirst(), '"' + field + '"');
+      SyntaxNode owner = node.children.getFirst();
+      boolean mayBeKey =
+          !node.is(Kind.SELECT) && !owner.isVariable("headers") && field.length() >= MIN_KEY_LENGTH;
+      String shown = mayBeKey ? FixedTextMasker.mask(field, field) : field;
+      return missing(owner, step.types().getFirst(), '"' + shown + '"');
     }
     if (!node.is(Kind.CALL)) {
       return general(code);

@@ -2,17 +2,22 @@ package dev.highwater.hook.body;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +26,9 @@ import org.junit.jupiter.api.Test;
 class LargeBodyTurnsTest {
   private static final SourceRef SHOP = SourceRef.of("shop");
 
+  private static final Set<Thread.State> WAITING =
+      Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING);
+
   private final LargeBodyTurns turns = new LargeBodyTurns(16, 256 << 20);
 
   @Test
@@ -28,8 +36,7 @@ class LargeBodyTurnsTest {
     var started = new CompletableFuture<Boolean>();
     var finish = new CompletableFuture<Boolean>();
     var plain = new LazyDecodedBody(Headers.of(), new byte[100_000]);
-    Thread.ofVirtual()
-        .start(() -> turns.run(SHOP, plain, () -> started.complete(true) && finish.join()));
+    Thread.ofVirtual().start(() -> run(SHOP, plain, () -> started.complete(true) && finish.join()));
     started.join();
 
     byte[] zipped = gzip("{\"id\":\"a\"}" + " ".repeat(100_000));
@@ -37,15 +44,15 @@ class LargeBodyTurnsTest {
     assertThat(compressed.scan(List.of("id")).isPresent()).isTrue();
     var second =
         new FutureTask<>(
-            () -> turns.run(SHOP, compressed, () -> compressed.scan(List.of("id")).isPresent()));
+            () -> run(SHOP, compressed, () -> compressed.scan(List.of("id")).isPresent()));
     Thread waiting = Thread.ofPlatform().daemon().start(second);
-    await().until(() -> waiting.getState() == Thread.State.WAITING);
+    await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
 
     assertThat(compressed.heldBytes()).isEqualTo(zipped.length);
-    assertThat(turns.run(SHOP, new LazyDecodedBody(Headers.of(), new byte[100]), () -> "small"))
+    assertThat(run(SHOP, new LazyDecodedBody(Headers.of(), new byte[100]), () -> "small"))
         .isEqualTo("small");
     var smallZipped = new LazyDecodedBody(Headers.of("content-encoding", "gzip"), gzip("{}"));
-    assertThat(turns.run(SHOP, smallZipped, () -> "small")).isEqualTo("small");
+    assertThat(run(SHOP, smallZipped, () -> "small")).isEqualTo("small");
     finish.complete(true);
     assertThat(second.get()).isTrue();
   }
@@ -59,8 +66,8 @@ class LargeBodyTurnsTest {
       Thread thread =
           Thread.ofPlatform()
               .daemon()
-              .start(() -> turns.run(SHOP, small, true, () -> started.add(name) && finish.join()));
-      await().until(() -> thread.getState() == Thread.State.WAITING);
+              .start(() -> run(SHOP, small, true, () -> started.add(name) && finish.join()));
+      await().until(() -> WAITING.contains(thread.getState()));
     }
     assertThat(started).containsExactly("first");
 
@@ -74,12 +81,11 @@ class LargeBodyTurnsTest {
     var medium = new LazyDecodedBody(Headers.of(), new byte[100_000]);
 
     String result =
-        turns.run(
+        run(
             SHOP,
             huge,
             () ->
-                CompletableFuture.supplyAsync(
-                        () -> turns.run(SourceRef.of("other"), medium, () -> "ran"))
+                CompletableFuture.supplyAsync(() -> run(SourceRef.of("other"), medium, () -> "ran"))
                     .completeOnTimeout("waited", 30, TimeUnit.SECONDS)
                     .join());
 
@@ -92,14 +98,14 @@ class LargeBodyTurnsTest {
     var other = new LazyDecodedBody(Headers.of(), new byte[100_000]);
 
     String result =
-        turns.run(
+        run(
             SHOP,
             body,
             () ->
                 LargeBodyTurns.whileWaiting(
                     () ->
                         CompletableFuture.supplyAsync(
-                                () -> turns.run(SourceRef.of("other"), other, () -> "ran"))
+                                () -> run(SourceRef.of("other"), other, () -> "ran"))
                             .completeOnTimeout("waited", 30, TimeUnit.SECONDS)
                             .join()));
 
@@ -112,13 +118,13 @@ class LargeBodyTurnsTest {
     var other = new LazyDecodedBody(Headers.of(), new byte[100_000]);
 
     String result =
-        turns.run(
+        run(
             SHOP,
             body,
             () -> {
               var waiting =
                   CompletableFuture.supplyAsync(
-                      () -> turns.run(SourceRef.of("other"), other, () -> "ran"));
+                      () -> run(SourceRef.of("other"), other, () -> "ran"));
               await()
                   .pollInSameThread()
                   .until(
@@ -142,10 +148,8 @@ class LargeBodyTurnsTest {
           Thread.ofPlatform()
               .daemon()
               .start(
-                  () ->
-                      turns.run(
-                          SourceRef.of(source), body, () -> order.add(source) && finish.join()));
-      await().until(() -> thread.getState() == Thread.State.WAITING);
+                  () -> run(SourceRef.of(source), body, () -> order.add(source) && finish.join()));
+      await().until(() -> WAITING.contains(thread.getState()));
     }
 
     finish.complete(true);
@@ -159,5 +163,38 @@ class LargeBodyTurnsTest {
       out.write(text.getBytes(UTF_8));
     }
     return bytes.toByteArray();
+  }
+
+  @Test
+  void workThatCannotBeginInTimeIsNotRunAndKeepsNoPlace() throws Exception {
+    var body = new LazyDecodedBody(Headers.of(), new byte[100_000]);
+    var ran = new LinkedBlockingQueue<String>();
+
+    for (SourceRef waiting : List.of(SHOP, SourceRef.of("other"))) {
+      run(
+          SHOP,
+          body,
+          () ->
+              assertThatThrownBy(
+                      () ->
+                          turns.run(
+                              waiting, body, false, Duration.ofMillis(20), () -> ran.add("late")))
+                  .isInstanceOf(TimeoutException.class));
+      assertThat(turns.run(waiting, body, false, Duration.ZERO, () -> ran.add("free"))).isTrue();
+    }
+
+    assertThat(ran).containsExactly("free", "free");
+  }
+
+  private <T> T run(SourceRef source, LazyDecodedBody body, Supplier<T> work) {
+    return run(source, body, false, work);
+  }
+
+  private <T> T run(SourceRef source, LazyDecodedBody body, boolean isCostly, Supplier<T> work) {
+    try {
+      return turns.run(source, body, isCostly, Duration.ofMinutes(1), work);
+    } catch (TimeoutException e) {
+      throw new AssertionError(e);
+    }
   }
 }

@@ -163,6 +163,8 @@ class ExpressionTest {
           """
       {"text": "by " + body.user} | at line 1, column 22: there is no field "user"
       body.list.exists(c, c.author.name == "bot") | there is no field "author"
+      body["address_line1"] | there is no field "address_line1"
+      body["key_4eC39HqLyjWDarjtT1zd"] | there is no field "(hidden)"
       body.none.name | null has no field "name"
       body.none.?name | null has no field "name"; test for != null first
       body.?none.?name.orValue("d") | test for != null first
