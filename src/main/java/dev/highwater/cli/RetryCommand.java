@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
     })
 final class RetryCommand implements Callable<Integer> {
   private static final int MAX_MATCHES = 200;
+  private static final int MAX_NAMED_BATCHES = 5;
   private static final int NOT_FOUND = 404;
 
   @Mixin private OperatorApiClient node = new OperatorApiClient();
@@ -48,6 +49,7 @@ final class RetryCommand implements Callable<Integer> {
 
   private int queued;
   private int failed;
+  private int batches;
 
   @Override
   public Integer call() {
@@ -130,11 +132,18 @@ final class RetryCommand implements Callable<Integer> {
     }
   }
 
+  /** Counting reads the whole batch, so only the first few are named. */
   private void noteIfBatch(String hook) {
+    if (batches >= MAX_NAMED_BATCHES) {
+      return;
+    }
     try {
       int events = node.get("/api/v1/hooks/" + hook + "/events").path("count").asInt();
       if (events > 1) {
         out.note("Hook %s is a batch, so all its %d events are sent.".formatted(hook, events));
+        if (++batches == MAX_NAMED_BATCHES) {
+          out.note("Any further batches are also sent whole.");
+        }
       }
     } catch (ApiClientException _) {
       // The retry stands, also if the node is busy or of release 1.0.0.

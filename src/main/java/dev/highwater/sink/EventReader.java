@@ -1,8 +1,10 @@
 package dev.highwater.sink;
 
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.expression.ExpressionScope;
 import java.util.Objects;
@@ -48,6 +50,9 @@ public interface EventReader {
                 return false;
               });
       Event event = Objects.requireNonNullElseGet(shared.get(), () -> read.apply(input.body()));
+      if (batch.readsRepeatedField()) {
+        return event.sharedWith(read.apply(new LazyDecodedBody(Headers.none(), new byte[0])));
+      }
       return end == Batch.End.UNREADABLE ? event.sharedWith(read.apply(batch.common())) : event;
     };
   }

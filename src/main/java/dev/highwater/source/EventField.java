@@ -168,8 +168,9 @@ public final class EventField {
         other,
         (headers, body) -> {
           String first = read(headers, body);
-          String second = first == null ? null : other.read(headers, body);
-          return second == null ? first : first + separator + second;
+          // Read in any case, because a batch learns its lists from the paths of its first event.
+          String second = other.read(headers, body);
+          return first == null || second == null ? first : first + separator + second;
         });
   }
 

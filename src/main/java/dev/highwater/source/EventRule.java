@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,6 +43,9 @@ public final class EventRule {
   private static final int MAX_ID_LENGTH = 300;
 
   private static final int ID_HASH_BYTES = 16;
+
+  /** Failure groups compare the types in hundreds of hooks for one response. */
+  private static final int MAX_COMPARED_TYPES = 256;
 
   private final EventField id;
   private final EventField type;
@@ -166,14 +170,15 @@ public final class EventRule {
       List<List<String>> declared,
       List<List<String>> otherPaths) {
     return new Batch(
-        id.readsList() || type.readsList() ? body.orQuery() : body,
-        values -> {
-          if (id.readsList() || type.readsList()) {
-            var _ = eventOf(headers, values);
-          }
-          otherPaths.forEach(values::scan);
-        },
-        declared);
+            id.readsList() || type.readsList() ? body.orQuery() : body,
+            values -> {
+              if (id.readsList() || type.readsList()) {
+                var _ = eventOf(headers, values);
+              }
+              otherPaths.forEach(values::scan);
+            },
+            declared)
+        .reportingSkippedLists();
   }
 
   /** Returns the first event that is wanted, or null. Reads no further than that. */
@@ -190,19 +195,28 @@ public final class EventRule {
     return found ? last.get() : null;
   }
 
-  /** Whether the hook is a batch whose events differ in type, or may beyond what can be read. */
-  public boolean mayMixTypes(Headers headers, HookHead head) {
+  /**
+   * Whether the hook is a batch whose events differ in type, or may beyond what is read.
+   *
+   * @param body the head's {@linkplain #shownBodyOf(HookHead) shown body}
+   */
+  public boolean mayMixTypes(Headers headers, HookHead head, LazyDecodedBody body) {
     if (!type.readsList()) {
       return false;
     }
     if (!head.isWhole()) {
       var start = new LazyDecodedBody(headers, head.bodyStart());
-      return new Batch(start, values -> typeOf(headers, values), lists).hasLists();
+      return start.hasLinesType()
+          || new Batch(start, values -> typeOf(headers, values), lists).hasLists();
     }
-    LazyDecodedBody body = shownBodyOf(head);
     String first = typeOf(headers, body);
-    return visit(headers, body, lists, values -> !Objects.equals(first, typeOf(headers, values)))
-        != Batch.End.ALL_VISITED;
+    var compared = new AtomicInteger();
+    Predicate<BodyValues> mayDiffer =
+        values ->
+            compared.incrementAndGet() > MAX_COMPARED_TYPES
+                || !Objects.equals(first, typeOf(headers, values));
+    return visit(headers, body, lists, mayDiffer) != Batch.End.ALL_VISITED
+        || new Batch(body.orQuery(), values -> typeOf(headers, values)).readsRepeatedField();
   }
 
   public Events eventsOf(Headers headers, LazyDecodedBody body) {
@@ -287,7 +301,7 @@ public final class EventRule {
     Batch batch = batchOf(headers, body);
     return batch.hasListsSideBySide(sinkPaths)
         || batch.readsRepeatedField()
-        || (hasKeyLists() && SiblingLists.hashesIn(body, keyPaths).length > 0);
+        || (hasKeyLists() && SiblingLists.hashesIn(body.orQuery(), keyPaths).length > 0);
   }
 
   /** Whether a hook can have several event ids. */

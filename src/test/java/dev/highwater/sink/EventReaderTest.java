@@ -49,4 +49,26 @@ class EventReaderTest {
     assertThat(EventReader.of(source).read(TestAttempts.of(1, body).received()))
         .isEqualTo(new EventReader.Event(null, type));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "id, type, id=1&type=a, 1, a",
+    "id, type, id=1&type=a&id=2&type=b, ,",
+    "id.0, type.0, id[]=1&type[]=a, 1, a",
+    "id.0, type.0, id[]=1&type[]=a&id[]=2&type[]=b, ,"
+  })
+  void aFormOfSeveralEventsIsNotNamedAfterOne(
+      String idPath, String typePath, String form, @Nullable String id, @Nullable String type) {
+    var source =
+        YamlSource.of(
+            "type: none, event-id: {body: %s}, event-type: {body: %s}".formatted(idPath, typePath));
+    var attempt =
+        TestAttempts.of(
+            1,
+            form.getBytes(UTF_8),
+            Headers.of("content-type", "application/x-www-form-urlencoded"));
+
+    assertThat(EventReader.of(source).read(attempt.received()))
+        .isEqualTo(new EventReader.Event(id, type));
+  }
 }

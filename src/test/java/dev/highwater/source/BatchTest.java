@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
@@ -33,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -669,6 +671,86 @@ class BatchTest {
         .hasSize(isCounted ? 1 : 0);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {"id":[1,2],"type":["a","b"]} | true
+      {"id":[1,2],"type":["a"]}     | false
+      """)
+  void eventsInASecondListBesideTheFirstCountAsUnread(String json, boolean isUnread) {
+    Source parallel =
+        SourceFixture.parse(
+            source.ref(), settingsOf("", "event-id.body=id.0;event-type.body=type.0"));
+    ExpressionInput hook = input(parallel, json);
+
+    assertThat(filter("[0].when=event.type == 'b'").matches(hook)).isEqualTo(isUnread);
+    assertThat(parallel.events().eventsOf(Headers.none(), hook.body()).isComplete())
+        .isEqualTo(!isUnread);
+  }
+
+  @Test
+  void aJoinFindsItsListsAlthoughTheFirstEventLacksItsFirstPart() {
+    Source joined =
+        SourceFixture.parse(
+            source.ref(),
+            settingsOf("event-type.join", "[0].body=e.0.kind;[1].body=e.0.changes.0.action"));
+    String json =
+        """
+        {"e":[{"ping":true},{"kind":"order","changes":[{"action":"new"},{"action":"gone"}]}]}""";
+
+    assertThat(joined.events().eventsOf(Headers.none(), input(joined, json).body()).all())
+        .extracting(EventRule.Event::type)
+        .containsExactly(null, "order.new", "order.gone");
+  }
+
+  @Test
+  void aSimilarListInTheQueryOfAGetIsHiddenFromAVisit() {
+    EventRule rule =
+        SourceFixture.parse(source.ref(), Map.of("dedupe.body", "opens.0.id")).events();
+    Predicate<String> hidesEvents =
+        target ->
+            rule.hidesEvents(
+                Headers.none(),
+                LazyDecodedBody.ofRequest("GET", target, Headers.none(), new byte[0]),
+                List.of());
+
+    assertThat(hidesEvents).accepts("/?opens[0][id]=1&clicks[0][id]=9").rejects("/?opens[0][id]=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      e[][id]=1&e[][id]=2 | body["e[0][id]"] + body["e[1][id]"] + body["e[][id]"] == "122"
+      id[]=1&id[]=2       | size(body) == 3 && body["id[0]"] == "1"
+      id[]=1&type[]=a     | size(body) == 2
+      """)
+  void anExpressionSeesEveryItemOfAFormWithoutNumbers(String form, String test)
+      throws ExpressionException {
+    Headers headers = Headers.of("content-type", "application/x-www-form-urlencoded");
+
+    assertThat(filter("[0].when=" + test).check(input(source, headers, form))).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, false", "257, true"})
+  void theTypesOfALongBatchAreNotCompared(int events, boolean mayMix) {
+    Hook.Content hook =
+        content(
+            source,
+            Headers.none(),
+            "[" + "{\"event\":\"open\"},".repeat(events - 1) + "{\"event\":\"open\"}]");
+    var head =
+        new HookHead(
+            new Hook(1, 1, hook.with(new byte[0]), new int[0]), hook.body().length, hook.body());
+
+    assertThat(source.events().mayMixTypes(Headers.none(), head, LazyDecodedBody.of(head)))
+        .isEqualTo(mayMix);
+  }
+
   private static HookFilter filter(String rules) {
     return FilterSettings.extractFrom(settingsOf("filter", rules)).filter();
   }
@@ -691,18 +773,20 @@ class BatchTest {
   }
 
   private static ExpressionInput input(Source source, Headers headers, String json) {
-    return new ExpressionInput(
-        source,
-        new Hook.Content(
-            HookId.of(1, 0, 1),
-            source.ref(),
-            "POST",
-            "/webhooks/mail",
-            headers,
-            json.getBytes(UTF_8),
-            1,
-            VerificationStatus.VERIFIED,
-            "",
-            null));
+    return new ExpressionInput(source, content(source, headers, json));
+  }
+
+  private static Hook.Content content(Source source, Headers headers, String json) {
+    return new Hook.Content(
+        HookId.of(1, 0, 1),
+        source.ref(),
+        "POST",
+        "/webhooks/mail",
+        headers,
+        json.getBytes(UTF_8),
+        1,
+        VerificationStatus.VERIFIED,
+        "",
+        null);
   }
 }

@@ -34,7 +34,7 @@ public final class Batch {
     /** The visitor found what it wanted. */
     FOUND,
     ALL_VISITED,
-    /** The rest is over a bound or malformed. */
+    /** The rest is over a bound, malformed, or in a list that is not visited. */
     UNREADABLE
   }
 
@@ -58,6 +58,7 @@ public final class Batch {
   private final Set<List<String>> followed = new HashSet<>();
 
   private List<List<String>> contextLists = List.of();
+  private boolean reportsSkippedLists;
 
   /** A path is compared with the lists for every event. */
   private final Map<List<String>, List<String>> canonical = new HashMap<>();
@@ -85,6 +86,12 @@ public final class Batch {
   /** Sets the paths to the first item of the lists for {@link #inAnyContext}. Returns this. */
   public Batch withContext(List<List<String>> paths) {
     contextLists = paths;
+    return this;
+  }
+
+  /** Makes a visit end as unreadable if it leaves out a list of several items. Returns this. */
+  public Batch reportingSkippedLists() {
+    reportsSkippedLists = true;
     return this;
   }
 
@@ -252,7 +259,9 @@ public final class Batch {
   public End find(Predicate<BodyValues> wanted) {
     var visit = new Visit(wanted);
     var whole = new SharedValues(body, _ -> {});
-    return hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body.lists()::findItem);
+    End end =
+        hasLines() ? visit.runLines(whole) : visit.run(whole, List.of(), body.lists()::findItem);
+    return end == End.ALL_VISITED && visit.hasSkippedItems ? End.UNREADABLE : end;
   }
 
   /** The body without the values that {@link #varies vary}, which hold for unread events too. */
@@ -293,6 +302,7 @@ public final class Batch {
     private final Predicate<BodyValues> wanted;
     private final ParsingTimeSlice timeSlice = new ParsingTimeSlice();
     private int events;
+    private boolean hasSkippedItems;
     private End end = End.ALL_VISITED;
 
     Visit(Predicate<BodyValues> wanted) {
@@ -327,9 +337,17 @@ public final class Batch {
             }
             rest = isDeclared(list) ? new Item(rest, list, JsonDocument.empty()) : rest;
           }
+        } else if (reportsSkippedLists && !hasSkippedItems && isDirectlyIn(at, list)) {
+          hasSkippedItems = !contextLists.contains(list) && hasSecondItem(outer, list);
         }
       }
       return events > atStart ? end : runEvent(outer);
+    }
+
+    private static boolean hasSecondItem(BodyValues values, List<String> first) {
+      List<String> second = new ArrayList<>(first);
+      second.set(first.size() - 1, "1");
+      return !values.select(second).isAbsent();
     }
 
     private static boolean isDirectlyIn(List<String> at, List<String> list) {

@@ -107,7 +107,7 @@ public final class FormField {
   }
 
   /** The name with the indexes that its sender left out; empty if it is too long for a path. */
-  String pathName() {
+  public String pathName() {
     return pathName;
   }
 

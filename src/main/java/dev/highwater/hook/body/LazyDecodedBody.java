@@ -419,7 +419,7 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   /** Whether the sender calls it NDJSON, which it may be with only one line. */
-  boolean hasLinesType() {
+  public boolean hasLinesType() {
     return BodyDecoder.isLinesType(decoder.contentType());
   }
 

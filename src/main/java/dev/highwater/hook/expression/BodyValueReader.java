@@ -7,9 +7,11 @@ import dev.highwater.hook.body.FormField;
 import dev.highwater.hook.body.LazyDecodedBody;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -60,6 +62,7 @@ final class BodyValueReader {
     Map<Object, Object> members = new LinkedHashMap<>();
     Map<String, FormField> others = new LinkedHashMap<>();
     boolean hasPayload = false;
+    boolean hasSeveralItems = repeatsListName(fields);
     for (FormField field : fields) {
       String name = field.name();
       reserve(name.length());
@@ -69,6 +72,14 @@ final class BodyValueReader {
       } else if (field.nameBytes() > 0 && wanted.of(name) != null) {
         others.put(name.isEmpty() ? longNameOf(field) : name, field);
       }
+      // Otherwise each item of such a list would replace the one before.
+      if (hasSeveralItems
+          && field.pathName().contains("[")
+          && name.contains("[]")
+          && wanted.of(field.pathName()) != null) {
+        reserve(field.pathName().length());
+        others.putIfAbsent(field.pathName(), field);
+      }
     }
     if (hasPayload) {
       return others.isEmpty()
@@ -77,6 +88,14 @@ final class BodyValueReader {
     }
     others.forEach((name, field) -> members.put(name, string(field.text())));
     return members;
+  }
+
+  private static boolean repeatsListName(List<FormField> fields) {
+    Set<String> seen = new HashSet<>();
+    return fields.stream()
+        .filter(field -> field.pathName().contains("["))
+        .map(FormField::name)
+        .anyMatch(name -> name.contains("[]") && !seen.add(name));
   }
 
   private String longNameOf(FormField field) {

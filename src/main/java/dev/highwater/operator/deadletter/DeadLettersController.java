@@ -18,6 +18,7 @@ import dev.highwater.replay.deadletter.DeadLetterPage;
 import dev.highwater.replay.deadletter.DeadLetterQuery;
 import dev.highwater.replay.deadletter.DeadLetterService;
 import dev.highwater.store.StoreException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api/v1/dead-letters")
 final class DeadLettersController {
+  private static final Duration MAX_TIME_FOR_EVENTS = Duration.ofSeconds(10);
+
   private final DeadLetterService letters;
   private final FailedHookReader hooks;
   private final WriteQueueStatusReader queue;
@@ -110,7 +113,11 @@ final class DeadLettersController {
   }
 
   private Map<Long, FailedHook> eventsOf(List<DeadLetter> shown) throws StoreException {
-    return hooks.read(shown.stream().map(DeadLetter::seq).toList(), Map.of());
+    long deadline = System.nanoTime() + MAX_TIME_FOR_EVENTS.toNanos();
+    return hooks.read(
+        shown.stream().map(DeadLetter::seq).toList(),
+        Map.of(),
+        () -> System.nanoTime() - deadline > 0);
   }
 
   /**

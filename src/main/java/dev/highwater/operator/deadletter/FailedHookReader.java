@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,10 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
    * Leaves out hooks that are gone or corrupt.
    *
    * @param responses those whose messages are wanted, by seq
+   * @param isLate once true, the rest is left out too. Decompressing a page can take a minute
    */
-  Map<Long, FailedHook> read(List<Long> seqs, Map<Long, ResponseExcerpt> responses)
+  Map<Long, FailedHook> read(
+      List<Long> seqs, Map<Long, ResponseExcerpt> responses, BooleanSupplier isLate)
       throws StoreException {
     Map<Long, FailedHook> found = new HashMap<>();
     for (List<Long> batch :
@@ -58,10 +61,15 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
             .distinct()
             .gather(Gatherers.windowFixed(FailedDeliveryReader.MAX_HEADS))
             .toList()) {
-      for (var head : ReadBudget.briefly(() -> reader.heads(batch)).entrySet()) {
-        found.put(
-            head.getKey(),
-            ReadBudget.briefly(() -> describe(head.getValue(), responses.get(head.getKey()))));
+      Map<Long, HookHead> heads = ReadBudget.briefly(() -> reader.heads(batch));
+      for (Long seq : batch) {
+        if (!found.isEmpty() && isLate.getAsBoolean()) {
+          return found;
+        }
+        HookHead head = heads.get(seq);
+        if (head != null) {
+          found.put(seq, ReadBudget.briefly(() -> describe(head, responses.get(seq))));
+        }
       }
     }
     return found;
@@ -76,7 +84,7 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
     return new FailedHook(
         head.content().id(),
         new EventRule.Event(rule.idOf(headers, body), rule.typeOf(headers, body)),
-        rule.mayMixTypes(headers, head),
+        rule.mayMixTypes(headers, head, body),
         response == null || !response.isText() ? "" : messageOf(head, response));
   }
 

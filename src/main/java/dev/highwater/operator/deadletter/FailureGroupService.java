@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,9 +69,12 @@ record FailureGroupService(
     Map<String, FailureGroup> groups = new HashMap<>();
     Position next = null;
     int pages = 0;
+    boolean isCutShort;
     do {
       Page page = deliveries.page(source, sink, state.toList, next);
-      singles(state, page).forEach(one -> groups.merge(one.id(), one, FailureGroup::plus));
+      List<FailureGroup> singles = singles(state, page, () -> isLate(began));
+      singles.forEach(one -> groups.merge(one.id(), one, FailureGroup::plus));
+      isCutShort = singles.size() < page.deliveries().size() && isLate(began);
       next = page.next();
     } while (next != null && ++pages < MAX_PAGES && !isLate(began));
     return new Groups(
@@ -81,7 +85,7 @@ record FailureGroupService(
                     .thenComparing(FailureGroup::id))
             .limit(MAX_GROUPS)
             .toList(),
-        next == null && groups.size() <= MAX_GROUPS);
+        next == null && !isCutShort && groups.size() <= MAX_GROUPS);
   }
 
   /**
@@ -107,7 +111,9 @@ record FailureGroupService(
     int pages = 0;
     do {
       Page page = deliveries.page(source, sink, scan, next);
-      singles(state, page).stream().filter(one -> one.id().equals(id)).forEach(members::add);
+      singles(state, page, () -> false).stream()
+          .filter(one -> one.id().equals(id))
+          .forEach(members::add);
       next = page.next();
     } while (next != null
         && members.size() < DeadLetterService.MAX_PAGE_SIZE
@@ -174,7 +180,8 @@ record FailureGroupService(
   }
 
   /** Returns a group of one for each delivery whose hook can be read. */
-  private List<FailureGroup> singles(FailureState state, Page page) throws StoreException {
+  private List<FailureGroup> singles(FailureState state, Page page, BooleanSupplier isLate)
+      throws StoreException {
     Map<Long, ResponseExcerpt> responses = new HashMap<>();
     for (Delivery delivery : page.deliveries()) {
       ResponseExcerpt response = Failure.responseOf(delivery);
@@ -183,7 +190,7 @@ record FailureGroupService(
       }
     }
     Map<Long, FailedHook> found =
-        hooks.read(page.deliveries().stream().map(Delivery::seq).toList(), responses);
+        hooks.read(page.deliveries().stream().map(Delivery::seq).toList(), responses, isLate);
     List<FailureGroup> singles = new ArrayList<>();
     for (Delivery delivery : page.deliveries()) {
       FailedHook hook = found.get(delivery.seq());

@@ -74,7 +74,8 @@ record FailureSummarizer(FailedDeliveryReader deliveries, FailedHookReader hooks
     int size = Math.min(MAX_SAMPLED, failures.size());
     List<Failure> sample =
         IntStream.range(0, size).mapToObj(i -> failures.get(i * failures.size() / size)).toList();
-    Map<Long, FailedHook> found = hooks.read(sample.stream().map(Failure::seq).toList(), Map.of());
+    Map<Long, FailedHook> found =
+        hooks.read(sample.stream().map(Failure::seq).toList(), Map.of(), () -> false);
     Map<Cause, Integer> causes = new HashMap<>();
     for (Failure failure : sample) {
       FailedHook hook = found.get(failure.seq());

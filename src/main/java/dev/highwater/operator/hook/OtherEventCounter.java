@@ -11,6 +11,7 @@ import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.ReadBudgetExceededException;
 import dev.highwater.store.StoreException;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +25,13 @@ final class OtherEventCounter {
 
   private static final EventRule.Events UNKNOWN = new EventRule.Events(List.of(), false);
 
+  /** A caller that timed out would repeat a change that has been made. */
+  private static final Duration MAX_TIME = Duration.ofSeconds(3);
+
   private final HookSearch search;
   private final SourceDirectory sources;
   private final HookMatcher matcher;
+  private long spentNanos;
   private int otherEvents;
   private int uncountedHooks;
   private int batchDeliveries;
@@ -42,7 +47,9 @@ final class OtherEventCounter {
     if (!matcher.testsEvent() || !sources.eventRuleOf(hook.source()).readsBatches()) {
       return;
     }
-    EventRule.Events events = eventsOf(hook.id());
+    long began = System.nanoTime();
+    EventRule.Events events = spentNanos > MAX_TIME.toNanos() ? UNKNOWN : eventsOf(hook.id());
+    spentNanos += System.nanoTime() - began;
     int others = (int) events.all().stream().filter(event -> !matcher.isWanted(event)).count();
     otherEvents += others;
     if (!events.isComplete()) {

@@ -29,4 +29,17 @@ class EchoRuleTest {
 
     assertThat(rule.matches(request)).isEqualTo(isChallenge);
   }
+
+  @ParameterizedTest
+  @CsvSource({"type=ping&id=1, true", "type=order&id=1&type=ping, false"})
+  void aFormWhoseMarkerIsRepeatedIsAHook(String body, boolean isChallenge) {
+    var rule =
+        new EchoRule(
+            new RequestValue.Field(BodyPath.parse("type")), "ping", null, null, null, null);
+    Headers form = Headers.of("content-type", "application/x-www-form-urlencoded");
+
+    assertThat(
+            rule.matches(new UnverifiedRequest("POST", "/", form, body.getBytes(UTF_8), 1, null)))
+        .isEqualTo(isChallenge);
+  }
 }
