@@ -28,7 +28,8 @@ public final class SimilarNames {
     return settings.contains(name.getLastElement(Form.UNIFORM)) && keepsDashes(source);
   }
 
-  private static boolean keepsDashes(ConfigurationPropertySource source) {
+  /** False for environment variables. */
+  public static boolean keepsDashes(ConfigurationPropertySource source) {
     return source.getUnderlyingSource() instanceof EnumerablePropertySource<?> listed
         && !(listed instanceof SystemEnvironmentPropertySource);
   }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A tree of valid setting names. Like Spring's binder, lookups ignore dashes and case. */
@@ -106,6 +107,46 @@ sealed interface SettingNameTree {
                         && child.isSection(parts.subList(end, parts.size()), joinable);
                   });
     };
+  }
+
+  /**
+   * A step in the name of a setting.
+   *
+   * @param isChosen whether the user chose it, as the key of a map
+   */
+  record Step(String name, boolean isChosen) {}
+
+  /** The setting that a variable's parts spell, in its documented spelling, or null. */
+  default @Nullable List<Step> stepsOf(List<String> parts) {
+    if (parts.isEmpty()) {
+      return List.of();
+    }
+    List<String> rest = parts.subList(1, parts.size());
+    return switch (this) {
+      case Leaf _ -> null;
+      case Open _ -> prepend(new Step(parts.getFirst(), true), stepsOf(rest));
+      case Keyed(SettingNameTree value) ->
+          prepend(new Step(parts.getFirst(), true), value.stepsOf(rest));
+      case Indexed(SettingNameTree element) ->
+          prepend(new Step(parts.getFirst(), false), element.stepsOf(rest));
+      case Section section -> {
+        List<Step> steps = null;
+        for (int end = 1; steps == null && end <= parts.size(); end++) {
+          Named child = section.children.get(String.join("", parts.subList(0, end)));
+          if (child != null) {
+            steps =
+                prepend(
+                    new Step(child.name, false),
+                    child.node.stepsOf(parts.subList(end, parts.size())));
+          }
+        }
+        yield steps;
+      }
+    };
+  }
+
+  private static @Nullable List<Step> prepend(Step first, @Nullable List<Step> rest) {
+    return rest == null ? null : Stream.concat(Stream.of(first), rest.stream()).toList();
   }
 
   private static @Nullable Mismatch walk(

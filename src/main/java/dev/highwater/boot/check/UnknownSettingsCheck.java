@@ -71,7 +71,8 @@ public final class UnknownSettingsCheck
 
   /** Throws for an unknown name, and warns of values that look mangled. */
   public static void check(ConfigurableEnvironment environment) {
-    refuse(unknown(environment), environment);
+    SettingNameTree known = knownSettings();
+    refuse(unknown(environment, known), environment, known);
   }
 
   /**
@@ -80,17 +81,19 @@ public final class UnknownSettingsCheck
    */
   public static void checkReloaded(ConfigurableEnvironment environment) {
     List<String> inFiles = new ArrayList<>();
-    for (String problem : unknown(environment)) {
+    SettingNameTree known = knownSettings();
+    for (String problem : unknown(environment, known)) {
       if (problem.startsWith(A_VARIABLE)) {
         log.warn("The next start will fail unless this is unset: {}", problem);
       } else {
         inFiles.add(problem);
       }
     }
-    refuse(inFiles, environment);
+    refuse(inFiles, environment, known);
   }
 
-  private static void refuse(List<String> unknown, ConfigurableEnvironment environment) {
+  private static void refuse(
+      List<String> unknown, ConfigurableEnvironment environment, SettingNameTree known) {
     if (!unknown.isEmpty()) {
       throw new UnknownSettingException(
           unknown.size() == 1
@@ -98,10 +101,11 @@ public final class UnknownSettingsCheck
               : unknown.getFirst() + " (and " + (unknown.size() - 1) + " more like it)");
     }
     MangledSettingDetector.of(environment).forEach(log::warn);
+    MisleadingVariableDetector.of(environment, known).forEach(log::warn);
   }
 
-  private static List<String> unknown(ConfigurableEnvironment environment) {
-    return unknown(environment, KnownSettings.load(UnknownSettingsCheck.class.getClassLoader()));
+  private static SettingNameTree knownSettings() {
+    return KnownSettings.load(UnknownSettingsCheck.class.getClassLoader());
   }
 
   /** One message per unknown name, highest precedence first. */
@@ -236,14 +240,10 @@ public final class UnknownSettingsCheck
 
   private static @Nullable String variable(
       String name, SystemEnvironmentPropertySource variables, SettingNameTree known) {
-    String upper = name.toUpperCase(Locale.ROOT);
-    if (!upper.startsWith(VARIABLE_PREFIX) || isServiceLink(name, variables.getProperty(name))) {
+    List<String> parts = partsOf(name);
+    if (parts == null || isServiceLink(name, variables.getProperty(name))) {
       return null;
     }
-    List<String> parts =
-        Stream.of(upper.substring(VARIABLE_PREFIX.length()).toLowerCase(Locale.ROOT).split("_"))
-            .filter(part -> !part.isEmpty())
-            .toList();
     Mismatch miss = known.mismatch(KnownSettings.ROOT, parts, true);
     if (miss == null && isScalarForSection(variables.getProperty(name), parts, known, true)) {
       return A_VARIABLE + name + NO_VALUE;
@@ -278,7 +278,17 @@ public final class UnknownSettingsCheck
             && SERVICE_LINK_ADDRESS.matcher(String.valueOf(value)).matches());
   }
 
-  private static String asVariable(String name) {
+  /** The words of a variable after its prefix, in lower case; null if it is none of ours. */
+  static @Nullable List<String> partsOf(String variable) {
+    String upper = variable.toUpperCase(Locale.ROOT);
+    return upper.startsWith(VARIABLE_PREFIX)
+        ? Stream.of(upper.substring(VARIABLE_PREFIX.length()).toLowerCase(Locale.ROOT).split("_"))
+            .filter(part -> !part.isEmpty())
+            .toList()
+        : null;
+  }
+
+  static String asVariable(String name) {
     return name.replace("-", "")
         .replaceAll("[.\\[]", "_")
         .replace("]", "")
@@ -289,7 +299,6 @@ public final class UnknownSettingsCheck
   private static Set<String> references(ConfigurableEnvironment environment) {
     Set<String> names = new TreeSet<>();
     environment.getPropertySources().stream()
-        .filter(source -> !(source instanceof SystemEnvironmentPropertySource))
         .map(
             source ->
                 source instanceof UnlistedSourcesPropertySource file ? file.getSource() : source)
@@ -297,8 +306,10 @@ public final class UnknownSettingsCheck
         .map(EnumerablePropertySource.class::cast)
         .forEach(
             source -> {
+              boolean areVariables = source instanceof SystemEnvironmentPropertySource;
               for (String name : source.getPropertyNames()) {
-                if (source.getProperty(name) instanceof CharSequence value
+                if ((!areVariables || name.startsWith(VARIABLE_PREFIX))
+                    && source.getProperty(name) instanceof CharSequence value
                     && value.toString().contains(VARIABLE_PREFIX)) {
                   REFERENCE.matcher(value).results().forEach(found -> names.add(found.group(1)));
                 }

@@ -24,7 +24,7 @@ final class WeakenedSettingDetector {
   private static final String ROLES = "access\\.oidc\\.(admins|operators|viewers)";
 
   /** For each of these, an empty text is the same as none. */
-  private static final Pattern WATCHED =
+  static final Pattern WATCHED =
       Pattern.compile(
           "highwater\\.(.*\\.(allowfrom|jwt\\.email)|encryption\\.keys|(backup|archive)\\.to"
               + "|access\\.oidc\\.audience|%s|%s)".formatted(SINK_SECRETS, ROLES));

@@ -88,6 +88,8 @@ final class PropertySlice {
     // As in the binder, names that differ only in dashes are equal.
     Map<ConfigurationPropertyName, Names[]> names = new LinkedHashMap<>();
     Map<ConfigurationPropertyName, Set<String>> definedKeys = new HashMap<>();
+    Set<ConfigurationPropertyName> inFiles = new HashSet<>();
+    Set<String> ownKeys = new HashSet<>();
     for (int i = 0; i < sources.size(); i++) {
       if (sources.get(i) instanceof IterableConfigurationPropertySource iterable) {
         int index = i;
@@ -98,6 +100,12 @@ final class PropertySlice {
                   var entry = name.chop(map.getNumberOfElements() + 1);
                   String key = entry.getLastElement(Form.ORIGINAL);
                   byKey.putIfAbsent(key, entry);
+                  if (SimilarNames.keepsDashes(iterable)) {
+                    inFiles.add(entry);
+                    ownKeys.add(key);
+                  } else if (isTypeOfSource(name)) {
+                    ownKeys.add(key);
+                  }
                   if (SimilarNames.defines(iterable, name, DEFINING_SETTINGS)) {
                     definedKeys.computeIfAbsent(entry, _ -> new HashSet<>()).add(key);
                   }
@@ -112,12 +120,22 @@ final class PropertySlice {
     List<Entry> entries = new ArrayList<>();
     byKey.forEach(
         (key, name) -> {
+          if (inFiles.contains(name) && !ownKeys.contains(key)) {
+            // A variable's spelling of a name that has dashes. It sets that entry, and is none
+            // itself.
+            return;
+          }
           PropertySlice slice = slice(names.get(name));
           Set<String> others = new HashSet<>(definedKeys.getOrDefault(name, Set.of()));
           boolean hasTwins = others.remove(key) && !others.isEmpty();
           entries.add(new Entry(key, name, hasTwins ? slice.withoutKeys(name, others) : slice));
         });
     return entries;
+  }
+
+  private static boolean isTypeOfSource(ConfigurationPropertyName name) {
+    return DEFINING_SETTINGS.contains(name.getLastElement(Form.UNIFORM))
+        && name.getElement(name.getNumberOfElements() - 3, Form.UNIFORM).equals("sources");
   }
 
   private PropertySlice withoutKeys(ConfigurationPropertyName entry, Set<String> others) {

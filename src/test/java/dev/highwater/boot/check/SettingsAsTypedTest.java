@@ -29,9 +29,11 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
@@ -440,6 +442,77 @@ class SettingsAsTypedTest {
     assertThatThrownBy(() -> binder.bind("highwater.backup.s3.secret-access-key", String.class))
         .rootCause()
         .hasMessageEndingWith("the environment variable UNSET is not set");
+  }
+
+  @Test
+  void aVariableSetsASourceWithADashWithoutAddingAnother() throws IOException {
+    var environment =
+        load(
+            Map.of(
+                "HIGHWATER_SOURCES_MYSHOP_MAXBODY",
+                "3MB",
+                "HIGHWATER_TENANTS_ACMEEU_SOURCES_PAYPAL_MAXBODY",
+                "2MB",
+                "HIGHWATER_SOURCES_OTHER_TYPE",
+                "none"),
+            file(
+                "yml",
+                "highwater: {sources.my-shop.type: none, tenants.acme-eu.sources.pay-pal.type: none}"));
+
+    SourcesProperties bound = SourcesProperties.bind(environment);
+    assertThat(bound.sources()).containsOnlyKeys("my-shop", "other");
+    assertThat(requireNonNull(bound.sources().get("my-shop")).maxBody())
+        .isEqualTo(DataSize.ofMegabytes(3));
+    assertThat(bound.tenants()).containsOnlyKeys("acme-eu");
+    var ofTenant = requireNonNull(bound.tenants().get("acme-eu")).sources();
+    assertThat(ofTenant).containsOnlyKeys("pay-pal");
+    assertThat(requireNonNull(ofTenant.get("pay-pal")).maxBody())
+        .isEqualTo(DataSize.ofMegabytes(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HIGHWATER_SOURCES_MYSHOP_ALLOWFROM, 10.0.0.0/8,",
+    "HIGHWATER_SOURCES_SHOP_ALLOW_FROM, 10.0.0.0/8,",
+    "HIGHWATER_SOURCES_SHOP_SINKS_0_RETRY_ATTEMPTS, 3,",
+    "HIGHWATER_DISPATCH_MAX_DEAD_LETTER_AGE, 30d,",
+    "HIGHWATER_SOURCES_SHOP_ALLOWFROM, '',",
+    "HIGHWATER_SOURCES_MYSHOP_ALLOW_FROM, 10.0.0.0/8, write HIGHWATER_SOURCES_MYSHOP_ALLOWFROM",
+    "HIGHWATER_DISPATCH_MAX_DEADLETTER_AGE, 30d, write HIGHWATER_DISPATCH_MAXDEADLETTERAGE",
+    "HIGHWATER_ACCESS_OIDC_AUTHORIZATION_PARAMETERS_PROMPT, login, AUTHORIZATIONPARAMETERS_PROMPT",
+    "HIGHWATER_SOURCES_MYSHOP_ALLOWFROM, '', turns off",
+    "HIGHWATER_BACKUP_TO, '', turns off"
+  })
+  void aVariableThatMisleadsGetsAWarning(String name, String value, @Nullable String warning)
+      throws IOException {
+    var environment =
+        load(
+            Map.of(name, value),
+            file(
+                "yml",
+                "highwater: {backup.to: /mnt, sources: {shop.type: none, my-shop: {type: none, allow-from: [10.1.0.0/16]}}}"));
+
+    List<String> warnings =
+        MisleadingVariableDetector.of(
+            environment, KnownSettings.load(Highwater.class.getClassLoader()));
+
+    assertThat(unknown(environment)).isEmpty();
+    assertThat(warnings)
+        .hasSize(warning == null ? 0 : 1)
+        .allSatisfy(text -> assertThat(text).contains(name, warning));
+  }
+
+  @Test
+  void aVariableMayReferToOneThatIsNoSetting() {
+    var environment =
+        load(
+            Map.of(
+                "HIGHWATER_SOURCES_A_SECRETS_0",
+                "${HIGHWATER_A_SECRET}",
+                "HIGHWATER_A_SECRET",
+                "x"));
+
+    assertThat(unknown(environment)).isEmpty();
   }
 
   private static List<String> texts(boolean unquoted) {
