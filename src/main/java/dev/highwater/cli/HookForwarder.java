@@ -123,7 +123,7 @@ final class HookForwarder implements AutoCloseable {
 
   /** Reads a URL whose scheme, or scheme and host, may be left out. */
   static URI parseUrl(String text) {
-    String withHost = text.replaceFirst("^:?(\\d+(/|$))", "localhost:$1");
+    String withHost = text.replaceFirst("^:?(\\d+([/?]|$))", "localhost:$1");
     String url = withHost.contains("://") ? withHost : "http://" + withHost;
     if (url.matches("(?i)https?://([\\w.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?([/?].*)?")) {
       try {

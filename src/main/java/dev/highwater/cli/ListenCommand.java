@@ -122,7 +122,7 @@ final class ListenCommand implements Callable<Integer> {
         ApiQuery next = feed.with("cursor", page.path("next").asString());
         page = withRetries(() -> node.get(next));
       }
-      return 1;
+      return 0;
     } catch (CancellationException e) {
       return 0;
     }

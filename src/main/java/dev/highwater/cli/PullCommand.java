@@ -233,7 +233,7 @@ final class PullCommand implements Callable<Integer> {
         free.release(Math.max(room, 0));
       }
     }
-    return 1;
+    return 0;
   }
 
   private void forward(PulledHookForwarder forwarder, JsonNode item, Semaphore free) {

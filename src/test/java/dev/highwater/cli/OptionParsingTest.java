@@ -80,6 +80,7 @@ class OptionParsingTest {
   @CsvSource({
     "3000, http://localhost:3000",
     ":3000/a, http://localhost:3000/a",
+    "3000?token=a, http://localhost:3000?token=a",
     "127.0.0.1:3000/é, http://127.0.0.1:3000/%C3%A9",
     "my_app:80?a=b, http://my_app:80?a=b",
     "https://[::1]/a, https://[::1]/a"

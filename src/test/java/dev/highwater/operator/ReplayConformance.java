@@ -377,6 +377,12 @@ public abstract class ReplayConformance extends OperatorConformance {
     b.post("/api/v1/replays", request.formatted(",\"since\":\"2100-01-01T00:00:00Z\""))
         .problem(400, "invalid_request");
     b.post("/api/v1/replays", request.formatted(",\"rate\":0")).problem(400, "invalid_request");
+    for (String rule : List.of("{}", "{\"when\":null}", "null")) {
+      assertThat(
+              b.post("/api/v1/replays", request.formatted(",\"filter\":[" + rule + "]"))
+                  .problem(400, "invalid_request"))
+          .contains("filter[0]");
+    }
     b.post("/api/v1/replays", request.formatted(",\"kind\":\"archived\"")).problem(409, "conflict");
 
     assertThat(ids(a, "replays?source=" + source)).isEmpty();

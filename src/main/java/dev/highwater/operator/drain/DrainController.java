@@ -189,7 +189,7 @@ final class DrainController {
       }
       if (status.replays() > 0) {
         advice.add(
-            "Running replays: list them with GET /api/v1/replays?state=running; pause one with PATCH /api/v1/replays/{id}, or cancel it with DELETE.");
+            "Running replays: list them with GET /api/v1/replays?state=running; pause or cancel one with PATCH /api/v1/replays/{id}.");
       }
       if (status.unarchived()) {
         advice.add(

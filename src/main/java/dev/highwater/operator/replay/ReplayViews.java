@@ -218,7 +218,15 @@ final class ReplayViews {
       Map<String, String> settings = new TreeMap<>();
       if (filter != null) {
         for (int i = 0; i < filter.size(); i++) {
-          filter.get(i).addTo(settings, "filter[" + i + "].");
+          int before = settings.size();
+          Rule rule = filter.get(i);
+          if (rule != null) {
+            rule.addTo(settings, "filter[" + i + "].");
+          }
+          if (settings.size() == before) {
+            // Leaving it out would replay everything, as when a script's variable is not set.
+            throw ApiException.invalid("filter[" + i + "] must have header, body or when.");
+          }
         }
       }
       return new ReplayJob.HookSelection(
