@@ -2,6 +2,7 @@ package dev.highwater.cluster.database;
 
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.StoreUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
@@ -26,6 +29,8 @@ public final class Database implements AutoCloseable {
   public static final String TRANSFER_NAME = "highwater transfer ";
 
   private static final int MAX_CONNECTIONS = 8;
+  private static final int MAX_READERS = MAX_CONNECTIONS / 2;
+  private static final Duration READER_WAIT = Duration.ofSeconds(5);
 
   /** The slowest link that large hooks are given time for. */
   private static final long MIN_BYTES_PER_SECOND = 256 * 1024;
@@ -34,6 +39,8 @@ public final class Database implements AutoCloseable {
   private final ConnectionPool shared;
   private final ConnectionPool reserved;
   private final SessionSettings settings;
+  private final Semaphore readers = new Semaphore(MAX_READERS, true);
+  private final Semaphore downloads = new Semaphore(MAX_READERS - 1, true);
 
   /** When each borrowed connection's transaction began; bounded by the pools. */
   private final Map<Connection, Long> inUse = new ConcurrentHashMap<>();
@@ -84,6 +91,40 @@ public final class Database implements AutoCloseable {
   /** The same on the connection of the write path and heartbeat, which others cannot exhaust. */
   public <T> T reservedTransaction(Work<T> work) throws StoreException {
     return run(reserved, work);
+  }
+
+  /**
+   * The same for a read that a caller of the API waits for. Such reads share half of the pool, so
+   * that many of them cannot fail large hooks or the quarantine.
+   */
+  public <T> T read(Work<T> work) throws StoreException {
+    acquire(readers);
+    try {
+      return run(shared, work);
+    } finally {
+      readers.release();
+    }
+  }
+
+  /** A read of a whole body. Those leave one of the readers' connections to the others. */
+  public <T> T download(Work<T> work) throws StoreException {
+    acquire(downloads);
+    try {
+      return read(work);
+    } finally {
+      downloads.release();
+    }
+  }
+
+  private static void acquire(Semaphore permits) throws StoreUnavailableException {
+    try {
+      if (!permits.tryAcquire(READER_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new StoreUnavailableException("other reads are using the database's connections");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreUnavailableException("the request was interrupted");
+    }
   }
 
   private <T> T run(ConnectionPool pool, Work<T> work) throws StoreException {

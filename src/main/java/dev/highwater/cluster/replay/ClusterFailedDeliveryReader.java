@@ -64,7 +64,7 @@ record ClusterFailedDeliveryReader(
       throws StoreException {
     String path = SinkPath.of(source, sink);
     session.require();
-    return database.transaction(
+    return database.read(
         tx -> {
           Position start = from == null ? start(tx, path, scan) : from;
           List<Row> rows = rows(tx, path, scan, start);
@@ -137,7 +137,7 @@ record ClusterFailedDeliveryReader(
   public Map<Long, HookHead> heads(List<Long> seqs) throws StoreException {
     record Stored(HookId id, long seq, ValuePrefix prefix) {}
     session.require();
-    return database.transaction(
+    return database.read(
         tx -> {
           Map<Long, HookHead> heads = new HashMap<>();
           for (Stored hook :

@@ -25,8 +25,8 @@ record ClusterReplayEstimator(
   Extent estimate(ReplayJob.Kind kind, SourceRef source, List<String> sinks, long from, long to)
       throws StoreException, IOException {
     return switch (kind) {
-      case DEAD_LETTERS -> database.transaction(tx -> deadLetters(tx, source, sinks, from, to));
-      case STORED -> database.transaction(tx -> stored(tx, from, to));
+      case DEAD_LETTERS -> database.read(tx -> deadLetters(tx, source, sinks, from, to));
+      case STORED -> database.read(tx -> stored(tx, from, to));
       case PEN, PEN_UNVERIFIED -> {
         long last = quarantine.lastSeq();
         yield new Extent(0, last, quarantine.count(source, from, to, last));

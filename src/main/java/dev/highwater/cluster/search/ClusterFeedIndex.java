@@ -79,7 +79,7 @@ final class ClusterFeedIndex implements FeedIndex {
       throw new StoreUnavailableException("another node's commit is unfinished");
     }
     // An id starts with the arrival time. "seq - 1" keeps the planner off the index by seq.
-    return database.transaction(
+    return database.read(
         tx ->
             tx.query(
                     "SELECT least(min(seq - 1), ?) FROM hw_hook WHERE id >= ? AND tenant = ? AND source = ?",
@@ -100,7 +100,7 @@ final class ClusterFeedIndex implements FeedIndex {
       return;
     }
     var _ =
-        database.transaction(
+        database.read(
             tx -> {
               erasures.requireErasuresKept(tx);
               Row row = next(tx, source, seq);
@@ -152,7 +152,7 @@ ORDER BY source, seq LIMIT 1"""
   }
 
   private List<String> writers() throws StoreException {
-    return database.transaction(
+    return database.read(
         tx ->
             tx.query(
                 """

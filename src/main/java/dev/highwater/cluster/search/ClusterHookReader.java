@@ -92,7 +92,7 @@ final class ClusterHookReader {
   OptionalLong scan(HookQuery criteria, long below, int limit, Collector collector)
       throws StoreException {
     session.require();
-    return database.transaction(
+    return database.read(
         tx -> {
           erasures.requireErasuresKept(tx);
           return new Scan(tx, criteria, limit, collector).run(below);
@@ -103,7 +103,8 @@ final class ClusterHookReader {
   @Nullable HookWithDeliveries find(HookId id, boolean withBody) throws StoreException {
     session.require();
     try {
-      return database.transaction(tx -> find(tx, id, withBody)).orElse(null);
+      Database.Work<Optional<HookWithDeliveries>> work = tx -> find(tx, id, withBody);
+      return (withBody ? database.download(work) : database.read(work)).orElse(null);
     } catch (UnreadableValueException e) {
       throw new StoreException("hook " + id + " is corrupt: " + e.getMessage(), e);
     }

@@ -38,10 +38,13 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
 
   private final IntakeLimiter limiter;
   private final ClaimCheckHookLookup lookup;
-  private final ThreadPoolExecutor reader = onDemandThread("highwater-claims");
+  private final ThreadPoolExecutor reader = onDemandThreads("highwater-claims", 1);
 
-  /** Separate, so that a slow database does not delay bodies that this node holds. */
-  private final ThreadPoolExecutor remoteReader = onDemandThread("highwater-claims-remote");
+  /**
+   * Separate, so that a slow database does not delay bodies that this node holds, and several, so
+   * that one large body does not delay the small ones.
+   */
+  private final ThreadPoolExecutor remoteReader = onDemandThreads("highwater-claims-remote", 3);
 
   private interface HookRead {
     Hook.@Nullable Content run() throws StoreException;
@@ -58,11 +61,11 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
     this.lookup = lookup;
   }
 
-  private static ThreadPoolExecutor onDemandThread(String name) {
+  private static ThreadPoolExecutor onDemandThreads(String name, int count) {
     var executor =
         new ThreadPoolExecutor(
-            1,
-            1,
+            count,
+            count,
             IDLE.toMillis(),
             TimeUnit.MILLISECONDS,
             new ArrayBlockingQueue<>(MAX_WAITING),

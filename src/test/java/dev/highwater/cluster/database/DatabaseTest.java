@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,6 +289,31 @@ class DatabaseTest {
           .isInstanceOfSatisfying(
               DatabaseException.class, e -> assertThat(e.isOutcomeUnknown()).isTrue());
       assertThat(admin.number("SELECT count(*) FROM t")).isOne();
+    }
+  }
+
+  @Test
+  void readersLeaveConnectionsToOtherWorkAndDownloadsLeaveOneToReaders() throws Exception {
+    var finish = new CompletableFuture<Boolean>();
+    var running = new AtomicInteger();
+    try (var database = open(server.url());
+        var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      Database.Work<Boolean> slow = _ -> running.incrementAndGet() > 0 && finish.join();
+      try {
+        for (int i = 0; i < 8; i++) {
+          var _ = callers.submit(() -> database.download(slow));
+        }
+        await().until(() -> running.get() >= 3);
+        assertThat(database.<Integer>read(_ -> running.get())).isEqualTo(3);
+
+        for (int i = 0; i < 8; i++) {
+          var _ = callers.submit(() -> database.read(slow));
+        }
+        await().until(() -> running.get() >= 4);
+        assertThat(database.<Integer>transaction(_ -> running.get())).isEqualTo(4);
+      } finally {
+        finish.complete(true);
+      }
     }
   }
 }
