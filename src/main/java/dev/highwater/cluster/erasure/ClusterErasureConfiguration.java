@@ -8,6 +8,7 @@ import dev.highwater.cluster.member.JoinCheck;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.status.MissingMemberDetector;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.queue.UndeliveredHookLog;
@@ -87,9 +88,10 @@ class ClusterErasureConfiguration {
       DatabaseHookEraser hooks,
       LocalCopyEraser copies,
       TombstoneSynchronizer tombstones,
-      BatchTombstones batches) {
+      BatchTombstones batches,
+      MissingMemberDetector missing) {
     return new ClusterErasureService(
-        database, session, hooks, copies, tombstones, batches.batches());
+        database, session, hooks, copies, tombstones, batches.batches(), missing);
   }
 
   @Bean

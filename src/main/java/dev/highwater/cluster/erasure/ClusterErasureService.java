@@ -5,6 +5,7 @@ import dev.highwater.cluster.database.DatabaseException;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.EnvelopeQueries;
 import dev.highwater.cluster.rows.VersionTable;
+import dev.highwater.cluster.status.MissingMemberDetector;
 import dev.highwater.cluster.status.UnreplicatedHookQueries;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.HookId;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Erases hooks in the whole cluster. One transaction deletes them and adds their tombstones, which
@@ -41,6 +43,7 @@ final class ClusterErasureService implements ErasureService {
   private final LocalCopyEraser copies;
   private final TombstoneSynchronizer tombstones;
   private final KeyedBatches batches;
+  private final MissingMemberDetector missing;
 
   /**
    * The hooks of one call.
@@ -57,7 +60,9 @@ final class ClusterErasureService implements ErasureService {
       DatabaseHookEraser hooks,
       LocalCopyEraser copies,
       TombstoneSynchronizer tombstones,
-      KeyedBatches batches) {
+      KeyedBatches batches,
+      MissingMemberDetector missing) {
+    this.missing = missing;
     this.batches = batches;
     this.database = database;
     this.session = session;
@@ -70,7 +75,7 @@ final class ClusterErasureService implements ErasureService {
   public boolean mayBeOnlyOnPeer(HookId id) throws StoreException {
     session.require();
     return database.transaction(
-        transaction -> UnreplicatedHookQueries.mayAwaitUpload(transaction, id));
+        transaction -> UnreplicatedHookQueries.mayAwaitUpload(transaction, id, missing));
   }
 
   @Override
@@ -216,7 +221,13 @@ final class ClusterErasureService implements ErasureService {
     tombstones.applyCommitted();
     return committed.last()
         ? new EraseOutcome.Done(
-            committed.hooks(), OptionalLong.empty(), tombstones.awaitMembers(committed.number()))
+            committed.hooks(), OptionalLong.empty(), unconfirmed(committed.number()))
         : new EraseOutcome.Done(committed.hooks(), OptionalLong.of(committed.number()));
+  }
+
+  private List<String> unconfirmed(long number) {
+    return Stream.concat(tombstones.awaitMembers(number).stream(), missing.names().stream())
+        .distinct()
+        .toList();
   }
 }

@@ -7,6 +7,9 @@ import dev.highwater.config.FeatureLevel;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.MemberValue;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * any earlier commit whose outcome is unknown: it has either ended or will fail its check.
  */
 final class JoinTransaction {
+  /** As in {@code hw_tombstone_horizon()}. */
+  private static final Duration TOMBSTONE_AGE = Duration.ofDays(30);
+
+  private final InstantSource wallClock;
   private final String name;
   private final long takeoverAfterMillis;
   private final boolean ephemeral;
@@ -51,7 +58,9 @@ final class JoinTransaction {
       ClusterProperties properties,
       boolean ephemeral,
       List<JoinCheck> checks,
-      List<LossHandler> lossHandlers) {
+      List<LossHandler> lossHandlers,
+      InstantSource wallClock) {
+    this.wallClock = wallClock;
     this.name = properties.nodeName();
     this.takeoverAfterMillis = properties.takeoverAfter().toMillis();
     this.ephemeral = ephemeral;
@@ -69,6 +78,14 @@ final class JoinTransaction {
   Joined run(
       Transaction transaction, @Nullable MemberValue found, @Nullable Confirmed last, UUID unusedId)
       throws SQLException, StoreException {
+    long horizon =
+        wallClock.instant().minus(TOMBSTONE_AGE).truncatedTo(ChronoUnit.DAYS).toEpochMilli();
+    // A new database's horizon comes from its clock alone. If that is far ahead, every store would
+    // count as older than the tombstones and lose its quarantine.
+    transaction.update(
+        "UPDATE hw_cluster SET tombstones_since = ? WHERE tombstones_since > ? AND NOT EXISTS (SELECT FROM hw_member)",
+        horizon,
+        horizon);
     ClusterRow cluster =
         transaction
             .first(

@@ -14,6 +14,7 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -52,7 +53,8 @@ class MemberConfiguration {
       ClusterDeliveryGate gate,
       ClockCalibration clock,
       DepartureProperties departure,
-      ClusterProperties properties) {
+      ClusterProperties properties,
+      InstantSource wallClock) {
     return new MemberSession(
         database,
         schema,
@@ -60,7 +62,8 @@ class MemberConfiguration {
             properties,
             departure.ephemeral(),
             checks.orderedStream().toList(),
-            lossHandlers.orderedStream().toList()),
+            lossHandlers.orderedStream().toList(),
+            wallClock),
         store,
         marks,
         writer,

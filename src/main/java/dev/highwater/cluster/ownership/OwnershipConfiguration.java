@@ -101,11 +101,12 @@ class OwnershipConfiguration {
   @Bean
   VersionUploader versionUploader(
       Database database,
+      MemberSession session,
       Store store,
       LocalSinkNames names,
       DeliveryTimes times,
       ErasureFilter erasures) {
-    return new VersionUploader(database, store, names, times, erasures);
+    return new VersionUploader(database, session, store, names, times, erasures);
   }
 
   @Bean

@@ -98,10 +98,15 @@ public final class OwnershipCoordinator {
   public boolean isDatabaseComplete() {
     try {
       session.heartbeat();
-      return session.isReconciled() && !peers.isWaiting();
+      return !awaitsUploads();
     } catch (StoreException _) {
       return false;
     }
+  }
+
+  /** Whether this node knows that the database still lacks what a member has. Any thread. */
+  public boolean awaitsUploads() {
+    return !session.isReconciled() || peers.isWaiting();
   }
 
   /**

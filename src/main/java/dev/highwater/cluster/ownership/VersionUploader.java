@@ -1,6 +1,7 @@
 package dev.highwater.cluster.ownership;
 
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.member.ReplicatedState;
 import dev.highwater.cluster.rows.DeliveryTimes;
@@ -22,6 +23,7 @@ import java.util.List;
  */
 record VersionUploader(
     Database database,
+    MemberSession session,
     Store store,
     LocalSinkNames names,
     DeliveryTimes times,
@@ -53,6 +55,8 @@ record VersionUploader(
               return true;
             });
       }
+      // Heartbeats begin only after the first join, which a long upload would never finish.
+      session.heartbeat();
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.highwater.cluster.recovery;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.ReplicatedState;
+import dev.highwater.cluster.ownership.OwnershipCoordinator;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.queue.HookSubmitter;
 import dev.highwater.queue.WriterService;
@@ -23,9 +24,10 @@ class ClusterRecoveryConfiguration {
       MemberSession session,
       Store store,
       WriterService writer,
-      HookSubmitter intake) {
+      HookSubmitter intake,
+      OwnershipCoordinator ownership) {
     return new ClusterRecoveryStore(
-        database, session, new LocalRecoveryStore(store, writer, intake));
+        database, session, new LocalRecoveryStore(store, writer, intake), ownership::awaitsUploads);
   }
 
   @Bean

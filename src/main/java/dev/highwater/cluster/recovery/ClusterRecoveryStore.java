@@ -10,10 +10,19 @@ import dev.highwater.store.codec.RecoveryKeyCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps recovery state in the database, and leases each source to one live member. Thread-safe. */
-record ClusterRecoveryStore(Database database, MemberSession session, LocalRecoveryStore local)
+/**
+ * Keeps recovery state in the database, and leases each source to one live member. Thread-safe.
+ *
+ * @param awaitsUploads while true, a hook that the database lacks is not known to be missed
+ */
+record ClusterRecoveryStore(
+    Database database,
+    MemberSession session,
+    LocalRecoveryStore local,
+    BooleanSupplier awaitsUploads)
     implements RecoveryStore {
   /** Longer than any step. Frees a source that its runner, though alive, no longer works on. */
   private static final long LEASE_MILLIS = Duration.ofMinutes(3).toMillis();
@@ -27,7 +36,7 @@ record ClusterRecoveryStore(Database database, MemberSession session, LocalRecov
 
   @Override
   public @Nullable Lease lease(SourceRef source) throws StoreException {
-    if (!local.acceptsHooks()) {
+    if (!local.acceptsHooks() || awaitsUploads.getAsBoolean()) {
       release(source);
       return null;
     }

@@ -6,6 +6,7 @@ import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.status.MissingMemberDetector;
 import dev.highwater.cluster.status.UnreplicatedHookQueries;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -33,13 +34,16 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
   private final MemberSession session;
   private final HookTable hooks;
   private final ErasureFilter erasures;
+  private final MissingMemberDetector missing;
 
   ClusterClaimCheckHookLookup(
       Store store,
       Database database,
       MemberSession session,
       HookTable hooks,
-      ErasureFilter erasures) {
+      ErasureFilter erasures,
+      MissingMemberDetector missing) {
+    this.missing = missing;
     this.store = store;
     this.database = database;
     this.session = session;
@@ -68,7 +72,7 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
   public Hook.@Nullable Content findRemote(HookId id) throws StoreException {
     session.require();
     try {
-      return database.transaction(tx -> read(tx, id)).orElse(null);
+      return database.download(tx -> read(tx, id)).orElse(null);
     } catch (DatabaseException e) {
       // The heartbeat logs an outage once.
       throw e.isUnreachable() ? new StoreUnavailableException(String.valueOf(e.getMessage())) : e;
@@ -78,7 +82,7 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
   private Optional<Hook.Content> read(Transaction tx, HookId id)
       throws SQLException, StoreException {
     erasures.requireErasuresKept(tx);
-    boolean uploading = UnreplicatedHookQueries.mayAwaitUpload(tx, id);
+    boolean uploading = UnreplicatedHookQueries.mayAwaitUpload(tx, id, missing);
     Optional<Hook.Content> hook = hooks.content(tx, id);
     if (hook.isEmpty() && uploading) {
       // A consumer does not retry a claim that is reported as gone.

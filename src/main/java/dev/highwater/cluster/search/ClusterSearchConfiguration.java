@@ -4,6 +4,7 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.status.MissingMemberDetector;
 import dev.highwater.ingest.claim.ClaimCheckHookLookup;
 import dev.highwater.operator.search.FeedIndex;
 import dev.highwater.operator.search.HookSearch;
@@ -53,7 +54,8 @@ class ClusterSearchConfiguration {
       Database database,
       MemberSession session,
       HookTable hooks,
-      ErasureFilter erasures) {
-    return new ClusterClaimCheckHookLookup(store, database, session, hooks, erasures);
+      ErasureFilter erasures,
+      MissingMemberDetector missing) {
+    return new ClusterClaimCheckHookLookup(store, database, session, hooks, erasures, missing);
   }
 }

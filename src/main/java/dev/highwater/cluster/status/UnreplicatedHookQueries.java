@@ -12,14 +12,19 @@ public final class UnreplicatedHookQueries {
 
   private UnreplicatedHookQueries() {}
 
-  /** Ask before looking for the hook, so that an upload in between is not missed. */
-  public static boolean mayAwaitUpload(Transaction transaction, HookId id) throws SQLException {
+  /**
+   * Ask before looking for the hook, so that an upload in between is not missed.
+   *
+   * @param missing those have no row in a database that has replaced theirs
+   */
+  public static boolean mayAwaitUpload(
+      Transaction transaction, HookId id, MissingMemberDetector missing) throws SQLException {
     return transaction.exists(
         """
         SELECT FROM hw_member m, hw_cluster c, (VALUES (?::bigint, ?::bigint)) AS n (arrived, lag)
         WHERE NOT EXISTS (SELECT FROM hw_tombstone WHERE subject = ?)
           AND NOT EXISTS (SELECT FROM hw_quarantine WHERE id = ?)
-          AND CASE WHEN incarnation IS NULL
+          AND CASE WHEN ? THEN true WHEN incarnation IS NULL
             -- A member that was taken over may only be cut off.
             THEN revoked_by IS NOT NULL AND NOT before_reopening
               AND seen_at BETWEEN tombstones_since AND arrived + lag
@@ -34,6 +39,7 @@ public final class UnreplicatedHookQueries {
         id.unixMillis(),
         LAG_MILLIS,
         TombstoneCodec.key(new TombstoneCodec.ErasedHook(id)),
-        id);
+        id,
+        !missing.names().isEmpty());
   }
 }

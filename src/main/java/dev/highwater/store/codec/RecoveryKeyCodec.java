@@ -25,6 +25,8 @@ public final class RecoveryKeyCodec {
   /** One more than the highest {@code recovery.max-age}. */
   private static final int MARK_DAYS = 8;
 
+  private static final int MAX_STEP_DAYS = 32;
+
   private RecoveryKeyCodec() {}
 
   public static byte[] state(SourceRef source) {
@@ -36,13 +38,13 @@ public final class RecoveryKeyCodec {
     String eventId = hook.headers().first(MissedDelivery.EVENT_ID_HEADER);
     return eventId == null || hook.verification() == VerificationStatus.FAILED
         ? null
-        : marksOf(day(hook.receivedAt())).raw(digest(hook.source(), eventId)).toBytes();
+        : marksOf(day(hook.arrivedAt())).raw(digest(hook.source(), eventId)).toBytes();
   }
 
-  /** Every unexpired mark that an event can have. */
+  /** Every mark that a recent event can have, also if the clock has been stepped since. */
   public static List<byte[]> possibleMarks(SourceRef source, String eventId, long now) {
     byte[] digest = digest(source, eventId);
-    return IntStream.rangeClosed(day(now) - MARK_DAYS, day(now) + 1)
+    return IntStream.rangeClosed(day(now) - MARK_DAYS - MAX_STEP_DAYS, day(now) + MAX_STEP_DAYS)
         .mapToObj(day -> marksOf(day).raw(digest).toBytes())
         .toList();
   }

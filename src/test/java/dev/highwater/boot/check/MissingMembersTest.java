@@ -8,6 +8,9 @@ import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.TestPostgres;
+import dev.highwater.hook.HookId;
+import dev.highwater.retention.ErasureService;
+import dev.highwater.store.StoreException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.UUID;
@@ -46,7 +49,7 @@ class MissingMembersTest {
   }
 
   @Test
-  void formerMembersAreNamedUntilTheyJoinOrAreForgotten() {
+  void formerMembersAreNamedUntilTheyJoinOrAreForgotten() throws StoreException {
     try (var cluster = new TestCluster("highwater.cluster.takeover-after=10m")) {
       TestNode a =
           cluster
@@ -79,6 +82,10 @@ class MissingMembersTest {
       await().until(() -> missingAt(a), List.of("b", "gone")::equals);
       assertThat(check(a)).containsExactly("b", "gone");
       assertThat(a.metric(GAUGE)).isEqualTo(2);
+      assertThat(a.api().delete("/api/v1/hooks?tenant=acme").json().path("unconfirmedMembers"))
+          .map(JsonNode::asString)
+          .containsExactly("b", "gone");
+      assertThat(a.bean(ErasureService.class).mayBeOnlyOnPeer(HookId.of(1_000, 0, 1))).isTrue();
       assertThat(a.status()).contains("Former members missing from this database: b, gone");
 
       b.stop().set("highwater.cluster.url=" + other.url()).start();

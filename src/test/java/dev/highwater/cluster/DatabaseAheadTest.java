@@ -1,0 +1,41 @@
+package dev.highwater.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.SchemaMigrator;
+import dev.highwater.store.StoreException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DatabaseAheadTest {
+  @Test
+  void aNewDatabaseWhoseClockIsWeeksAheadGetsTheQuarantine() throws StoreException {
+    try (var cluster = new TestCluster()) {
+      TestNode a = cluster.a().start();
+      a.post("guarded", "{}");
+      List<String> held = cluster.database().strings("SELECT id FROM hw_quarantine");
+      a.stop();
+
+      TestDatabase ahead = TestPostgres.newDatabase();
+      try (var database =
+          new Database(
+              new ClusterProperties(
+                  ahead.url(),
+                  TestPostgres.USER,
+                  TestPostgres.PASSWORD,
+                  null,
+                  Duration.ofSeconds(30)))) {
+        new SchemaMigrator(database).migrate();
+      }
+      ahead.skewClock(Duration.ofDays(40));
+      ahead.execute("UPDATE hw_cluster SET tombstones_since = hw_tombstone_horizon()");
+      a.set("highwater.cluster.url=" + ahead.url()).start();
+
+      assertThat(held).hasSize(1);
+      await().until(() -> ahead.strings("SELECT id FROM hw_quarantine"), held::equals);
+    }
+  }
+}
