@@ -500,6 +500,7 @@ final class IngestPipeline {
           unsplit = reason;
         }
         case RequestSplitter.Parts parts -> {
+          verified.request().view().countEvents(parts.hooks().all().size() * source.sinks().size());
           return submit(incoming, parts, body.length, rates, reservation);
         }
       }

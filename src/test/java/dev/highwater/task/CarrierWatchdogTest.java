@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import jdk.management.VirtualThreadSchedulerMXBean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,15 @@ class CarrierWatchdogTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 10, 40})
   void threadsThatPinAllCarriersWhileTheyLoadClassesFinish(int loaders) throws Exception {
+    run(Deadlock.class, loaders);
+  }
+
+  @Test
+  void carriersThatComputeAreDoubledAtMost() throws Exception {
+    run(Overload.class, 20);
+  }
+
+  private void run(Class<?> program, int threads) throws Exception {
     Path output = directory.resolve("output");
     Process process =
         new ProcessBuilder(
@@ -31,8 +42,8 @@ class CarrierWatchdogTest {
                 "-Djdk.virtualThreadScheduler.parallelism=2",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Deadlock.class.getName(),
-                Integer.toString(loaders))
+                program.getName(),
+                Integer.toString(threads))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
@@ -99,6 +110,29 @@ class CarrierWatchdogTest {
         Class.forName("Absent", false, loader);
       } catch (ClassNotFoundException expected) {
         // Only the wait matters.
+      }
+    }
+  }
+
+  static final class Overload {
+    public static void main(String[] args) {
+      var running = new AtomicInteger();
+      for (int i = Integer.parseInt(args[0]); i > 0; i--) {
+        Thread.startVirtualThread(() -> compute(running));
+      }
+
+      CarrierWatchdog.start();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .during(Duration.ofSeconds(3))
+          .until(() -> running.get() == 4);
+    }
+
+    private static void compute(AtomicInteger running) {
+      running.incrementAndGet();
+      while (running.get() > 0) {
+        Thread.onSpinWait();
       }
     }
   }

@@ -371,6 +371,7 @@ public final class Batch {
       if (events > 0) {
         timeSlice.pauseIfUsedUp();
       }
+      body.countEvents(1);
       if (++events > MAX_EVENTS) {
         end = End.UNREADABLE;
       } else if (wanted.test(event)) {

@@ -2,6 +2,7 @@ package dev.highwater.hook.body;
 
 import dev.highwater.hook.SourceRef;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Semaphore;
@@ -32,6 +33,12 @@ public final class LargeBodyTurns {
   /** For the expressions of all sinks, which share the CPUs with intake. */
   public static final LargeBodyTurns OF_ATTEMPTS = new LargeBodyTurns();
 
+  /** Reading that many events of a batch takes a few milliseconds. Each filter reads them again. */
+  private static final int MAX_QUICK_EVENTS = 500;
+
+  private static final int MAX_SHORT_BYTES = 1 << 10;
+  private static final int MAX_SOURCES = 10_000;
+
   private static final long LONG_TURN_NANOS = 200_000_000;
 
   /** Work that has let others go first keeps its copies, so its bodies together are bounded. */
@@ -51,6 +58,9 @@ public final class LargeBodyTurns {
 
   /** Only the sources that have a large body running or waiting. */
   private final ConcurrentMap<SourceRef, SourceQueue> queues = new ConcurrentHashMap<>();
+
+  /** The sources whose last body was a long batch, so that the next is likely to be one. */
+  private final Set<SourceRef> withLongBatches = ConcurrentHashMap.newKeySet();
 
   private record SourceQueue(Semaphore turns, int bodies) {}
 
@@ -82,7 +92,8 @@ public final class LargeBodyTurns {
   }
 
   /**
-   * Runs work that reads the body. A large body first waits for its turn.
+   * Runs work that reads the body. A large body first waits for its turn, and so does one that
+   * follows a long batch of its source.
    *
    * @param isCostly whether the work waits whatever the body's size
    * @throws TimeoutException if the work has not begun within {@code maxWait}; it then never does
@@ -90,9 +101,23 @@ public final class LargeBodyTurns {
   public <T> T run(
       SourceRef source, LazyDecodedBody body, boolean isCostly, Duration maxWait, Supplier<T> work)
       throws TimeoutException {
-    if (!isCostly && !body.isLarge()) {
-      return work.get();
+    boolean mayBeLongBatch = body.isOver(MAX_SHORT_BYTES);
+    boolean needsTurn =
+        isCostly || (mayBeLongBatch && withLongBatches.contains(source)) || body.isLarge();
+    T result = needsTurn ? runInTurn(source, body, maxWait, work) : work.get();
+    if (body.eventsRead() > MAX_QUICK_EVENTS) {
+      if (withLongBatches.add(source) && withLongBatches.size() > MAX_SOURCES) {
+        withLongBatches.clear();
+      }
+    } else if (mayBeLongBatch) {
+      withLongBatches.remove(source);
     }
+    return result;
+  }
+
+  private <T> T runInTurn(
+      SourceRef source, LazyDecodedBody body, Duration maxWait, Supplier<T> work)
+      throws TimeoutException {
     long deadline = System.nanoTime() + maxWait.toNanos();
     Wait<TimeoutException> wait =
         turn -> {

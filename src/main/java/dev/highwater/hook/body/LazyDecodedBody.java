@@ -49,6 +49,7 @@ public final class LazyDecodedBody implements BodyValues {
   private boolean tokenSought;
   private boolean isPrefix;
   private boolean neededMore;
+  private long eventsRead;
   private byte @Nullable [] sha256;
 
   /** The query of a GET as a form; null for other methods. */
@@ -385,6 +386,15 @@ public final class LazyDecodedBody implements BodyValues {
   public boolean isForm() {
     String type = headers.first("content-type");
     return type != null && FormParser.isUrlEncoded(type);
+  }
+
+  /** Counts events that were read one by one, which takes long even in a small body. */
+  public void countEvents(int count) {
+    eventsRead += count;
+  }
+
+  long eventsRead() {
+    return eventsRead;
   }
 
   /** Frees the decoded copies. The next read decodes the body again. */

@@ -3,6 +3,7 @@ package dev.highwater.hook.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.Headers;
@@ -17,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -163,6 +165,30 @@ class LargeBodyTurnsTest {
       out.write(text.getBytes(UTF_8));
     }
     return bytes.toByteArray();
+  }
+
+  @Test
+  void aSourceTakesTurnsWhileItsBatchesAreLong() {
+    Supplier<LazyDecodedBody> small = () -> new LazyDecodedBody(Headers.of(), new byte[2_000]);
+    BooleanSupplier waits =
+        () ->
+            run(
+                SourceRef.of("other"),
+                small.get(),
+                true,
+                () ->
+                    catchThrowable(
+                            () -> turns.run(SHOP, small.get(), false, Duration.ZERO, () -> "ran"))
+                        instanceof TimeoutException);
+    LazyDecodedBody batch = small.get();
+    batch.countEvents(1_000);
+    assertThat(waits.getAsBoolean()).isFalse();
+
+    run(SHOP, batch, () -> "long");
+    assertThat(waits.getAsBoolean()).isTrue();
+
+    run(SHOP, small.get(), () -> "short");
+    assertThat(waits.getAsBoolean()).isFalse();
   }
 
   @Test
