@@ -108,6 +108,29 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
   }
 
   @Test
+  void aRemovedSourceWhoseNameLooksGeneratedIsAProblemThatANewTargetIsToldOf() throws IOException {
+    String source = source("shop2024", "type: none", "");
+    String first = target("first", "events: [source]");
+    apply(source, first);
+    apply(first);
+    post("shop2024").is(404);
+    post("x7k2m9q4z1").is(404);
+    awaitNotification("first", "source.missing");
+    assertThat(api.get("/api/v1/problems").body())
+        .contains("shop2024")
+        .doesNotContain("x7k2m9q4z1");
+
+    String second = target("second", "events: [source]");
+    apply(second);
+    awaitNotification("second", "source.missing");
+
+    apply(source, second);
+    awaitNotification("second", "source.recovered");
+    api.call("PUT", "/api/v1/problems/source_removed.default.shop2024/mute", "{\"for\":\"1s\"}")
+        .is(200);
+  }
+
+  @Test
   void aHookForARemovedSourceIsAProblemUntilTheSourceReturns() throws IOException {
     String source = source("gone", "type: none", "");
     String target = target("missing", "events: [source]");

@@ -177,6 +177,7 @@ final class HookController implements HttpRequestHandler {
       if (ref != null
           && (SecretShape.looksGenerated(ref.tenant()) || SecretShape.looksGenerated(ref.name()))) {
         RejectionRecorder.diagnoseSecretAsName(request);
+        rejections.countUnshown(request, ref);
         rejections.record(request, null, problem);
         return null;
       }

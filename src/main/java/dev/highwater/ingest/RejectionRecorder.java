@@ -119,6 +119,14 @@ final class RejectionRecorder {
             shortened(diagnosis.hint())));
   }
 
+  /** Counts a hook for an unknown source that is recorded without its name. */
+  void countUnshown(HttpServletRequest request, SourceRef source) {
+    if (!RejectionLog.isProbe(
+        METHODS.contains(request.getMethod()) ? request.getMethod() : "OTHER")) {
+      log.countUnshown(source);
+    }
+  }
+
   private String clientOf(HttpServletRequest request) {
     InetAddress peer = ClientAddressResolver.parsePeer(request.getRemoteAddr());
     if (peer == null) {

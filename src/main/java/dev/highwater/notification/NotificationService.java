@@ -42,6 +42,9 @@ public final class NotificationService {
   private volatile NotificationProperties properties;
   private volatile Map<String, NotificationQueue> queues = Map.of();
 
+  /** The queues as the notification thread last saw them. */
+  private Map<String, NotificationQueue> informed = Map.of();
+
   /** The outcome of a test notification at one target. */
   public record TestResult(String target, boolean delivered, String detail) {}
 
@@ -111,6 +114,7 @@ public final class NotificationService {
       List<Trouble> troubles, @Nullable String member, Predicate<String> isMuted, Moment now) {
     // Without targets, this node must not take an announcement away from its peers.
     if (hasTargets()) {
+      informNewTargets();
       tracker.confirmSent(
           problem -> queues.values().stream().anyMatch(queue -> queue.holds(problem)), now);
       tracker.update(troubles, member, isMuted, now, properties.minInterval());
@@ -119,6 +123,17 @@ public final class NotificationService {
           .forEach((key, problem) -> announceEnd(key, problem, now));
       queues.values().forEach(queue -> queue.sendNext(properties.maxPerMinute()));
     }
+  }
+
+  /** A target may replace one that was broken, so it is told of what still lasts. */
+  private void informNewTargets() {
+    Map<String, NotificationQueue> current = queues;
+    for (NotificationQueue queue : current.values()) {
+      if (!informed.containsValue(queue)) {
+        tracker.lastingStarts().forEach(start -> queue.add(linked(start)));
+      }
+    }
+    informed = current;
   }
 
   private void announceEnd(String key, String problem, Moment now) {

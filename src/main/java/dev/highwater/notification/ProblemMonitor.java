@@ -6,9 +6,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +37,10 @@ public final class ProblemMonitor {
   private List<TroubleDetector> detectors = List.of();
   private @Nullable String member;
   private Map<String, Problem> listed = Map.of();
+
+  /** Guarded by itself. */
+  private final SequencedMap<String, Problem> ended = new LinkedHashMap<>();
+
   private long polls;
   private volatile long polledAt;
   private volatile ProblemReport report = ProblemReport.UNKNOWN;
@@ -61,6 +68,11 @@ public final class ProblemMonitor {
 
   /** The result of the latest poll, which is partial if polling has stopped. */
   public ProblemReport report() {
+    return uncutReport().cut();
+  }
+
+  /** The same with all problems, however many, for counting and searching them. */
+  public ProblemReport uncutReport() {
     ProblemReport latest = report;
     return nanoTime.getAsLong() - polledAt > STALE_AFTER.toNanos()
         ? new ProblemReport(latest.problems(), true)
@@ -114,14 +126,28 @@ public final class ProblemMonitor {
         latest.putIfAbsent(id, Problem.of(trouble, diagnosis, member, since));
       }
     }
+    rememberEnded(latest);
     listed = latest;
     report =
-        new ProblemReport(
-            latest.values().stream()
-                .sorted(Problem.WORST_FIRST)
-                .limit(ProblemReport.MAX_PROBLEMS)
-                .toList(),
-            partial || latest.size() > ProblemReport.MAX_PROBLEMS);
+        new ProblemReport(latest.values().stream().sorted(Problem.WORST_FIRST).toList(), partial);
     polledAt = nanoTime.getAsLong();
+  }
+
+  private void rememberEnded(Map<String, Problem> latest) {
+    synchronized (ended) {
+      listed.values().stream()
+          .filter(problem -> !latest.containsKey(problem.id()))
+          .forEach(problem -> ended.putLast(problem.id(), problem));
+      while (ended.size() > ProblemReport.MAX_PROBLEMS) {
+        ended.pollFirstEntry();
+      }
+    }
+  }
+
+  /** One of the problems that have ended last. It may come and go too quickly to be caught. */
+  public Optional<Problem> findEnded(String id) {
+    synchronized (ended) {
+      return Optional.ofNullable(ended.get(id));
+    }
   }
 }

@@ -34,4 +34,11 @@ public record ProblemReport(List<Problem> problems, boolean partial) {
         byId.values().stream().sorted(Problem.WORST_FIRST).toList(),
         reports.stream().anyMatch(ProblemReport::partial));
   }
+
+  /** The worst ones that a node reports at most. */
+  ProblemReport cut() {
+    return problems.size() > MAX_PROBLEMS
+        ? new ProblemReport(problems.subList(0, MAX_PROBLEMS), true)
+        : this;
+  }
 }

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +29,6 @@ public final class RemovedSourceDetector implements TroubleDetector {
 
   /** A changed source takes a moment to reach every member. */
   private static final Duration GRACE_PERIOD = RemovedSinkDetector.GRACE_PERIOD;
-
-  private static final Set<String> PROBES = Set.of("GET", "HEAD", "OPTIONS", "OTHER");
 
   private final RejectionLog log;
   private final Store store;
@@ -66,6 +63,12 @@ public final class RemovedSourceDetector implements TroubleDetector {
         next.merge(source, new Refused(now, now, added), Refused::plus);
       }
     }
+    for (var unshown : log.takeUnshownSources().entrySet()) {
+      // The name of a former source is no secret, however it looks.
+      if (hadSinks(unshown.getKey())) {
+        next.merge(unshown.getKey(), new Refused(now, now, unshown.getValue()), Refused::plus);
+      }
+    }
     next.keySet().removeIf(exists);
     next.values().removeIf(run -> !now.isBefore(run.last().plus(QUIET_PERIOD)));
     countsByEntry = counts;
@@ -73,7 +76,7 @@ public final class RemovedSourceDetector implements TroubleDetector {
   }
 
   private static @Nullable SourceRef hookSourceOf(Rejection.Details request) {
-    return PROBES.contains(request.method()) ? null : request.source();
+    return RejectionLog.isProbe(request.method()) ? null : request.source();
   }
 
   private boolean hadSinks(SourceRef source) throws StoreException {

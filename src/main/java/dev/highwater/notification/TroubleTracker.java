@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,7 @@ final class TroubleTracker {
     /** Whether the ledger takes this node to be still sending the start. */
     boolean isSending;
 
+    @Nullable Notification start;
     Moment announcedAt = Moment.MIN;
     Moment nextStep = Moment.MIN;
 
@@ -90,6 +93,7 @@ final class TroubleTracker {
               .trouble =
           trouble;
     }
+    keepHeldBack(current, member, isMuted, active);
     tracked.forEach(
         (key, entry) -> {
           if (entry.active != active.contains(key)) {
@@ -114,6 +118,41 @@ final class TroubleTracker {
     tracked
         .values()
         .removeIf(entry -> !entry.active && !entry.reported && !entry.isQuiet(now, minInterval));
+  }
+
+  /**
+   * Dead letters are announced only for an hour after they occur or expire. If that was held back
+   * for longer, it is still owed: while they are stored, and for an expiry unless it is muted.
+   */
+  private void keepHeldBack(
+      List<Trouble> current,
+      @Nullable String member,
+      Predicate<String> isMuted,
+      Set<String> active) {
+    Set<String> stored =
+        current.stream()
+            .filter(trouble -> trouble.kind() == TroubleKind.STORED_DEAD_LETTERS)
+            .map(trouble -> Problem.idOf(trouble, member))
+            .collect(Collectors.toSet());
+    tracked.forEach(
+        (key, entry) -> {
+          TroubleKind kind = entry.trouble.kind();
+          if (entry.active
+              && !entry.announced
+              && (kind == TroubleKind.DEAD_LETTER
+                  ? stored.contains(entry.problem)
+                  : kind == TroubleKind.EXPIRY && !isMuted.test(entry.problem))) {
+            active.add(key);
+          }
+        });
+  }
+
+  /** The starts that this node has announced of troubles that still last. */
+  List<Notification> lastingStarts() {
+    return tracked.values().stream()
+        .filter(entry -> entry.active)
+        .flatMap(entry -> Stream.ofNullable(entry.start))
+        .toList();
   }
 
   /**
@@ -170,7 +209,7 @@ final class TroubleTracker {
     }
     String type = entry.active ? trouble.kind().startType() : trouble.kind().endType();
     if (decision == Decision.SEND && type != null) {
-      announcer.accept(
+      Notification notification =
           Notification.of(
                   type,
                   now.shown(),
@@ -178,7 +217,12 @@ final class TroubleTracker {
                   trouble.source(),
                   trouble.sink(),
                   entry.active ? trouble.message() : trouble.endMessage())
-              .about(entry.problem, entry.active ? trouble.status() : null));
+              .about(entry.problem, entry.active ? trouble.status() : null);
+      entry.start = notification;
+      announcer.accept(notification);
+    }
+    if (!entry.active) {
+      entry.start = null;
     }
   }
 

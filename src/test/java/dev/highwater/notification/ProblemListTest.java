@@ -603,6 +603,29 @@ class ProblemListTest {
         .first()
         .returns("backup", Problem::id);
     assertThat(node.report().partial()).isTrue();
+    assertThat(node.count(TroubleKind.SILENCE.problem())).isEqualTo(ProblemReport.MAX_PROBLEMS);
+    assertThat(node.uncutReport().problems()).hasSize(flood.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDeadLetterThatWasMutedForHoursIsAnnouncedIfItIsStillStored(boolean isStored) {
+    List<Notification> sent = new ArrayList<>();
+    var tracker = new TroubleTracker("a", TroubleLedger.ALONE, sent::add);
+    SourceRef shop = SourceRef.of("shop");
+    var first = new Trouble(TroubleKind.DEAD_LETTER, shop, "out", "Dead.", "");
+    var stored =
+        Trouble.unannounced(
+            TroubleKind.STORED_DEAD_LETTERS, shop, "out", Diagnosis.of("a", "b", "c"));
+    List<Trouble> later = isStored ? List.of(stored) : List.of();
+
+    tracker.update(List.of(first, stored), null, _ -> true, Moments.START, Duration.ZERO);
+    tracker.update(later, null, _ -> true, Moments.START, Duration.ZERO);
+    for (int i = 0; i < 3; i++) {
+      tracker.update(later, null, _ -> false, Moments.START, Duration.ZERO);
+    }
+
+    assertThat(sent).hasSize(isStored ? 1 : 0);
   }
 
   @Test

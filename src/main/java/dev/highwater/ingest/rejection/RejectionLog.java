@@ -4,8 +4,12 @@ import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -24,6 +28,10 @@ public final class RejectionLog {
 
   public static final Duration RETENTION = Duration.ofDays(3);
 
+  private static final int MAX_UNSHOWN = 256;
+  private static final Set<String> PROBES = Set.of("GET", "HEAD", "OPTIONS", "OTHER");
+
+  private final Map<SourceRef, Long> unshown = new ConcurrentHashMap<>();
   private final InstantSource clock;
 
   /** Both levels are ordered by their last change. */
@@ -122,5 +130,26 @@ public final class RejectionLog {
 
   private static boolean isExpired(Rejection rejection, long now) {
     return now - rejection.lastAt() > RETENTION.toMillis();
+  }
+
+  /** Counts a hook for an unknown source whose name no entry has, because it may be a secret. */
+  public void countUnshown(SourceRef source) {
+    if (unshown.size() < MAX_UNSHOWN || unshown.containsKey(source)) {
+      unshown.merge(source, 1L, Long::sum);
+    }
+  }
+
+  /** Those counts since the last call. Do not show a name unless it is known to be a source's. */
+  public Map<SourceRef, Long> takeUnshownSources() {
+    Map<SourceRef, Long> taken = new HashMap<>();
+    for (SourceRef source : unshown.keySet()) {
+      taken.put(source, unshown.remove(source));
+    }
+    return taken;
+  }
+
+  /** Whether a request with that recorded method is more likely a browser's than a hook. */
+  public static boolean isProbe(String method) {
+    return PROBES.contains(method);
   }
 }

@@ -125,7 +125,10 @@ final class ProblemsController {
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
       @RequestParam(required = false) @Nullable Boolean muted) {
-    ProblemReport all = ofAllNodes();
+    // A filter must also find what the limit on a node's problems would cut off.
+    ProblemReport all =
+        cluster.problemsWith(
+            tenant == null && source == null ? monitor.report() : monitor.uncutReport());
     Instant now = clock.instant();
     return new ListView(
         all.problems().stream()
@@ -135,10 +138,6 @@ final class ProblemsController {
             .filter(view -> muted == null || muted == (view.mutedUntil() != null))
             .toList(),
         all.partial());
-  }
-
-  private ProblemReport ofAllNodes() {
-    return cluster.problemsWith(monitor.report());
   }
 
   /**
@@ -166,7 +165,8 @@ final class ProblemsController {
     if (time == null || time.toSeconds() < 1 || time.compareTo(MAX_MUTE) > 0) {
       throw ApiException.invalid("for must be a duration from 1s to 30d, such as 1h.");
     }
-    Problem problem = find(id).orElseThrow(ProblemsController::noSuchProblem);
+    Problem problem =
+        find(id).or(() -> monitor.findEnded(id)).orElseThrow(ProblemsController::noSuchProblem);
     Instant now = clock.instant();
     Instant until = now.plus(time).truncatedTo(ChronoUnit.MILLIS);
     if (!mutes.mute(id, until, now)) {
@@ -189,7 +189,9 @@ final class ProblemsController {
   }
 
   private Optional<Problem> find(String id) {
-    return ofAllNodes().problems().stream().filter(problem -> problem.id().equals(id)).findAny();
+    return cluster.problemsWith(monitor.uncutReport()).problems().stream()
+        .filter(problem -> problem.id().equals(id))
+        .findAny();
   }
 
   private static ApiException noSuchProblem() {
