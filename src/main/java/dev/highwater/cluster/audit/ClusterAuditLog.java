@@ -85,7 +85,7 @@ public final class ClusterAuditLog implements AuditRecorder, AuditReader {
   @Override
   public AuditPage page(long before, int limit) throws StoreException {
     List<AuditPage.StoredEntry> rows =
-        database.transaction(
+        database.read(
             transaction ->
                 transaction.query(
                     "SELECT id, node, entry FROM hw_audit WHERE id < ? ORDER BY id DESC LIMIT ?",

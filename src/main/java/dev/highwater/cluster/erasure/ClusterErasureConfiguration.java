@@ -24,6 +24,7 @@ import dev.highwater.stats.StatsService;
 import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -76,9 +77,17 @@ class ClusterErasureConfiguration {
       WriterService writer,
       LocalCopyEraser copies,
       StatsService stats,
-      BatchTombstones batches) {
+      BatchTombstones batches,
+      InstantSource wallClock) {
     return new TombstoneSynchronizer(
-        database, session, hooks, new LocalTombstoneStore(store, writer), copies, stats, batches);
+        database,
+        session,
+        hooks,
+        new LocalTombstoneStore(store, writer),
+        copies,
+        stats,
+        batches,
+        wallClock);
   }
 
   @Bean

@@ -6,6 +6,7 @@ import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.member.ReplicatedState;
+import dev.highwater.cluster.member.TombstoneHorizon;
 import dev.highwater.cluster.rows.VersionTable;
 import dev.highwater.hook.HookId;
 import dev.highwater.stats.StatsService;
@@ -15,6 +16,7 @@ import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.TombstoneCodec.ErasedTenant;
 import dev.highwater.store.codec.TombstoneCodec.LogPosition;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ import org.springframework.core.Ordered;
 public final class TombstoneSynchronizer implements ReplicatedState, Ordered {
   private static final Logger log = LoggerFactory.getLogger(TombstoneSynchronizer.class);
 
+  private final InstantSource wallClock;
   private final Database database;
   private final MemberSession session;
   private final DatabaseHookEraser hooks;
@@ -61,7 +64,9 @@ public final class TombstoneSynchronizer implements ReplicatedState, Ordered {
       LocalTombstoneStore local,
       LocalCopyEraser copies,
       StatsService stats,
-      BatchTombstones batches) {
+      BatchTombstones batches,
+      InstantSource wallClock) {
+    this.wallClock = wallClock;
     this.collective = new CollectiveTombstones(database, hooks, local, copies, stats, batches);
     this.database = database;
     this.session = session;
@@ -188,7 +193,8 @@ public final class TombstoneSynchronizer implements ReplicatedState, Ordered {
   public synchronized boolean expire() throws StoreException {
     if (expiryPage.isEmpty()) {
       session.require();
-      if (database.transaction(TombstoneTable::expire)) {
+      if (database.transaction(
+          transaction -> TombstoneTable.expire(transaction, TombstoneHorizon.by(wallClock)))) {
         return true;
       }
       long since = database.transaction(TombstoneTable::expiredBefore);

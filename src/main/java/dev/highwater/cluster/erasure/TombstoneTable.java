@@ -140,16 +140,20 @@ public final class TombstoneTable {
    *
    * <p>A clock that jumps ahead must not end all tombstones at once, so the horizon advances by at
    * most a day for each run. If it has passed the corrected time, it returns to that.
+   *
+   * @param ownHorizon by the node's own clock, which can hold the horizon back
    */
-  static boolean expire(Transaction transaction) throws SQLException {
+  static boolean expire(Transaction transaction, long ownHorizon) throws SQLException {
     transaction.update(
         """
         UPDATE hw_cluster SET tombstones_since = CASE WHEN tombstones_since > hw_now() THEN hw_now()
-          ELSE least(hw_tombstone_horizon(), nullif(tombstones_since, 0) + ?) END
-        WHERE tombstones_since > hw_now() OR (tombstones_since < hw_tombstone_horizon() AND NOT EXISTS (
+          ELSE least(hw_tombstone_horizon(), nullif(tombstones_since, 0) + ?, ?) END
+        WHERE tombstones_since > hw_now() OR (tombstones_since < least(hw_tombstone_horizon(), ?) AND NOT EXISTS (
           SELECT FROM hw_tombstone
           WHERE created_at < tombstones_since AND number <> (SELECT max(number) FROM hw_tombstone)))""",
-        MAX_ADVANCE.toMillis());
+        MAX_ADVANCE.toMillis(),
+        ownHorizon,
+        ownHorizon);
     int deleted =
         transaction.update(
             """

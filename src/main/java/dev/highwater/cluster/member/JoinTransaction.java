@@ -7,9 +7,7 @@ import dev.highwater.config.FeatureLevel;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.MemberValue;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * any earlier commit whose outcome is unknown: it has either ended or will fail its check.
  */
 final class JoinTransaction {
-  /** As in {@code hw_tombstone_horizon()}. */
-  private static final Duration TOMBSTONE_AGE = Duration.ofDays(30);
-
   private final InstantSource wallClock;
   private final String name;
   private final long takeoverAfterMillis;
@@ -78,8 +73,7 @@ final class JoinTransaction {
   Joined run(
       Transaction transaction, @Nullable MemberValue found, @Nullable Confirmed last, UUID unusedId)
       throws SQLException, StoreException {
-    long horizon =
-        wallClock.instant().minus(TOMBSTONE_AGE).truncatedTo(ChronoUnit.DAYS).toEpochMilli();
+    long horizon = TombstoneHorizon.by(wallClock);
     // A new database's horizon comes from its clock alone. If that is far ahead, every store would
     // count as older than the tombstones and lose its quarantine.
     transaction.update(

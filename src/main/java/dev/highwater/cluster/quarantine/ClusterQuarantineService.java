@@ -93,7 +93,7 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
             ? BY_SOURCE
             : "released_as IS NULL AND tenant = coalesce(?, tenant) AND source = coalesce(?, source)";
     List<QuarantineRow> rows =
-        database.transaction(
+        database.read(
             transaction ->
                 QuarantineTable.rows(
                     transaction,
@@ -147,7 +147,7 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
   @Override
   public @Nullable QuarantineEntry read(HookId id) throws StoreException {
     return database
-        .<Optional<QuarantineEntry>>transaction(
+        .<Optional<QuarantineEntry>>download(
             transaction -> exists(transaction, id) ? table.read(transaction, id) : Optional.empty())
         .orElse(null);
   }
@@ -160,7 +160,7 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
   /** The database encrypts an entry as a whole, so only this node's copy can be read in part. */
   @Override
   public @Nullable QuarantineHead readHead(HookId id) throws StoreException {
-    if (!database.transaction(transaction -> exists(transaction, id))) {
+    if (!database.read(transaction -> exists(transaction, id))) {
       return null;
     }
     try {

@@ -81,7 +81,8 @@ final class ClusterDeadLetterService implements DeadLetterService {
   public DeadLetterPage list(
       DeadLetterQuery query, DeadLetterPage.@Nullable PageCursor from, int limit)
       throws StoreException {
-    return transaction(tx -> DeadLetterQueries.page(tx, query, from, limit));
+    session.require();
+    return database.read(tx -> DeadLetterQueries.page(tx, query, from, limit));
   }
 
   @Override

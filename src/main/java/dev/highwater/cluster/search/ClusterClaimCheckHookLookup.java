@@ -72,7 +72,7 @@ final class ClusterClaimCheckHookLookup implements ClaimCheckHookLookup {
   public Hook.@Nullable Content findRemote(HookId id) throws StoreException {
     session.require();
     try {
-      return database.download(tx -> read(tx, id)).orElse(null);
+      return database.transaction(tx -> read(tx, id)).orElse(null);
     } catch (DatabaseException e) {
       // The heartbeat logs an outage once.
       throw e.isUnreachable() ? new StoreUnavailableException(String.valueOf(e.getMessage())) : e;

@@ -53,7 +53,7 @@ final class ClusterFeedIndex implements FeedIndex {
     session.require();
     // Row comparisons keep the planner off the index by seq, which is slow for a quiet source.
     return database
-        .transaction(
+        .read(
             tx ->
                 tx.first(
                     """

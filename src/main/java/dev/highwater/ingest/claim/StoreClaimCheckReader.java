@@ -41,10 +41,10 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   private final ThreadPoolExecutor reader = onDemandThreads("highwater-claims", 1);
 
   /**
-   * Separate, so that a slow database does not delay bodies that this node holds, and several, so
-   * that one large body does not delay the small ones.
+   * Separate, so that a slow database does not delay bodies that this node holds, and two, so that
+   * one large body does not delay the small ones.
    */
-  private final ThreadPoolExecutor remoteReader = onDemandThreads("highwater-claims-remote", 3);
+  private final ThreadPoolExecutor remoteReader = onDemandThreads("highwater-claims-remote", 2);
 
   private interface HookRead {
     Hook.@Nullable Content run() throws StoreException;
