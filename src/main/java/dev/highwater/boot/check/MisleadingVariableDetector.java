@@ -38,7 +38,7 @@ record MisleadingVariableDetector(List<OriginTrackedMapPropertySource> files) {
       if (source instanceof SystemEnvironmentPropertySource variables) {
         for (String name : new TreeSet<>(List.of(variables.getPropertyNames()))) {
           String fault = detector.faultOf(name, String.valueOf(variables.getProperty(name)), known);
-          if (fault != null) {
+          if (fault != null && !UnknownSettingsCheck.references(environment).contains(name)) {
             warnings.add("Environment variable " + name + fault);
           }
         }

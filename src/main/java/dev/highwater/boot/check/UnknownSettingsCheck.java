@@ -296,7 +296,7 @@ public final class UnknownSettingsCheck
   }
 
   /** The variables that settings refer to. */
-  private static Set<String> references(ConfigurableEnvironment environment) {
+  static Set<String> references(ConfigurableEnvironment environment) {
     Set<String> names = new TreeSet<>();
     environment.getPropertySources().stream()
         .map(

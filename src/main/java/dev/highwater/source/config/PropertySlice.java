@@ -103,7 +103,8 @@ final class PropertySlice {
                   if (SimilarNames.keepsDashes(iterable)) {
                     inFiles.add(entry);
                     ownKeys.add(key);
-                  } else if (isTypeOfSource(name)) {
+                  } else if (entry.isParentOf(name)
+                      && DEFINING_SETTINGS.contains(name.getLastElement(Form.UNIFORM))) {
                     ownKeys.add(key);
                   }
                   if (SimilarNames.defines(iterable, name, DEFINING_SETTINGS)) {
@@ -131,11 +132,6 @@ final class PropertySlice {
           entries.add(new Entry(key, name, hasTwins ? slice.withoutKeys(name, others) : slice));
         });
     return entries;
-  }
-
-  private static boolean isTypeOfSource(ConfigurationPropertyName name) {
-    return DEFINING_SETTINGS.contains(name.getLastElement(Form.UNIFORM))
-        && name.getElement(name.getNumberOfElements() - 3, Form.UNIFORM).equals("sources");
   }
 
   private PropertySlice withoutKeys(ConfigurationPropertyName entry, Set<String> others) {

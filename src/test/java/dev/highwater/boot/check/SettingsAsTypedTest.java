@@ -454,6 +454,8 @@ class SettingsAsTypedTest {
                 "HIGHWATER_TENANTS_ACMEEU_SOURCES_PAYPAL_MAXBODY",
                 "2MB",
                 "HIGHWATER_SOURCES_OTHER_TYPE",
+                "none",
+                "HIGHWATER_TENANTS_ACMEEU_SOURCES_ADDED_TYPE",
                 "none"),
             file(
                 "yml",
@@ -465,7 +467,7 @@ class SettingsAsTypedTest {
         .isEqualTo(DataSize.ofMegabytes(3));
     assertThat(bound.tenants()).containsOnlyKeys("acme-eu");
     var ofTenant = requireNonNull(bound.tenants().get("acme-eu")).sources();
-    assertThat(ofTenant).containsOnlyKeys("pay-pal");
+    assertThat(ofTenant).containsOnlyKeys("pay-pal", "added");
     assertThat(requireNonNull(ofTenant.get("pay-pal")).maxBody())
         .isEqualTo(DataSize.ofMegabytes(2));
   }
@@ -481,7 +483,8 @@ class SettingsAsTypedTest {
     "HIGHWATER_DISPATCH_MAX_DEADLETTER_AGE, 30d, write HIGHWATER_DISPATCH_MAXDEADLETTERAGE",
     "HIGHWATER_ACCESS_OIDC_AUTHORIZATION_PARAMETERS_PROMPT, login, AUTHORIZATIONPARAMETERS_PROMPT",
     "HIGHWATER_SOURCES_MYSHOP_ALLOWFROM, '', turns off",
-    "HIGHWATER_BACKUP_TO, '', turns off"
+    "HIGHWATER_BACKUP_TO, '', turns off",
+    "HIGHWATER_ARCHIVE_TO, '',"
   })
   void aVariableThatMisleadsGetsAWarning(String name, String value, @Nullable String warning)
       throws IOException {
@@ -490,7 +493,7 @@ class SettingsAsTypedTest {
             Map.of(name, value),
             file(
                 "yml",
-                "highwater: {backup.to: /mnt, sources: {shop.type: none, my-shop: {type: none, allow-from: [10.1.0.0/16]}}}"));
+                "highwater: {backup.to: /mnt, archive.to: '${HIGHWATER_ARCHIVE_TO:}', sources: {shop.type: none, my-shop: {type: none, allow-from: [10.1.0.0/16]}}}"));
 
     List<String> warnings =
         MisleadingVariableDetector.of(
