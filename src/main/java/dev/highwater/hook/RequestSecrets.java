@@ -67,7 +67,15 @@ public final class RequestSecrets {
   /** The secrets that no user of the API may see. */
   public static RequestSecrets of(
       SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {
-    var secrets = new RequestSecrets(source, configured, hook, false);
+    return of(source, configured, hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
+  }
+
+  private static RequestSecrets of(
+      SecretLocations source,
+      ConfiguredSecrets configured,
+      Hook.Content hook,
+      List<String> hidden) {
+    var secrets = new RequestSecrets(source, configured, hook, hidden, false);
     // Not for sinks, whose consumers may verify the token that has it.
     EncodedCatchToken.formsIn(hook).forEach(secrets::addValue);
     if (hook.verification() == VerificationStatus.FAILED) {
@@ -79,9 +87,9 @@ public final class RequestSecrets {
     return secrets;
   }
 
-  /** The secrets that the hook alone reveals. */
+  /** The secrets that the hook alone reveals, without those that only the API hides. */
   public static RequestSecrets of(SecretLocations source, Hook.Content hook) {
-    return of(source, ConfiguredSecrets.NONE, hook);
+    return of(source, ConfiguredSecrets.NONE, hook, List.of());
   }
 
   /**
@@ -89,7 +97,7 @@ public final class RequestSecrets {
    * so a provider's token passes.
    */
   public static RequestSecrets forSinks(SecretLocations source, Hook.Content hook) {
-    return new RequestSecrets(source, ConfiguredSecrets.NONE, hook, true);
+    return new RequestSecrets(source, ConfiguredSecrets.NONE, hook, List.of(), true);
   }
 
   /**
@@ -97,9 +105,23 @@ public final class RequestSecrets {
    * the password or token in a header.
    */
   public static List<String> tokensOf(Hook.Content hook) {
+    return tokensOf(hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
+  }
+
+  /** The same without those that only the API hides. */
+  public static List<String> tokensForSinksOf(Hook.Content hook) {
+    return tokensOf(hook, List.of());
+  }
+
+  /** Whether the hook has a token that only the API hides. */
+  public static boolean hasTokenForApi(Hook.Content hook) {
+    return hook.headers().first(SecretLocations.RECORDED_FOR_API) != null;
+  }
+
+  private static List<String> tokensOf(Hook.Content hook, List<String> hidden) {
     Stream<String> inQuery = Stream.empty();
     if (hook.target().indexOf('?') >= 0) {
-      var secrets = of(SecretLocations.RECORDED, hook);
+      var secrets = of(SecretLocations.RECORDED, ConfiguredSecrets.NONE, hook, hidden);
       inQuery =
           secrets.query().stream()
               .filter(sent -> sent.contains("=") && secrets.isKnownSecretParameter(nameOf(sent)))
@@ -135,7 +157,11 @@ public final class RequestSecrets {
   }
 
   private RequestSecrets(
-      SecretLocations source, ConfiguredSecrets configured, Hook.Content hook, boolean isForSinks) {
+      SecretLocations source,
+      ConfiguredSecrets configured,
+      Hook.Content hook,
+      List<String> hidden,
+      boolean isForSinks) {
     this.hook = hook;
     this.isForSinks = isForSinks;
     this.includesTokens = !isForSinks || hook.verification() != VerificationStatus.NOT_CHECKED;
@@ -150,11 +176,7 @@ public final class RequestSecrets {
     for (String name : hook.headers().all(SecretLocations.RECORDED_PARAMETER)) {
       parameters.add(parameterName(name));
     }
-    if (!isForSinks) {
-      hook.headers()
-          .all(SecretLocations.RECORDED_FOR_API)
-          .forEach(name -> parameters.add(parameterName(name)));
-    }
+    hidden.forEach(name -> parameters.add(parameterName(name)));
     // First, because the number of values is bounded.
     configured.values().forEach(text::add);
     collectValues();

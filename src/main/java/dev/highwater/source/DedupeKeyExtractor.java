@@ -158,7 +158,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
       return key;
     }
     LazyDecodedBody body = verified.request().view().orQuery();
-    return split.hasInAnElement(body, configuredPaths())
+    return split.hasInAnElement(body, configuredPaths(), key != null)
             || (key != null && split.hasEmptyList(body))
         ? keyOf(withHash(), verified.request())
         : key;
@@ -194,6 +194,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     return readsElements
             && !onlyFirstEventIsSigned
             && paths(configured).anyMatch(path -> path.read(element) != null)
+            && paths(configured).noneMatch(path -> path.isAmbiguousInPart(part.request().view()))
         ? keyOf(part)
         : null;
   }

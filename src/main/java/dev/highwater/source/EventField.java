@@ -100,12 +100,15 @@ public final class EventField {
       return this;
     }
     List<List<String>> lists = ElementValues.alsoInArray(split.lists());
+    List<List<String>> objects = split.loneObjects();
     return new EventField(
         description + " in an element of " + split.lists(),
         headerNames,
         true,
         (headers, body) ->
-            read(headers, HookPart.isPart(headers) ? body : new ElementValues(body, lists)));
+            read(
+                headers,
+                HookPart.isPart(headers) ? body : new ElementValues(body, lists, objects)));
   }
 
   /** The last name in the first of these paths that exists, where a member's name is the type. */

@@ -178,7 +178,7 @@ public final class EventRule {
               otherPaths.forEach(values::scan);
             },
             declared)
-        .reportingSkippedLists();
+        .reportingSkipped(_ -> true);
   }
 
   /** Returns the first event that is wanted, or null. Reads no further than that. */

@@ -3,10 +3,12 @@ package dev.highwater.source;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.BodyPath;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,24 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
                 body.lists().hasList(list)
                     || ElementValues.inSeveralRequests(body, list) != null
                     || body.select(list).isUnreadable()
-                    || (list.isEmpty() && body.lists().hasLines()));
+                    || (list.isEmpty() && body.lists().hasLines())
+                    || hasElementElsewhere(body, list));
+  }
+
+  /** Where an element may be in place of a list. A provider's lists are always lists. */
+  List<List<String>> loneObjects() {
+    return configuredPath == null
+        ? List.of()
+        : lists.stream().flatMap(list -> ElementValues.loneObjectsOf(list).stream()).toList();
+  }
+
+  /** Whether there is a lone object, or a list in a later item of an enclosing list. */
+  private boolean hasElementElsewhere(LazyDecodedBody body, List<String> list) {
+    List<List<String>> places = loneObjects();
+    return !places.isEmpty()
+        && new Batch(body, _ -> {}, ElementValues.listsAround(list))
+                .find(item -> places.stream().anyMatch(place -> item.select(place).isPresent()))
+            == Batch.End.FOUND;
   }
 
   boolean hasEmptyList(LazyDecodedBody body) {
@@ -45,23 +64,25 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
         .anyMatch(list -> body.lists().hasList(list) && !body.lists().hasItems(list));
   }
 
-  /** Whether one of the paths finds a value in one of the request's elements. */
-  boolean hasInAnElement(LazyDecodedBody body, List<BodyPath> paths) {
+  /**
+   * Whether one of the paths finds a value in one of the request's elements.
+   *
+   * @param ifUnreadable the result if that is not known
+   */
+  boolean hasInAnElement(LazyDecodedBody body, List<BodyPath> paths, boolean ifUnreadable) {
     List<List<String>> firsts = lists.stream().map(ElementValues::firstOf).toList();
-    // A sender may write a list of one as an object.
-    List<List<String>> lone =
-        configuredPath == null
-            ? List.of()
-            : lists.stream().filter(list -> !list.isEmpty()).toList();
     List<List<String>> inElements =
-        Stream.concat(firsts.stream(), lone.stream())
+        Stream.concat(firsts.stream(), loneObjects().stream())
             .flatMap(
                 first ->
                     paths.stream()
                         .map(path -> Stream.concat(first.stream(), path.steps().stream()).toList()))
             .toList();
-    return new Batch(body, _ -> {}, firsts)
-            .find(event -> inElements.stream().anyMatch(path -> event.scan(path).text() != null))
-        == Batch.End.FOUND;
+    Predicate<BodyPathResult> counts =
+        value -> value.text() != null || (ifUnreadable && value.isUnreadable());
+    Batch.End end =
+        new Batch(body, _ -> {}, firsts)
+            .find(event -> inElements.stream().map(event::scan).anyMatch(counts));
+    return end == Batch.End.FOUND || (ifUnreadable && end == Batch.End.UNREADABLE);
   }
 }

@@ -686,6 +686,8 @@ class BatchTest {
     ExpressionInput hook = input(parallel, json);
 
     assertThat(filter("[0].when=event.type == 'b'").matches(hook)).isEqualTo(isUnread);
+    assertThat(filter("[0].body=type.0;[0].in=b").matches(hook)).isEqualTo(isUnread);
+    assertThat(filter("[0].body=id.0;[0].in=3").matches(hook)).isFalse();
     assertThat(parallel.events().eventsOf(Headers.none(), hook.body()).isComplete())
         .isEqualTo(!isUnread);
   }

@@ -56,7 +56,7 @@ public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
 
   private @Nullable StateVersion read(LazyDecodedBody body, List<List<String>> eventLists) {
     StateVersion first = versionIn(body);
-    if (first == null || path.isRepeatedIn(body)) {
+    if (first == null || path.isRepeatedIn(body) || path.isAmbiguousInPart(body)) {
       return null;
     }
     var batch = new Batch(body, this::followPaths, eventLists);

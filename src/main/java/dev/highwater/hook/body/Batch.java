@@ -58,7 +58,7 @@ public final class Batch {
   private final Set<List<String>> followed = new HashSet<>();
 
   private List<List<String>> contextLists = List.of();
-  private boolean reportsSkippedLists;
+  private Predicate<List<String>> skippingMatters = _ -> false;
 
   /** A path is compared with the lists for every event. */
   private final Map<List<String>, List<String>> canonical = new HashMap<>();
@@ -89,9 +89,13 @@ public final class Batch {
     return this;
   }
 
-  /** Makes a visit end as unreadable if it leaves out a list of several items. Returns this. */
-  public Batch reportingSkippedLists() {
-    reportsSkippedLists = true;
+  /**
+   * Makes a visit end as unreadable if it leaves out a list of several items. Returns this.
+   *
+   * @param matters takes the path to a list's first item
+   */
+  public Batch reportingSkipped(Predicate<List<String>> matters) {
+    skippingMatters = matters;
     return this;
   }
 
@@ -252,7 +256,12 @@ public final class Batch {
   public boolean varies(List<String> path) {
     return body.lists().hasLines()
         || linesAt(path).filter(fieldsWithLines::contains).isPresent()
-        || lists.stream().anyMatch(list -> startsWith(canonical(path), list));
+        || lists.stream().anyMatch(list -> leadsInto(path, list));
+  }
+
+  /** Whether the path leads through that first item of a list. */
+  public boolean leadsInto(List<String> path, List<String> first) {
+    return startsWith(canonical(path), first);
   }
 
   /** Visits the events in order until one is wanted. A body without a list is one event. */
@@ -337,7 +346,7 @@ public final class Batch {
             }
             rest = isDeclared(list) ? new Item(rest, list, JsonDocument.empty()) : rest;
           }
-        } else if (reportsSkippedLists && !hasSkippedItems && isDirectlyIn(at, list)) {
+        } else if (!hasSkippedItems && isDirectlyIn(at, list) && skippingMatters.test(list)) {
           hasSkippedItems = !contextLists.contains(list) && hasSecondItem(outer, list);
         }
       }

@@ -2,6 +2,7 @@ package dev.highwater.hook.body;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,34 @@ import org.jspecify.annotations.Nullable;
  * first element, and then in the request. In a {@link Batch}, each element in turn is the first.
  *
  * @param lists the paths at which the source splits
+ * @param objects where a lone element may be; see {@link #loneObjectsOf}
  */
-public record ElementValues(BodyValues request, List<List<String>> lists) implements BodyValues {
+public record ElementValues(
+    BodyValues request, List<List<String>> lists, List<List<String>> objects)
+    implements BodyValues {
+  public ElementValues(BodyValues request, List<List<String>> lists) {
+    this(request, lists, List.of());
+  }
+
+  /**
+   * Where an element is if its sender writes a list of one as an object, as converters of XML do.
+   * That may be the list itself, or the lists that enclose it.
+   */
+  public static List<List<String>> loneObjectsOf(List<String> list) {
+    List<String> bare = list.stream().filter(step -> !step.equals(Batch.FIRST)).toList();
+    if (bare.isEmpty()) {
+      return List.of();
+    }
+    return bare.equals(list) ? List.of(list) : List.of(list, bare, firstOf(bare));
+  }
+
+  /** The paths to the first item of each list that the path leads through. */
+  public static List<List<String>> listsAround(List<String> path) {
+    return IntStream.range(0, path.size())
+        .filter(i -> path.get(i).equals(Batch.FIRST))
+        .mapToObj(i -> path.subList(0, i + 1))
+        .toList();
+  }
 
   /** The path of a list's first element. */
   public static List<String> firstOf(List<String> list) {
@@ -45,9 +72,9 @@ public record ElementValues(BodyValues request, List<List<String>> lists) implem
   }
 
   private BodyPathResult find(List<String> path, Function<List<String>, BodyPathResult> lookup) {
-    for (List<String> list : lists) {
-      BodyPathResult own =
-          lookup.apply(Stream.concat(firstOf(list).stream(), path.stream()).toList());
+    for (List<String> element :
+        Stream.concat(lists.stream().map(ElementValues::firstOf), objects.stream()).toList()) {
+      BodyPathResult own = lookup.apply(Stream.concat(element.stream(), path.stream()).toList());
       if (own.isPresent()) {
         return own;
       }
@@ -87,6 +114,6 @@ public record ElementValues(BodyValues request, List<List<String>> lists) implem
 
   @Override
   public BodyValues orQuery() {
-    return new ElementValues(request.orQuery(), lists);
+    return new ElementValues(request.orQuery(), lists, objects);
   }
 }

@@ -78,7 +78,10 @@ public final class MaskedBody {
   /** Masks the fields that the source names now, and those that the hook has recorded. */
   public static MaskedBody of(Set<String> sourceFields, Hook.Content hook) {
     Set<String> fields = SecretLocations.fieldsOf(sourceFields, hook.headers());
-    HookPart part = fields.isEmpty() ? null : HookPart.of(hook.headers());
+    HookPart part =
+        fields.isEmpty() && !RequestSecrets.hasTokenForApi(hook)
+            ? null
+            : HookPart.of(hook.headers());
     if (part == null) {
       return ofBody(fields, hook);
     }
@@ -91,15 +94,19 @@ public final class MaskedBody {
   /** Masks the fields that enclose the parts of a request. */
   public static MaskedEnvelope maskEnvelope(
       Set<String> sourceFields, Hook.Content hook, String envelope) {
-    return maskEnvelope(sourceFields, hook, envelope, List.of());
+    return maskEnvelope(sourceFields, hook, envelope, List.of(), RequestSecrets.tokensOf(hook));
   }
 
   private static MaskedEnvelope maskEnvelope(
-      Set<String> sourceFields, Hook.Content hook, String envelope, List<String> known) {
+      Set<String> sourceFields,
+      Hook.Content hook,
+      String envelope,
+      List<String> known,
+      List<String> tokens) {
     Hook.Content asBody =
         hook.with(HookPart.recordSecrets(Headers.none(), known)).with(envelope.getBytes(UTF_8));
     Set<String> fields = SecretLocations.fieldsOf(sourceFields, hook.headers());
-    MaskedBody masked = ofBody(fields, asBody).without(RequestSecrets.tokensOf(hook));
+    MaskedBody masked = ofBody(fields, asBody).without(tokens);
     return new MaskedEnvelope(
         new String(masked.plain, UTF_8),
         Stream.concat(known.stream(), masked.values.stream())
@@ -111,7 +118,12 @@ public final class MaskedBody {
   /** The same while the request is whole, so that copies of an element's secret are masked too. */
   public static MaskedEnvelope maskEnvelopeOfRequest(
       Set<String> sourceFields, Hook.Content request, String envelope) {
-    return maskEnvelope(sourceFields, request, envelope, of(sourceFields, request).values);
+    return maskEnvelope(
+        sourceFields,
+        request,
+        envelope,
+        of(sourceFields, request).values,
+        RequestSecrets.tokensForSinksOf(request));
   }
 
   private static MaskedBody ofBody(Set<String> fields, Hook.Content hook) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import java.util.Set;
@@ -38,18 +39,21 @@ public final class Envelope {
   }
 
   /** The JSON, also without the secret fields that the source has named since it was stored. */
-  public String text(Set<String> secretFields) {
-    return new String(masked(secretFields).hook.body(), UTF_8);
+  public String text(Set<String> secretFields, Hook.Content part) {
+    return new String(masked(secretFields, part).hook.body(), UTF_8);
   }
 
-  synchronized Envelope masked(Set<String> secretFields) {
-    if (secretFields.isEmpty()) {
+  /** For the API. Any of its parts has the tokens that were left in for the sinks. */
+  synchronized Envelope masked(Set<String> secretFields, Hook.Content part) {
+    boolean hasTokens = RequestSecrets.hasTokenForApi(part);
+    if (secretFields.isEmpty() && !hasTokens) {
       return this;
     }
     if (masked == null || !maskedFields.equals(secretFields)) {
       String text =
           MaskedBody.maskEnvelope(secretFields, hook, new String(hook.body(), UTF_8)).text();
-      masked = new Envelope(hook.with(text.getBytes(UTF_8)));
+      String shown = hasTokens ? MaskedBody.maskValue(text, RequestSecrets.tokensOf(part)) : text;
+      masked = new Envelope(hook.with(shown.getBytes(UTF_8)));
       maskedFields = secretFields;
     }
     return masked;

@@ -73,7 +73,7 @@ public final class ExpressionInput {
             scope,
             MaskedBody.secretsOf(locations, scope.secrets(), hook).masked(),
             shown.readable().equals(hook) ? body : LazyDecodedBody.of(shown.readable()))
-        .with(id -> envelopes.load(id).masked(locations.fields()));
+        .with(id -> envelopes.load(id).masked(locations.fields(), hook));
   }
 
   /**

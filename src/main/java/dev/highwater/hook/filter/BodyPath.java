@@ -192,6 +192,10 @@ public final class BodyPath {
     return readings.stream().anyMatch(batch::varies);
   }
 
+  boolean leadsInto(Batch batch, List<String> firstItem) {
+    return readings.stream().anyMatch(path -> batch.leadsInto(path, firstItem));
+  }
+
   /**
    * Whether the body is a {@link Batch} whose events may differ in that value.
    *

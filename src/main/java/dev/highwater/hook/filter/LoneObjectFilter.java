@@ -40,20 +40,15 @@ final class LoneObjectFilter {
       List<String> list, List<Rule> rules, LazyDecodedBody body) {
     boolean isInArray = body.lists().hasItems(List.of()) && !list.getFirst().equals(FIRST);
     List<String> path = isInArray ? join(List.of(FIRST), list) : list;
-    List<List<String>> enclosing =
-        IntStream.range(0, path.size())
-            .filter(i -> path.get(i).equals(FIRST))
-            .mapToObj(i -> path.subList(0, i + 1))
-            .toList();
-    List<String> bare = list.stream().filter(step -> !step.equals(FIRST)).toList();
     List<List<String>> objects =
-        bare.equals(list) ? List.of(path) : List.of(path, bare, ElementValues.firstOf(bare));
+        Stream.concat(Stream.of(path), ElementValues.loneObjectsOf(list).stream().skip(1)).toList();
     Predicate<BodyValues> passes =
         item ->
             objects.stream()
                 .anyMatch(
                     object -> hasTestedValue(rules, object, item) && mayHold(rules, object, item));
-    return new Batch(body, _ -> {}, enclosing).find(passes) == Batch.End.FOUND;
+    return new Batch(body, _ -> {}, ElementValues.listsAround(path)).find(passes)
+        == Batch.End.FOUND;
   }
 
   private static boolean hasTestedValue(List<Rule> rules, List<String> object, BodyValues item) {

@@ -115,7 +115,7 @@ final class HookPartsController {
       try {
         Envelope envelope = envelopes.load(stored);
         ReadBudget.require((long) COPIES * envelope.length());
-        return envelope.text(secretFields);
+        return envelope.text(secretFields, hook);
       } catch (ExpressionException e) {
         if (e.isTransient()) {
           throw new StoreUnavailableException(String.valueOf(e.getMessage()));

@@ -33,6 +33,7 @@ import dev.highwater.source.signature.VerifiedRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,19 +75,26 @@ class RequestSplitterTest {
 
   private static RequestSplitter.Outcome split(Source source, byte[] body, String... headers) {
     var request = new UnverifiedRequest("POST", "/webhooks/shop", Headers.of(headers), body, 1);
-    var content =
-        new Hook.Content(
-            HookId.of(1, 2, -2),
-            SHOP,
-            "POST",
-            request.target(),
-            source.secretLocations().recordIn(request.headers()),
-            body,
-            1,
-            VerificationStatus.VERIFIED,
-            "",
-            source.dedupe().keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED)));
-    return new RequestSplitter(source, content, (_, _) -> 1, null).split(request);
+    return new RequestSplitter(source, contentOf(source, request), (_, _) -> 1, null)
+        .split(request);
+  }
+
+  private static UnverifiedRequest request(String target, String json) {
+    return new UnverifiedRequest("POST", target, Headers.none(), json(json), 1);
+  }
+
+  private static Hook.Content contentOf(Source source, UnverifiedRequest request) {
+    return new Hook.Content(
+        HookId.of(1, 2, -2),
+        SHOP,
+        "POST",
+        request.target(),
+        source.recordSecretsIn(request.headers(), request.target()),
+        request.body(),
+        1,
+        VerificationStatus.VERIFIED,
+        "",
+        source.dedupe().keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED)));
   }
 
   private static List<IncomingHook> hooks(Source source, byte[] body, String... headers) {
@@ -949,5 +957,80 @@ class RequestSplitterTest {
     assertThat(source("false").split().isOn()).isFalse();
     assertThatThrownBy(() -> source("true")).hasMessageContaining("has no known list of events");
     assertThatThrownBy(() -> source("$.a[*].b")).hasMessageContaining("the path of one list");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      items        | {'id':'shop','items':{'id':%d}}
+      entry.0.list | {'id':'shop','entry':{'list':[{'id':%d}]}}
+      entry.0.list | {'id':'shop','entry':{'list':{'id':%d}}}
+      entry.0.list | {'id':'shop','entry':[{'note':'x'},{'list':[{'id':%d}]}]}
+      """)
+  void anElementThatIsNotInItsListIsNotTakenForTheEnclosingFields(String list, String body) {
+    Source source = source(list, "dedupe.body", "id", "event-id.body", "id");
+    Hook.Content hook = contentOf(source, request("/", body.formatted(7)));
+
+    assertThat(source.split().leftWhole(hook)).isTrue();
+    assertThat(keyOf(source, body.formatted(7))).isNotEqualTo(keyOf(source, body.formatted(8)));
+    assertThat(source.events().eventsOf(hook.headers(), LazyDecodedBody.of(hook)).all())
+        .extracting(event -> event.id())
+        .contains("7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'a\nb'", "NaN"})
+  void aFlawInTheOnlyElementDoesNotMakeTheEnclosingIdItsKey(String flaw) {
+    Source source = source("events", "dedupe.body", "id");
+    String body = "{'id':'shop','events':[{'text':" + flaw + ",'id':%d}]}";
+
+    assertThat(keyOf(source, body.formatted(1))).isNotEqualTo(keyOf(source, body.formatted(2)));
+  }
+
+  private static byte[] keyOf(Source source, String body) {
+    var verified = new VerifiedRequest(request("/", body), VerificationStatus.VERIFIED);
+    return requireNonNull(source.dedupe().keyOf(verified, source.split())).bytes();
+  }
+
+  @Test
+  void partsDoNotShareAKeyFromTheFirstItemOfAnEnclosingList() {
+    Source source =
+        source("messages", "dedupe.join[0].body", "at", "dedupe.join[1].body", "contacts.0.id");
+
+    assertThat(
+            parts(
+                source,
+                json("{'contacts':[{'id':'a'},{'id':'b'}],'messages':[{'at':1},{'at':1}]}")))
+        .map(part -> part.dedupe() == null ? part.id() : ByteBuffer.wrap(part.dedupe().bytes()))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aTokenOfTheSourcesOwnUrlInTheEnvelopeIsHiddenOnlyFromTheApi() {
+    String target = "/webhooks/shop?account_key=acme-production";
+    Source source =
+        source(
+            "events",
+            "type",
+            "trello",
+            "secrets[0]",
+            "secret",
+            "external-url",
+            "https://example.com" + target);
+    UnverifiedRequest request = request(target, "{'account':'acme-production','events':[{}]}");
+
+    var parts =
+        (RequestSplitter.Parts)
+            new RequestSplitter(source, contentOf(source, request), (_, _) -> 1, null)
+                .split(request);
+
+    var input = new ExpressionInput(source, parts.hooks().first());
+    assertThat(input.body().envelope().select(List.of("account")).text())
+        .isEqualTo("acme-production");
+    assertThat(input.masked().body().envelope().select(List.of("account")).text())
+        .isEqualTo("(hidden)");
   }
 }
