@@ -142,7 +142,7 @@ public final class RejectionLog {
   /** Those counts since the last call. Do not show a name unless it is known to be a source's. */
   public Map<SourceRef, Long> takeUnshownSources() {
     Map<SourceRef, Long> taken = new HashMap<>();
-    for (SourceRef source : unshown.keySet()) {
+    for (SourceRef source : List.copyOf(unshown.keySet())) {
       taken.put(source, unshown.remove(source));
     }
     return taken;
