@@ -71,9 +71,9 @@ import org.springframework.context.annotation.Import;
 public class Highwater {
   private static final List<String> HELP_AND_VERSION = List.of("-h", "--help", "-V", "--version");
 
-  /** Options that only commands have, and then a word. NUL separates the arguments. */
+  /** Options that no released start has, and then a word. NUL separates the arguments. */
   private static final Pattern COMMAND_AFTER_OPTIONS =
-      Pattern.compile("(--(url|token-file)[=\0][^\0]*\0)++[^-]");
+      Pattern.compile("(--(url|token-file|config)[=\0][^\0]*\0)++[^-\0]");
 
   /**
    * Runs the server, or the command or check that the arguments name. A failed start is explained

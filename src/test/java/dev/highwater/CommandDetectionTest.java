@@ -29,6 +29,8 @@ class CommandDetectionTest {
         "--json status",
         "--url http://localhost:1 status",
         "--token-file=t --url http://localhost:1 status",
+        "--config=hw.yml status",
+        "--config hw.yml check",
         "--json"
       })
   void commandsHelpAndVersionStartNoNode(String arguments) {
@@ -41,6 +43,8 @@ class CommandDetectionTest {
         "",
         "--server.port=1",
         "--url x",
+        "--config hw.yml",
+        "--config=hw.yml  --server.port=1",
         "--url=x --server.port=1",
         "--check",
         "--json --verify-store",
