@@ -24,6 +24,8 @@ public final class CarrierWatchdog {
   private static final Logger log = LoggerFactory.getLogger(CarrierWatchdog.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final int MAX_ADDED = 256;
+
+  /** For each carrier and poll. One that waits for a monitor wakes up now and then. */
   private static final long MAX_IDLE_CPU_NANOS = 1_000_000;
 
   /** More than a queue of the scheduler holds before it first grows. */
@@ -71,7 +73,8 @@ public final class CarrierWatchdog {
     int mounted = scheduler.getMountedVirtualThreadCount();
     long cpuBefore = cpuNanos;
     cpuNanos = probe == null ? 0 : cpuNanosOfCarriers();
-    boolean areIdle = cpuBefore != 0 && Math.abs(cpuNanos - cpuBefore) < MAX_IDLE_CPU_NANOS;
+    boolean areIdle =
+        cpuBefore != 0 && Math.abs(cpuNanos - cpuBefore) < MAX_IDLE_CPU_NANOS * mounted;
     int limit = areIdle ? normal + MAX_ADDED : 2 * normal;
     if (probe == null || !probe.isAlive()) {
       if (scheduler.getParallelism() != normal) {

@@ -23,7 +23,7 @@ class CarrierWatchdogTest {
 
   /** In a process of its own, because the deadlock stops every virtual thread. */
   @ParameterizedTest
-  @ValueSource(ints = {2, 10, 40})
+  @ValueSource(ints = {2, 10, 40, 200})
   void threadsThatPinAllCarriersWhileTheyLoadClassesFinish(int loaders) throws Exception {
     run(Deadlock.class, loaders);
   }

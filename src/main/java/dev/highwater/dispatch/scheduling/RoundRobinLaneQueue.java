@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * dispatch thread.
  */
 final class RoundRobinLaneQueue {
-  /** A sink that waits for its filter puts back the hooks behind, which are then read again. */
+  /**
+   * Order keys and versions are parsed within the round, which other sinks wait for. A sink that
+   * waits for its filter also puts back the hooks behind, which are then read again.
+   */
   private static final long MAX_JUDGED_BYTES = 256 << 10;
 
   private final AttemptConcurrencyLimiter budget;
@@ -69,7 +72,7 @@ final class RoundRobinLaneQueue {
         break;
       }
       taken.add(row);
-      judgedBytes += row.lane().newest().isUnused() ? 0 : row.length();
+      judgedBytes += row.lane().newest().isUnused() && !row.lane().isOrdered() ? 0 : row.length();
     }
     return taken;
   }

@@ -22,6 +22,7 @@ import dev.highwater.store.ReadBudget;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,7 +167,8 @@ public final class ExpressionSink implements Sink {
       return new Send(attempt);
     }
     boolean isCostly = filter.averageSteps() + transform.averageSteps() > Expression.COSTLY_STEPS;
-    if (!isCostly && !LazyDecodedBody.of(attempt.received()).isLarge()) {
+    LazyDecodedBody body = LazyDecodedBody.of(attempt.received());
+    if (!isCostly && !LargeBodyTurns.OF_ATTEMPTS.needsTurn(source.ref(), body)) {
       var lacksEnvelope = new AtomicBoolean();
       Plan plan =
           plan(
@@ -185,16 +187,21 @@ public final class ExpressionSink implements Sink {
       }
     }
     // Waits for the envelope's memory outside the turn, for which those who hold it may be waiting.
+    Supplier<Plan> work = () -> plan(attempt, allowedBytes, envelopes);
     return ReadBudget.PROCESS.inAnyAccount(
         () ->
-            LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
-                source.ref(), () -> plan(attempt, allowedBytes, envelopes)));
+            body.storedEnvelope() == null
+                ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source.ref(), body, work)
+                : LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source.ref(), work));
   }
 
   private Plan plan(DeliveryAttempt attempt, int allowedBytes, EnvelopeSource from) {
     var input = new ExpressionInput(source, attempt.received()).with(from);
     try {
       HookFilter.Verdict verdict = filter.judge(input);
+      if (!filter.rules().isEmpty()) {
+        LargeBodyTurns.OF_ATTEMPTS.noteEventsRead(source.ref(), input.body());
+      }
       String mismatch = verdict.mismatch();
       // Without expressions, intake has decided, and the filter only picks the transform's event.
       if (mismatch != null && filter.hasExpressions()) {

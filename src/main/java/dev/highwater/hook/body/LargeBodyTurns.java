@@ -101,18 +101,26 @@ public final class LargeBodyTurns {
   public <T> T run(
       SourceRef source, LazyDecodedBody body, boolean isCostly, Duration maxWait, Supplier<T> work)
       throws TimeoutException {
-    boolean mayBeLongBatch = body.isOver(MAX_SHORT_BYTES);
-    boolean needsTurn =
-        isCostly || (mayBeLongBatch && withLongBatches.contains(source)) || body.isLarge();
-    T result = needsTurn ? runInTurn(source, body, maxWait, work) : work.get();
+    T result =
+        isCostly || needsTurn(source, body) ? runInTurn(source, body, maxWait, work) : work.get();
+    noteEventsRead(source, body);
+    return result;
+  }
+
+  /** Whether the body is large, or may be another long batch of its source. */
+  public boolean needsTurn(SourceRef source, LazyDecodedBody body) {
+    return body.isLarge() || (withLongBatches.contains(source) && body.isOver(MAX_SHORT_BYTES));
+  }
+
+  /** Call after the work on a body, so that its source's next ones take turns if this was long. */
+  public void noteEventsRead(SourceRef source, LazyDecodedBody body) {
     if (body.eventsRead() > MAX_QUICK_EVENTS) {
       if (withLongBatches.add(source) && withLongBatches.size() > MAX_SOURCES) {
         withLongBatches.clear();
       }
-    } else if (mayBeLongBatch) {
+    } else if (withLongBatches.contains(source) && body.isOver(MAX_SHORT_BYTES)) {
       withLongBatches.remove(source);
     }
-    return result;
   }
 
   private <T> T runInTurn(
@@ -125,7 +133,7 @@ public final class LargeBodyTurns {
           body.dropCopies();
           acquireBy(deadline, turn);
         };
-    var turn = new Turn(body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns, body);
+    var turn = new Turn(turnsFor(body), body);
     return run(
         source,
         turn.ofAll,
@@ -147,8 +155,12 @@ public final class LargeBodyTurns {
     throw new TimeoutException();
   }
 
-  /** Lets waiting sources go first if the caller has had its turn for long. Call between steps. */
-  public static void shareLongTurn() {
+  /**
+   * Lets waiting sources go first if the caller has had its turn for long. Call between steps.
+   *
+   * @param heldBytes what the work has made of the body so far
+   */
+  public static void shareLongTurn(long heldBytes) {
     if (!CURRENT.isBound()) {
       return;
     }
@@ -157,7 +169,8 @@ public final class LargeBodyTurns {
       return;
     }
     if (turn.ofAll.hasQueuedThreads()) {
-      int bytes = (int) turn.body.sizeUpTo(MAX_SHARING_BYTES);
+      // A body's copies take several times its size, and the bound allows for that.
+      int bytes = (int) (turn.body.sizeUpTo(MAX_SHARING_BYTES) + heldBytes / 4);
       if (bytes <= MAX_SHARING_BYTES && SHARING_BYTES.tryAcquire(bytes)) {
         turn.ofAll.release();
         turn.ofAll.acquireUninterruptibly();
@@ -183,7 +196,18 @@ public final class LargeBodyTurns {
     }
   }
 
-  /** Runs work in a turn. */
+  private Semaphore turnsFor(LazyDecodedBody body) {
+    return body.isOver(MAX_MEDIUM_BYTES) ? turns : mediumTurns;
+  }
+
+  /** Runs work that reads only this body in a turn for its size. */
+  public <T> T runInterruptibly(SourceRef source, LazyDecodedBody body, Supplier<T> work)
+      throws InterruptedException {
+    Wait<InterruptedException> wait = Semaphore::acquire;
+    return run(source, turnsFor(body), wait, work);
+  }
+
+  /** Runs work in a turn for the largest bodies. */
   public <T> T runInterruptibly(SourceRef source, Supplier<T> work) throws InterruptedException {
     Wait<InterruptedException> wait = Semaphore::acquire;
     return run(source, turns, wait, work);

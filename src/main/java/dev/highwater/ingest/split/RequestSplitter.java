@@ -177,7 +177,7 @@ public final class RequestSplitter {
     for (byte[] element : list.elements()) {
       timeSlice.pauseIfUsedUp();
       // Filters on thousands of parts can take a minute.
-      LargeBodyTurns.shareLongTurn();
+      LargeBodyTurns.shareLongTurn((long) IncomingHooks.OBJECT_BYTES_PER_HOOK * hooks.size());
       var part = new HookPart(hooks.size() + 1, count, list.list(), carried, storedId);
       List<String> repeated =
           Stream.concat(inHead.stream(), envelope.secretsIn(element, list.charset()).stream())

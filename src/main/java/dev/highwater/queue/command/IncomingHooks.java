@@ -21,7 +21,7 @@ public record IncomingHooks(
   /** About what the rows of a hook take beside its request. */
   private static final int ROW_BYTES = 256;
 
-  private static final int OBJECT_BYTES_PER_HOOK = 1024;
+  public static final int OBJECT_BYTES_PER_HOOK = 1024;
 
   /** About as many as a full group of ordinary hooks has. A request with more delays others. */
   public static final int MAX_QUICK_ROWS = 1_000;

@@ -1,5 +1,7 @@
 package dev.highwater.sink.postgres;
 
+import dev.highwater.hook.body.LargeBodyTurns;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
@@ -40,7 +42,13 @@ final class PostgresSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    InboxRow row = InboxRow.of(spec, attempt);
+    // The row has the event's id and type, for which every event of a batch is read.
+    LazyDecodedBody body = LazyDecodedBody.of(attempt.received());
+    InboxRow row =
+        body.isLarge()
+            ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
+                spec.source(), body, () -> InboxRow.of(spec, attempt))
+            : InboxRow.of(spec, attempt);
     Duration allowed = AttemptTimeout.forSize(timeout, row.size());
     long deadline = System.nanoTime() + allowed.toNanos();
     try {

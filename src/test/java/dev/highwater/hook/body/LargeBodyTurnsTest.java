@@ -131,7 +131,7 @@ class LargeBodyTurnsTest {
                   .pollInSameThread()
                   .until(
                       () -> {
-                        LargeBodyTurns.shareLongTurn();
+                        LargeBodyTurns.shareLongTurn(0);
                         return waiting.isDone();
                       });
               return waiting.join();
