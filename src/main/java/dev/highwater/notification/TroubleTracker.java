@@ -147,10 +147,13 @@ final class TroubleTracker {
         });
   }
 
-  /** The starts that this node has announced of troubles that still last. */
-  List<Notification> lastingStarts() {
-    return tracked.values().stream()
-        .filter(entry -> entry.active)
+  /** The starts that have been announced of those troubles, unless they are muted by now. */
+  List<Notification> lastingStarts(List<Trouble> current, Predicate<String> isMuted) {
+    return current.stream()
+        .map(Trouble::key)
+        .distinct()
+        .flatMap(key -> Stream.ofNullable(tracked.get(key)))
+        .filter(entry -> !isMuted.test(entry.problem))
         .flatMap(entry -> Stream.ofNullable(entry.start))
         .toList();
   }

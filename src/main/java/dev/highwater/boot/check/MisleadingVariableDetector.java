@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,15 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * Finds variables that name a setting but are never read, and empty ones that turn off a file's
  * protection. Release 1.0.0 started with these, so they are not refused.
  */
-record MisleadingVariableDetector(List<OriginTrackedMapPropertySource> files) {
+record MisleadingVariableDetector(
+    ConfigurableEnvironment environment, List<OriginTrackedMapPropertySource> files) {
+  /** Nothing, or a variable without a default. */
+  private static final Pattern NO_VALUE = Pattern.compile("\\s*(\\$\\{\\w+:?})?\\s*");
+
   static List<String> of(ConfigurableEnvironment environment, SettingNameTree known) {
     var detector =
         new MisleadingVariableDetector(
+            environment,
             environment.getPropertySources().stream()
                 .map(
                     source ->
@@ -38,7 +44,7 @@ record MisleadingVariableDetector(List<OriginTrackedMapPropertySource> files) {
       if (source instanceof SystemEnvironmentPropertySource variables) {
         for (String name : new TreeSet<>(List.of(variables.getPropertyNames()))) {
           String fault = detector.faultOf(name, String.valueOf(variables.getProperty(name)), known);
-          if (fault != null && !UnknownSettingsCheck.references(environment).contains(name)) {
+          if (fault != null) {
             warnings.add("Environment variable " + name + fault);
           }
         }
@@ -55,7 +61,9 @@ record MisleadingVariableDetector(List<OriginTrackedMapPropertySource> files) {
     }
     String setting = nameOf(steps);
     String written = asVariable(KnownSettings.ROOT + "." + String.join(".", parts));
-    if (!written.equals(asVariable(setting)) && !isReadWithUnderscores(written, steps)) {
+    if (!written.equals(asVariable(setting))
+        && !isReadWithUnderscores(written, steps)
+        && !UnknownSettingsCheck.references(environment).contains(variable)) {
       return " has no effect in this spelling; write " + asVariable(setting);
     }
     String uniform = uniform(setting.replaceAll("\\.(\\d+)(?=\\.|$)", "[$1]"));
@@ -98,7 +106,9 @@ record MisleadingVariableDetector(List<OriginTrackedMapPropertySource> files) {
                         name ->
                             uniform(name).equals(uniform)
                                 || uniform(name).startsWith(uniform + "["))
-                    .anyMatch(name -> !String.valueOf(file.getProperty(name)).isBlank()));
+                    .anyMatch(
+                        name ->
+                            !NO_VALUE.matcher(String.valueOf(file.getProperty(name))).matches()));
   }
 
   private Stream<String> namesInFiles() {
