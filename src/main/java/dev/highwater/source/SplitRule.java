@@ -40,7 +40,7 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
                     || ElementValues.inSeveralRequests(body, list) != null
                     || body.select(list).isUnreadable()
                     || (list.isEmpty() && body.lists().hasLines())
-                    || hasElementElsewhere(body, list));
+                    || hasElementElsewhere(body));
   }
 
   /** Where an element may be in place of a list. A provider's lists are always lists. */
@@ -51,10 +51,10 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
   }
 
   /** Whether there is a lone object, or a list in a later item of an enclosing list. */
-  private boolean hasElementElsewhere(LazyDecodedBody body, List<String> list) {
+  private boolean hasElementElsewhere(LazyDecodedBody body) {
     List<List<String>> places = loneObjects();
     return !places.isEmpty()
-        && new Batch(body, _ -> {}, ElementValues.listsAround(list))
+        && new Batch(body, _ -> {}, ElementValues.listsAround(places))
                 .find(item -> places.stream().anyMatch(place -> item.select(place).isPresent()))
             == Batch.End.FOUND;
   }
@@ -81,7 +81,11 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
     Predicate<BodyPathResult> counts =
         value -> value.text() != null || (ifUnreadable && value.isUnreadable());
     Batch.End end =
-        new Batch(body, _ -> {}, firsts)
+        new Batch(
+                body,
+                _ -> {},
+                Stream.concat(firsts.stream(), ElementValues.listsAround(loneObjects()).stream())
+                    .toList())
             .find(event -> inElements.stream().map(event::scan).anyMatch(counts));
     return end == Batch.End.FOUND || (ifUnreadable && end == Batch.End.UNREADABLE);
   }

@@ -462,6 +462,7 @@ public abstract class SplitConformance extends OperatorConformance {
         .containsExactlyInAnyOrder(item(1), item(2), item(3), item(4), item(5));
     assertThat(stored()).hasSize(5).contains(held, part(held, 3));
     assertThat(envelopes()).containsExactly(EnvelopeIds.of(HookId.parse(held)));
+    a.get("/api/v1/hooks/" + envelopes().getFirst() + "/body").is(404);
   }
 
   @Test

@@ -16,28 +16,40 @@ import org.jspecify.annotations.Nullable;
 public record ElementValues(
     BodyValues request, List<List<String>> lists, List<List<String>> objects)
     implements BodyValues {
+  private static final int MAX_SHAPES = 8;
+
   public ElementValues(BodyValues request, List<List<String>> lists) {
     this(request, lists, List.of());
   }
 
   /**
    * Where an element is if its sender writes a list of one as an object, as converters of XML do.
-   * That may be the list itself, or the lists that enclose it.
+   * That may be the list itself, which comes first, or any of the lists that enclose it.
    */
   public static List<List<String>> loneObjectsOf(List<String> list) {
-    List<String> bare = list.stream().filter(step -> !step.equals(Batch.FIRST)).toList();
-    if (bare.isEmpty()) {
+    if (list.stream().allMatch(Batch.FIRST::equals)) {
       return List.of();
     }
-    return bare.equals(list) ? List.of(list) : List.of(list, bare, firstOf(bare));
+    List<List<String>> paths = List.of(List.of());
+    for (String step : list) {
+      Stream<List<String>> longer =
+          paths.stream().map(path -> Stream.concat(path.stream(), Stream.of(step)).toList());
+      boolean mayBeObject = step.equals(Batch.FIRST) && paths.size() < MAX_SHAPES;
+      paths = (mayBeObject ? Stream.concat(longer, paths.stream()) : longer).toList();
+    }
+    return Stream.concat(paths.stream(), paths.stream().skip(1).map(ElementValues::firstOf))
+        .toList();
   }
 
-  /** The paths to the first item of each list that the path leads through. */
-  public static List<List<String>> listsAround(List<String> path) {
+  /** The paths to the first item of each list that one of the paths leads through. */
+  public static List<List<String>> listsAround(List<List<String>> paths) {
+    return paths.stream().flatMap(ElementValues::listsIn).distinct().toList();
+  }
+
+  private static Stream<List<String>> listsIn(List<String> path) {
     return IntStream.range(0, path.size())
         .filter(i -> path.get(i).equals(Batch.FIRST))
-        .mapToObj(i -> path.subList(0, i + 1))
-        .toList();
+        .mapToObj(i -> path.subList(0, i + 1));
   }
 
   /** The path of a list's first element. */

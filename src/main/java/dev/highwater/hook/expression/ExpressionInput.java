@@ -69,10 +69,14 @@ public final class ExpressionInput {
   public ExpressionInput masked() {
     SecretLocations locations = scope.secretLocations();
     MaskedBody shown = MaskedBody.of(locations.fields(), hook).withoutTokens(scope.secrets());
+    Hook.Content masked = MaskedBody.secretsOf(locations, scope.secrets(), hook).masked();
+    // The event of a GET is in its query.
+    Hook.Content readable =
+        hook.method().equals("GET")
+            ? shown.readable().withTarget(masked.target())
+            : shown.readable();
     return new ExpressionInput(
-            scope,
-            MaskedBody.secretsOf(locations, scope.secrets(), hook).masked(),
-            shown.readable().equals(hook) ? body : LazyDecodedBody.of(shown.readable()))
+            scope, masked, readable.equals(hook) ? body : LazyDecodedBody.of(readable))
         .with(id -> envelopes.load(id).masked(locations.fields(), hook));
   }
 

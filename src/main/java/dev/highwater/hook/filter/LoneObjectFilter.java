@@ -47,7 +47,7 @@ final class LoneObjectFilter {
             objects.stream()
                 .anyMatch(
                     object -> hasTestedValue(rules, object, item) && mayHold(rules, object, item));
-    return new Batch(body, _ -> {}, ElementValues.listsAround(path)).find(passes)
+    return new Batch(body, _ -> {}, ElementValues.listsAround(objects)).find(passes)
         == Batch.End.FOUND;
   }
 

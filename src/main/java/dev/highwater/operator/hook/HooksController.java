@@ -2,6 +2,7 @@ package dev.highwater.operator.hook;
 
 import dev.highwater.dispatch.PullSinks;
 import dev.highwater.hook.ClusterClock;
+import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.operator.deadletter.DeadLetterErrorMapper;
@@ -121,7 +122,8 @@ final class HooksController {
   }
 
   static HookWithDeliveries orNotFound(HookId id, @Nullable HookWithDeliveries found) {
-    if (found == null) {
+    // An envelope is shown through its parts, which know its secrets.
+    if (found == null || EnvelopeIds.isEnvelope(id)) {
       throw ApiException.notFound(
           "There is no hook "
               + id

@@ -968,6 +968,8 @@ class RequestSplitterTest {
       items        | {'id':'shop','items':{'id':%d}}
       entry.0.list | {'id':'shop','entry':{'list':[{'id':%d}]}}
       entry.0.list | {'id':'shop','entry':{'list':{'id':%d}}}
+      a.0.b.0.list | {'id':'shop','a':[{'b':{'list':[{'id':%d}]}}]}
+      a.0.b.0.list | {'id':'shop','a':{'b':[{'list':{'id':%d}}]}}
       entry.0.list | {'id':'shop','entry':[{'note':'x'},{'list':[{'id':%d}]}]}
       """)
   void anElementThatIsNotInItsListIsNotTakenForTheEnclosingFields(String list, String body) {
@@ -1032,5 +1034,14 @@ class RequestSplitterTest {
         .isEqualTo("acme-production");
     assertThat(input.masked().body().envelope().select(List.of("account")).text())
         .isEqualTo("(hidden)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"b, true", "c, false"})
+  void aFilterReadsEveryElementBelowAnEnclosingListThatIsAnObject(String type, boolean passes) {
+    String body = "{'entry':{'list':[{'type':'a'},{'type':'b'}]}}";
+
+    assertThat(passes(source("entry.0.list"), "type", type, "application/json", body))
+        .isEqualTo(passes);
   }
 }
