@@ -46,6 +46,8 @@ public record ReplayJob(
 
   public static final String WAITING_FOR_ARCHIVE = "waiting for the archive: ";
 
+  public static final String WAITING_FOR_INTAKE = "waiting because a release is refused with ";
+
   /** The cause that the note gives for one of the {@link #refusingSinks}. */
   public static final String REFUSES =
       "its deliveries become dead letters again (resume the replay to try it again)";
@@ -267,7 +269,9 @@ public record ReplayJob(
 
   /** Whether the note is about a wait, which means nothing once the job has stopped running. */
   public boolean hasWaitingNote() {
-    return note.startsWith(WAITING_FOR) || note.startsWith(WAITING_FOR_ARCHIVE);
+    return note.startsWith(WAITING_FOR)
+        || note.startsWith(WAITING_FOR_ARCHIVE)
+        || note.startsWith(WAITING_FOR_INTAKE);
   }
 
   /** Returns a copy for some of its sinks at their own position, to scan with but not to store. */

@@ -13,9 +13,12 @@ import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.job.ReplayThrottle;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Creating, controlling and running replays, in either WAL mode. */
@@ -275,6 +278,28 @@ public abstract class ReplayConformance extends OperatorConformance {
                   stats.sinksOf(SourceRef.of(source)).stream().anyMatch(SinkStats::isPaused)
                       == paused);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",'order-by':'header:x-key'"})
+  protected void refusedHooksDoNotUseUpAReplaysAllowance(String order) {
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        "{'name':'one','type':'http','url':'%s','retry':{'delays':['1h']},'breaker':{'failures':0}%s}"
+            .formatted(consumer.url(source), order));
+    IntStream.range(0, 200)
+        .mapToObj(
+            n -> n % 2 == 0 ? send(n, "good", "x-key", "" + n) : send(n, "bad", "x-key", "stuck"))
+        .toList()
+        .forEach(id -> awaitState(a, id, "delivered"));
+    consumer.respondWith(source, body -> body.equals("bad") ? 500 : 204);
+
+    String job = replay("'kind':'stored','rate':64");
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> a.get(job).json().path("delivered").asInt() == 100);
   }
 
   @Test

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,13 +72,13 @@ public final class QuarantineRig {
 
   /** Creates a service over the given sources. */
   public static QuarantineService service(
-      WritePathRig rig, SourceDirectory sources, SinkIds sinkIds) {
+      WritePathRig rig, SourceDirectory sources, SinkIds sinkIds, BooleanSupplier backlogIsFull) {
     return new QuarantineService(
         rig.store,
         rig.inspector,
         rig.writer,
         rig.quarantineQuota,
-        source -> null,
+        source -> backlogIsFull.getAsBoolean() ? IngestErrorCode.BACKLOG_FULL : null,
         sources,
         sinkIds);
   }

@@ -89,6 +89,21 @@ class QuarantineReplaysTest {
     assertThat(view(job).job().state()).isEqualTo(State.DONE);
   }
 
+  @Test
+  void aJobSaysThatItWaitsForAFullSink() throws StoreException {
+    rig.quarantine("a");
+    rig.backlogIsFull = true;
+    HookId job = created(ReplayJob.Kind.PEN);
+
+    runSeconds(3);
+    assertThat(view(job).job().note()).endsWith("backlog_full");
+
+    rig.backlogIsFull = false;
+    runSeconds(3);
+    assertThat(view(job).job().state()).isEqualTo(State.DONE);
+    assertThat(view(job).job().note()).isEmpty();
+  }
+
   private void runSeconds(int seconds) throws StoreException {
     for (int turn = 0; turn < seconds; turn++) {
       rig.nanos.addAndGet(Duration.ofSeconds(1).toNanos());

@@ -107,6 +107,8 @@ final class ReplayRig implements AutoCloseable {
   /** Bodies that always fail verification. The key of those that start with ? is unavailable. */
   final Set<String> forged;
 
+  volatile boolean backlogIsFull;
+
   volatile Runnable duringAttempt = () -> {};
 
   /** What replays find in place of the usual source. Dispatch keeps its sinks. */
@@ -165,7 +167,7 @@ final class ReplayRig implements AutoCloseable {
     dispatcher.start();
     jobs.load(path.store);
     var random = new Random(attempts.size());
-    quarantine = QuarantineRig.service(path, sources, ids);
+    quarantine = QuarantineRig.service(path, sources, ids, () -> backlogIsFull);
     var quarantineScanner = new QuarantineReplayScanner(path.store, quarantine, path.inspector);
     replays =
         new LocalReplayService(

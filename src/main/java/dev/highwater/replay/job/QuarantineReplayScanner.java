@@ -1,6 +1,7 @@
 package dev.highwater.replay.job;
 
 import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.quarantine.QuarantineReleaseOutcome;
@@ -55,7 +56,7 @@ public final class QuarantineReplayScanner {
    * @param detector created before the scan
    * @param next the seq to resume from
    * @param last whether the range is exhausted
-   * @param retryAfter set if the entry at {@code next} cannot be verified or accepted yet
+   * @param refusal set if the entry at {@code next} cannot be verified or accepted yet
    * @param missedProvider whether the provider of an entry was unavailable
    */
   public record Result(
@@ -63,7 +64,7 @@ public final class QuarantineReplayScanner {
       List<Item> items,
       long next,
       boolean last,
-      @Nullable Duration retryAfter,
+      IntakeResult.@Nullable Refused refusal,
       boolean missedProvider) {
     public List<QuarantineReleaseWriteCommand> releases() {
       return items.stream().map(Item::release).filter(Objects::nonNull).toList();
@@ -128,8 +129,7 @@ public final class QuarantineReplayScanner {
         }
         case ReleaseEligibility.Ineligible(QuarantineReleaseOutcome.Refused(var refusal))
             when refusal.code() != IngestErrorCode.PROVIDER_UNAVAILABLE || waitsForProvider -> {
-          return new Result(
-              detector, items, row.seq(), false, refusal.retryAfter(), missedProvider);
+          return new Result(detector, items, row.seq(), false, refusal, missedProvider);
         }
         case ReleaseEligibility.Ineligible unfit -> items.add(new Item(row.seq(), null));
       }

@@ -1,6 +1,8 @@
 package dev.highwater.replay.job;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.IngestErrorCode;
+import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
 import dev.highwater.store.ReadBudget;
@@ -27,6 +29,7 @@ final class QuarantineReplayer {
   private final Map<HookId, Long> retryAt = new HashMap<>();
 
   private final Map<HookId, Long> providerMissedSince = new HashMap<>();
+  private final Map<HookId, IngestErrorCode> refusals = new HashMap<>();
 
   QuarantineReplayer(
       ReplayStorage storage, QuarantineReplayScanner search, Executor threads, Runnable wake) {
@@ -40,6 +43,13 @@ final class QuarantineReplayer {
     scans.retainJobs(running);
     retryAt.keySet().retainAll(running);
     providerMissedSince.keySet().retainAll(running);
+    refusals.keySet().retainAll(running);
+  }
+
+  /** Says why the job's next request cannot be released yet. Empty if it can. */
+  String note(HookId job) {
+    IngestErrorCode code = refusals.get(job);
+    return code == null ? "" : ReplayJob.WAITING_FOR_INTAKE + code.code();
   }
 
   /**
@@ -88,13 +98,16 @@ final class QuarantineReplayer {
   }
 
   private void scheduleRetry(ReplayJob job, QuarantineReplayScanner.Result found, long now) {
-    Duration wait = found.retryAfter();
-    if (wait != null) {
-      retryAt.put(job.id(), now + wait.toNanos());
+    IntakeResult.Refused refusal = found.refusal();
+    if (refusal != null) {
+      retryAt.put(job.id(), now + refusal.retryAfter().toNanos());
+      refusals.put(job.id(), refusal.code());
+    } else {
+      refusals.remove(job.id());
     }
     if (found.missedProvider()) {
       providerMissedSince.putIfAbsent(job.id(), now);
-    } else if (wait == null && waitsForProvider(job, now)) {
+    } else if (refusal == null && waitsForProvider(job, now)) {
       providerMissedSince.remove(job.id());
     }
   }

@@ -137,10 +137,13 @@ public final class ReplayAdvancer {
       return Turn.HELD;
     }
     List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
+    throttle.observe(view, targets, backlogs, now);
     long[] room = throttle.room(job, targets, backlogs, storage.limits(), source.maxBody());
     String note =
         Stream.of(
-                throttle.note(job, positions, targets, backlogs, room, now), archive.note(job.id()))
+                throttle.note(job, positions, targets, backlogs, room, now),
+                archive.note(job.id()),
+                quarantine.note(job.id()))
             .filter(wait -> !wait.isEmpty())
             .collect(Collectors.joining("; "));
     if (!note.equals(job.note())) {

@@ -85,6 +85,8 @@ public final class ReplayThrottle {
   /** The sinks whose room was last set by their backlog limits. */
   private final Set<String> nearLimit = new HashSet<>();
 
+  private final Map<String, RestingDeliveries> resting = new HashMap<>();
+
   private int lastServed = -1;
   private final Set<String> askedToProbe = new HashSet<>();
 
@@ -274,6 +276,23 @@ public final class ReplayThrottle {
     return Math.clamp(job.perSecond(), MIN_OUTSTANDING, MAX_OUTSTANDING);
   }
 
+  /** Call before {@link #room}, with the same backlogs. */
+  void observe(ReplayStatus view, List<Target> sinks, List<Backlog> backlogs, long now) {
+    for (int i = 0; i < sinks.size(); i++) {
+      Target sink = sinks.get(i);
+      Backlog backlog = backlogs.get(i);
+      boolean isBusy =
+          sink.isPaused()
+              || sink.lacksConsumer()
+              || sink.state().breaker().state() != BreakerStatus.State.CLOSED
+              || sink.state().oldestDue().orElse(Long.MAX_VALUE)
+                  < backlog.at() - MAX_LIVE_LAG.toMillis();
+      resting
+          .computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now))
+          .observe(backlog.own(), isBusy, view.tally().delivered(), now);
+    }
+  }
+
   /** Returns how many more deliveries the job may queue at each of its sinks. */
   long[] room(
       ReplayJob job,
@@ -289,7 +308,9 @@ public final class ReplayThrottle {
     for (int i = 0; i < room.length; i++) {
       Target sink = sinks.get(i);
       room[i] =
-          SinkPositions.canDiffer(job) && isStopped(job, sink) ? 0 : capacity(job, backlogs.get(i));
+          SinkPositions.canDiffer(job) && isStopped(job, sink)
+              ? 0
+              : capacity(job, sink, backlogs.get(i));
       // A released request is a new hook, which waits for the sink's delay.
       if ((mustCarryStalled && sink.isStalled()) || (releases && sink.isDelaying())) {
         room[i] = Math.max(room[i], roomToHold(sink.state(), backlogs.get(i)));
@@ -308,14 +329,16 @@ public final class ReplayThrottle {
     return room;
   }
 
-  private static long capacity(ReplayJob job, Backlog backlog) {
+  private long capacity(ReplayJob job, Target sink, Backlog backlog) {
     long limit = maxOutstanding(job);
+    RestingDeliveries known = resting.get(sink.name());
+    long active = backlog.own() - (known == null ? 0 : Math.min(known.count(), MAX_HELD));
     if (retriesWaiting(job)) {
       // The backlog is what it moves, so it does not yield to it. Retries alone add nothing to the
       // backlog, and those that fail again must not stop the rest.
-      return job.choice().was().size() == 1 ? limit : limit - backlog.own();
+      return job.choice().was().size() == 1 ? limit : limit - active;
     }
-    return backlog.isBehind() ? 0 : limit - backlog.own();
+    return backlog.isBehind() ? 0 : limit - active;
   }
 
   private static long roomToHold(SinkBacklog state, Backlog backlog) {

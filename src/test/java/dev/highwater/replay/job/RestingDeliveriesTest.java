@@ -1,0 +1,38 @@
+package dev.highwater.replay.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("fast")
+class RestingDeliveriesTest {
+  private final RestingDeliveries resting = new RestingDeliveries(0);
+  private long now;
+
+  private long afterTwoPeriods(long own, boolean isBusy, long delivered) {
+    for (int i = 0; i < 2; i++) {
+      now += RestingDeliveries.PERIOD.toNanos();
+      resting.observe(own, isBusy, delivered, now);
+    }
+    return resting.count();
+  }
+
+  @Test
+  void deliveriesThatASlowSinkHasYetToAttemptDoNotRest() {
+    assertThat(afterTwoPeriods(64, true, 10)).isZero();
+  }
+
+  @Test
+  void aConsumerThatRefusesEverythingGetsNoMore() {
+    assertThat(afterTwoPeriods(64, false, 0)).isZero();
+    assertThat(afterTwoPeriods(64, false, 1)).isEqualTo(64);
+    assertThat(afterTwoPeriods(128, false, 1)).isEqualTo(64);
+  }
+
+  @Test
+  void deliveriesThatEndNoLongerCount() {
+    assertThat(afterTwoPeriods(64, false, 1)).isEqualTo(64);
+    assertThat(afterTwoPeriods(10, true, 55)).isEqualTo(10);
+  }
+}
