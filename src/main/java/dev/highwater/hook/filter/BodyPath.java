@@ -129,6 +129,16 @@ public final class BodyPath {
         : new BodyPath(text, "$['" + String.join("']['", names) + "']", List.of(names));
   }
 
+  /** This path with the first item in place of one that is counted from a list's end. */
+  public BodyPath fromStart() {
+    return new BodyPath(
+        text,
+        normalised,
+        readings.stream()
+            .map(steps -> steps.stream().map(step -> step.matches("-\\d+") ? "0" : step).toList())
+            .toList());
+  }
+
   /** The path as configured. */
   public String text() {
     return text;

@@ -43,7 +43,7 @@ public record EchoRule(
     // A challenge is not stored, so a batch that has other events too is a hook.
     return isMarked
         && !(marker instanceof RequestValue.Field(var path)
-            && (path.differsWithin(request.view(), List.of())
+            && (path.fromStart().differsWithin(request.view(), List.of())
                 || path.isRepeatedIn(request.view())));
   }
 }

@@ -20,6 +20,8 @@ class EchoRuleTest {
           type   | {"type":"ping"}                     | true
           0.type | [{"type":"ping"},{"type":"ping"}]   | true
           0.type | [{"type":"ping"},{"type":"order"}]  | false
+          e[-1].type | {"e":[{"type":"order"},{"type":"ping"}]} | false
+          e[-1].type | {"e":[{"type":"ping"},{"type":"ping"}]}  | true
           type   | {"type":"ping"} {"type":"order"}    | false
           """)
   void aBatchIsAChallengeOnlyIfAllItsEventsAre(String path, String body, boolean isChallenge) {
