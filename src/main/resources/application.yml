@@ -96,6 +96,8 @@ logging:
     # Logs every failed batch; Highwater logs a collector outage once.
     io.opentelemetry.exporter: "off"
     software.amazon.awssdk.request: "off"
+    # The AWS SDK sends a container's token through this client, which logs its headers.
+    sun.net.www: "off"
     software.amazon.awssdk.requestId: "off"
     # At lower levels these quote requests, headers included.
     org.apache.coyote: warn

@@ -31,6 +31,10 @@ final class LaunchArguments {
       Pattern.compile(
           "--([A-Z].*|debug|trace|(highwater|spring|server|management|logging|info)\\..*)");
 
+  private static final Pattern BARE_SETTING = Pattern.compile("--[^=]+\\.[^=]+");
+  private static final Pattern WITH_ONE_DASH =
+      Pattern.compile("-D?(highwater|spring|server|management|logging)\\..*");
+
   private final List<String> checks = new ArrayList<>();
   private final List<String> files = new ArrayList<>();
   private final List<String> settings = new ArrayList<>();
@@ -43,7 +47,14 @@ final class LaunchArguments {
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
       if (argument.startsWith("-")) {
-        addOption(argument, i + 1 < arguments.size() && !arguments.get(i + 1).startsWith("-"));
+        String next = i + 1 < arguments.size() ? arguments.get(i + 1) : "-";
+        // With its value ignored, Spring would read the setting as empty, and hide a file's.
+        if (isCheck
+            || next.isBlank()
+            || next.startsWith("-")
+            || !BARE_SETTING.matcher(argument).matches()) {
+          addOption(argument, !next.startsWith("-"));
+        }
       } else if (previous.equals(CONFIG)
           || (isCheck
               && !argument.isBlank()
@@ -107,7 +118,11 @@ final class LaunchArguments {
   }
 
   private void inspect(String name, @Nullable String value) {
-    if (value == null) {
+    if (WITH_ONE_DASH.matcher(name).matches()) {
+      mistakes.add(
+          SettingsErrorMasker.maskName(name)
+              + " has no effect here. Write --SETTING=VALUE, or put Java's options before -jar.");
+    } else if (value == null) {
       if (name.matches("--[A-Za-z][A-Za-z-]*|-(c|v|version|help|check|config)")
           && !SWITCHES.contains(name)) {
         mistakes.add("Unknown option " + name + ". A command's options follow the command.");
@@ -166,9 +181,16 @@ final class LaunchArguments {
     if (!Files.isReadable(path)) {
       throw new IllegalArgumentException(
           "The settings file "
-              + (isSettingsFile(file) || file.contains("/") ? file : "that an argument names")
+              + (isSurelyPath(file) ? file : "that an argument names")
               + (Files.exists(path) ? " cannot be read." : " does not exist."));
     }
     return SettingsFileLocation.of(file) + (isSettingsFile(file) ? "" : "[.yml]");
+  }
+
+  /** A stray word may be a key in Base64, which has slashes too, or a URL with a password. */
+  private static boolean isSurelyPath(String word) {
+    return !word.contains("://")
+        && (isSettingsFile(word)
+            || (word.contains("/") && !word.matches("[A-Za-z0-9+/]{22,}={0,2}")));
   }
 }

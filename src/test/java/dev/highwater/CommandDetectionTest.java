@@ -65,6 +65,7 @@ class CommandDetectionTest {
     "--check --verify-store, one at a time",
     "--server.port=1 canary.yml, name a settings file with --config",
     "--check=canary, --check takes no value",
+    "--verify-store -Dhighwater.data-dir=/canary, before -jar",
     "--url http://localhost:8081 status, options follow the command",
     "--url=http://localhost:8081 status, put the command first",
     "--check --highwater.cluster.password canary, Argument 3 is not a setting"
@@ -132,5 +133,25 @@ class CommandDetectionTest {
 
   private static LaunchArguments parse(String arguments) {
     return new LaunchArguments(List.of(arguments.split(" ", -1)));
+  }
+
+  @Test
+  void aSettingWhoseValueFollowsASpaceDoesNotEmptyThatOfAFile() {
+    LaunchArguments launch = parse("--highwater.backup.to /mnt/new --server.port=1");
+
+    assertThat(launch.mistake()).contains("Argument 2");
+    assertThat(launch.forSpring()).containsExactly("--server.port=1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "q0canary/Zx8LmN2pQr5TuVw7Yz1AbCdEfGhIjKlMnO=",
+        "--config=https://u:canary@h/a.yml"
+      })
+  void aSecretThatIsTakenForAFileIsNotQuoted(String argument) {
+    assertThatThrownBy(() -> parse("--check " + argument).forSpring())
+        .hasMessageContaining("does not exist")
+        .hasMessageNotContaining("canary");
   }
 }

@@ -24,7 +24,7 @@ final class SignedFormParameters {
   static boolean isForm(UnverifiedRequest request) {
     List<String> types = request.headers().all("content-type");
     // With two content types, a consumer might go by the other one.
-    return types.size() == 1
+    return types.stream().distinct().count() == 1
         && types
             .getFirst()
             .toLowerCase(Locale.ROOT)
