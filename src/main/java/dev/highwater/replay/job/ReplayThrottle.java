@@ -286,7 +286,8 @@ public final class ReplayThrottle {
               || sink.lacksConsumer()
               || sink.state().breaker().state() != BreakerStatus.State.CLOSED
               || sink.state().oldestDue().orElse(Long.MAX_VALUE)
-                  < backlog.at() - MAX_LIVE_LAG.toMillis();
+                  < backlog.at() - RestingDeliveries.MAX_LAG.toMillis()
+              || sink.state().pendingBytes() >= MAX_HELD_BYTES;
       resting
           .computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now))
           .observe(backlog.own(), isBusy, view.tally().delivered(), now);

@@ -8,13 +8,16 @@ import java.time.Duration;
  * until they die, which takes days. Not thread-safe.
  */
 final class RestingDeliveries {
-  /** Longer than a cluster's reports of overdue deliveries take. */
   static final Duration PERIOD = Duration.ofSeconds(3);
+
+  /** A delivery that was due this long ago is overdue. A peer's report is seconds old. */
+  static final Duration MAX_LAG = Duration.ofSeconds(4);
 
   private long count;
   private long periodStart;
   private long lowest = Long.MAX_VALUE;
   private boolean wasBusy;
+  private boolean isSuspended;
   private long deliveredAtRaise;
 
   RestingDeliveries(long now) {
@@ -25,7 +28,7 @@ final class RestingDeliveries {
    * Those that stayed outstanding for a whole period in which the sink kept up are taken to rest.
    *
    * @param own the job's outstanding deliveries at the sink
-   * @param isBusy whether the sink is held or has overdue deliveries
+   * @param isBusy whether the sink is held, is too full or has overdue deliveries
    * @param delivered the job's successes. Without a new one, the consumer may refuse everything
    * @param now monotonic nanoseconds
    */
@@ -40,12 +43,14 @@ final class RestingDeliveries {
       count = lowest;
       deliveredAtRaise = delivered;
     }
+    isSuspended = wasBusy;
     periodStart = now;
     lowest = own;
     wasBusy = isBusy;
   }
 
+  /** None after a busy period, since their retries may have come due. */
   long count() {
-    return count;
+    return isSuspended ? 0 : count;
   }
 }

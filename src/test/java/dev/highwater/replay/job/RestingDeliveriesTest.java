@@ -33,6 +33,13 @@ class RestingDeliveriesTest {
   @Test
   void deliveriesThatEndNoLongerCount() {
     assertThat(afterTwoPeriods(64, false, 1)).isEqualTo(64);
-    assertThat(afterTwoPeriods(10, true, 55)).isEqualTo(10);
+    assertThat(afterTwoPeriods(10, false, 1)).isEqualTo(10);
+  }
+
+  @Test
+  void noneRestWhileTheSinkIsBehind() {
+    assertThat(afterTwoPeriods(5_000, false, 1)).isEqualTo(5_000);
+    assertThat(afterTwoPeriods(5_000, true, 1)).isZero();
+    assertThat(afterTwoPeriods(300, false, 1)).isEqualTo(300);
   }
 }
