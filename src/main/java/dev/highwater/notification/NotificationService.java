@@ -114,7 +114,7 @@ public final class NotificationService {
       List<Trouble> troubles, @Nullable String member, Predicate<String> isMuted, Moment now) {
     // Without targets, this node must not take an announcement away from its peers.
     if (hasTargets()) {
-      informNewTargets(troubles, isMuted);
+      informNewTargets(troubles, member, isMuted);
       tracker.confirmSent(
           problem -> queues.values().stream().anyMatch(queue -> queue.holds(problem)), now);
       tracker.update(troubles, member, isMuted, now, properties.minInterval());
@@ -126,11 +126,12 @@ public final class NotificationService {
   }
 
   /** A target may replace one that was broken, so it is told of what still lasts. */
-  private void informNewTargets(List<Trouble> troubles, Predicate<String> isMuted) {
+  private void informNewTargets(
+      List<Trouble> troubles, @Nullable String member, Predicate<String> isMuted) {
     Map<String, NotificationQueue> current = queues;
     for (NotificationQueue queue : current.values()) {
       if (!informed.containsValue(queue)) {
-        tracker.lastingStarts(troubles, isMuted).forEach(start -> queue.add(linked(start)));
+        tracker.lastingStarts(troubles, member, isMuted).forEach(start -> queue.add(linked(start)));
       }
     }
     informed = current;

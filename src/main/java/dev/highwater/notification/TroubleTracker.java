@@ -65,6 +65,10 @@ final class TroubleTracker {
       this.trouble = trouble;
     }
 
+    boolean isMuted(Predicate<String> isMuted, @Nullable String member) {
+      return isMuted.test(problem) || isMuted.test(Problem.idOf(trouble.asListed(), member));
+    }
+
     boolean isQuiet(Moment now, Duration minInterval) {
       return !announced && now.isBefore(announcedAt.plus(minInterval));
     }
@@ -104,12 +108,7 @@ final class TroubleTracker {
     tracked.values().stream()
         .filter(entry -> entry.active ? !entry.isQuiet(now, minInterval) : entry.reported)
         .filter(entry -> !now.isBefore(entry.nextStep))
-        .filter(
-            entry ->
-                !entry.active
-                    || entry.announced
-                    || !(isMuted.test(entry.problem)
-                        || isMuted.test(Problem.idOf(entry.trouble.asListed(), member))))
+        .filter(entry -> !entry.active || entry.announced || !entry.isMuted(isMuted, member))
         .sorted(
             Comparator.comparing((Tracked entry) -> !entry.trouble.kind().isPerNode())
                 .thenComparing(entry -> entry.nextStep))
@@ -148,12 +147,13 @@ final class TroubleTracker {
   }
 
   /** The starts that have been announced of those troubles, unless they are muted by now. */
-  List<Notification> lastingStarts(List<Trouble> current, Predicate<String> isMuted) {
+  List<Notification> lastingStarts(
+      List<Trouble> current, @Nullable String member, Predicate<String> isMuted) {
     return current.stream()
         .map(Trouble::key)
         .distinct()
         .flatMap(key -> Stream.ofNullable(tracked.get(key)))
-        .filter(entry -> !isMuted.test(entry.problem))
+        .filter(entry -> !entry.isMuted(isMuted, member))
         .flatMap(entry -> Stream.ofNullable(entry.start))
         .toList();
   }

@@ -48,7 +48,7 @@ final class LoneObjectFilter {
                 .anyMatch(
                     object -> hasTestedValue(rules, object, item) && mayHold(rules, object, item));
     return new Batch(body, _ -> {}, ElementValues.listsAround(objects)).find(passes)
-        == Batch.End.FOUND;
+        != Batch.End.ALL_VISITED;
   }
 
   private static boolean hasTestedValue(List<Rule> rules, List<String> object, BodyValues item) {

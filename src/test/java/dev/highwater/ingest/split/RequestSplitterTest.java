@@ -1044,4 +1044,11 @@ class RequestSplitterTest {
     assertThat(passes(source("entry.0.list"), "type", type, "application/json", body))
         .isEqualTo(passes);
   }
+
+  @Test
+  void aListBelowALoneObjectThatIsTooLongToReadPasses() {
+    String body = "{'entry':{'list':[" + "{'type':'a'},".repeat(10_000) + "{'type':'b'}]}}";
+
+    assertThat(passes(source("entry.0.list"), "type", "b", "application/json", body)).isTrue();
+  }
 }
