@@ -8,7 +8,8 @@ import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -33,11 +34,13 @@ final class KafkaSink implements Sink {
   private final Duration timeout;
   private final Duration prepareTimeout;
   private final KafkaRecordBuilder writer;
-  private final Map<MessageClass, Route> routes = new EnumMap<>(MessageClass.class);
+  private final Map<RecordKind, Route> routes = new HashMap<>();
   private final KafkaOutcomeMapper outcomes;
 
   /** Written and read by the threads of all attempts. */
   private volatile @Nullable LoginFailure lastLoginFailure;
+
+  private record RecordKind(MessageClass size, boolean hasKey) {}
 
   private record LoginFailure(DeliveryOutcome outcome, long nanos) {}
 
@@ -58,9 +61,13 @@ final class KafkaSink implements Sink {
     this.writer = writer;
     this.outcomes = new KafkaOutcomeMapper(settings.sasl() == SaslMechanism.AWS_MSK_IAM);
     for (MessageClass records : MessageClass.values()) {
-      ProducerSpec spec = producer.forRecords(records);
-      var buffer = new ProducerBufferShare(spec.buffer().toBytes(), spec.batchBytes());
-      routes.put(records, new Route(producers.join(spec), buffer, spec.attemptTimeout()));
+      for (boolean hasKey : List.of(true, false)) {
+        ProducerSpec spec = producer.forRecords(records, hasKey);
+        var buffer = new ProducerBufferShare(spec.buffer().toBytes(), spec.batchBytes());
+        routes.put(
+            new RecordKind(records, hasKey),
+            new Route(producers.join(spec), buffer, spec.attemptTimeout()));
+      }
     }
   }
 
@@ -68,8 +75,9 @@ final class KafkaSink implements Sink {
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     ProducerRecord<byte[], byte[]> record = writer.build(attempt);
     long started = System.nanoTime();
-    Route route =
-        Objects.requireNonNull(routes.get(MessageClass.ofSize(KafkaRecordBuilder.size(record))));
+    var kind =
+        new RecordKind(MessageClass.ofSize(KafkaRecordBuilder.size(record)), record.key() != null);
+    Route route = Objects.requireNonNull(routes.get(kind));
     try (var loan = route.producers.borrow(prepareTimeout)) {
       try {
         return send(record, route, loan, started);

@@ -141,7 +141,8 @@ record KafkaSinkSettings(
         tls ? new KafkaTlsFiles(caFile, certificateFile, certificatePassword) : null,
         login(proxy),
         clientProperties(),
-        MessageClass.SMALL);
+        MessageClass.SMALL,
+        true);
   }
 
   /** The client reads only plain numbers, but 1_000 is as good here as in any other setting. */

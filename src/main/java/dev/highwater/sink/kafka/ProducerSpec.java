@@ -27,6 +27,7 @@ import org.springframework.util.unit.DataSize;
  * @param buffer memory for records in flight, and the maximum record size
  * @param properties additional client properties
  * @param records which records it sends
+ * @param hasKeys whether they have keys. A compacted topic refuses a whole batch for one without
  */
 record ProducerSpec(
     List<String> bootstrapServers,
@@ -36,11 +37,12 @@ record ProducerSpec(
     @Nullable KafkaTlsFiles tls,
     @Nullable KafkaLogin login,
     Map<String, String> properties,
-    MessageClass records) {
+    MessageClass records,
+    boolean hasKeys) {
 
-  ProducerSpec forRecords(MessageClass others) {
+  ProducerSpec forRecords(MessageClass others, boolean withKeys) {
     return new ProducerSpec(
-        bootstrapServers, timeout, compression, buffer, tls, login, properties, others);
+        bootstrapServers, timeout, compression, buffer, tls, login, properties, others, withKeys);
   }
 
   /** The longest attempt. */

@@ -135,9 +135,9 @@ class KafkaSinkSettingsTest {
   @Test
   void largerRecordsHaveMoreTimeWhichStillEndsWithinTheirAttempt() {
     ProducerSpec small = bind(with("timeout", "10s")).producerSpec(OutboundProxy.NONE);
-    ProducerSpec large = small.forRecords(MessageClass.LARGE);
+    ProducerSpec large = small.forRecords(MessageClass.LARGE, true);
 
-    assertThat(small.forRecords(MessageClass.MEDIUM).config())
+    assertThat(small.forRecords(MessageClass.MEDIUM, true).config())
         .containsEntry("request.timeout.ms", 10_000);
     assertThat(large.config())
         .containsEntry("request.timeout.ms", 40_000)

@@ -11,6 +11,7 @@ import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -49,27 +50,57 @@ class SharedProducerTest {
     }
   }
 
+  @Test
+  void recordsWithoutAKeyFailNoOthersAtACompactedTopic() throws Exception {
+    try (var cluster = EmbeddedKafkaCluster.withUnreachableBroker();
+        Sink keyless = sink(cluster, "compact", Map.of("key", "none"));
+        Sink keyed = sink(cluster, "compact")) {
+      cluster.createTopic("compact", Map.of("cleanup.policy", "compact"));
+      assertThat(deliver(keyed, 1)).isInstanceOf(DeliveryOutcome.Delivered.class);
+      List<FutureTask<DeliveryOutcome>> attempts =
+          IntStream.range(0, 100)
+              .mapToObj(
+                  i ->
+                      new FutureTask<>(
+                          () ->
+                              (i % 2 == 0 ? keyed : keyless)
+                                  .deliver(TestAttempts.of(i + 2, new byte[10]))))
+              .toList();
+
+      attempts.forEach(Thread::startVirtualThread);
+
+      for (int i = 0; i < attempts.size(); i++) {
+        assertThat(attempts.get(i).get())
+            .isInstanceOf(
+                i % 2 == 0 ? DeliveryOutcome.Delivered.class : DeliveryOutcome.Transient.class);
+      }
+    }
+  }
+
   private Sink sink(EmbeddedKafkaCluster cluster, String topic) {
-    return factory.create(
-        new SinkFactoryInput(
-            new SourceRef("acme", "stripe"),
-            "stripe",
+    return sink(cluster, topic, Map.of());
+  }
+
+  private Sink sink(EmbeddedKafkaCluster cluster, String topic, Map<String, String> more) {
+    Map<String, String> settings = new HashMap<>(more);
+    settings.putAll(
+        Map.of(
+            "bootstrap-servers",
+            cluster.bootstrapServer(),
+            "topic",
             topic,
-            Map.of(
-                "bootstrap-servers",
-                cluster.bootstrapServer(),
-                "topic",
-                topic,
-                "buffer",
-                "1MB",
-                "timeout",
-                "10s",
-                "sasl",
-                "plain",
-                "username",
-                EmbeddedKafkaCluster.USER,
-                "password",
-                EmbeddedKafkaCluster.PASSWORD)));
+            "buffer",
+            "1MB",
+            "timeout",
+            "10s",
+            "sasl",
+            "plain",
+            "username",
+            EmbeddedKafkaCluster.USER,
+            "password",
+            EmbeddedKafkaCluster.PASSWORD));
+    return factory.create(
+        new SinkFactoryInput(new SourceRef("acme", "stripe"), "stripe", topic, settings));
   }
 
   private static DeliveryOutcome deliver(Sink sink, int seq) throws InterruptedException {
