@@ -116,7 +116,9 @@ sealed interface SettingNameTree {
    */
   record Step(String name, boolean isChosen) {}
 
-  /** The setting that a variable's parts spell, in its documented spelling, or null. */
+  /**
+   * The setting that a variable's parts spell, in its documented spelling. Null for an alias too.
+   */
   default @Nullable List<Step> stepsOf(List<String> parts) {
     if (parts.isEmpty()) {
       return List.of();
@@ -132,8 +134,9 @@ sealed interface SettingNameTree {
       case Section section -> {
         List<Step> steps = null;
         for (int end = 1; steps == null && end <= parts.size(); end++) {
-          Named child = section.children.get(String.join("", parts.subList(0, end)));
-          if (child != null) {
+          String written = String.join("", parts.subList(0, end));
+          Named child = section.children.get(written);
+          if (child != null && uniform(child.name).equals(written)) {
             steps =
                 prepend(
                     new Step(child.name, false),
