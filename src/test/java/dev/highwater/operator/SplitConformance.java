@@ -389,6 +389,21 @@ public abstract class SplitConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aPartTakesNoVersionFromTheFirstItemOfAnEnclosingList() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + SPLIT,
+        "{'name':'one','type':'http','url':'%s','order-by':'body:id','version':'body:meta.0.v'}"
+            .formatted(consumer.url(source)));
+
+    send(0, "{\"items\":[" + item(1) + "," + item(2) + "],\"meta\":[{\"v\":9},{\"v\":3}]}");
+    awaitBodies(2);
+    send(0, "{\"items\":[" + item(2) + "],\"meta\":[{\"v\":4}]}");
+
+    assertThat(awaitBodies(3).getLast()).isEqualTo(item(2));
+  }
+
+  @Test
   protected void anEnclosingFieldIsNotTakenForTheKeyOfEventsThatHaveTheirOwn() {
     define(BY_ELEMENT, "one");
     String first = "{\"id\":1," + items(1, 10_001).substring(1);

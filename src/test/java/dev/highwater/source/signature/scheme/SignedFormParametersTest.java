@@ -96,6 +96,13 @@ class SignedFormParametersTest {
     assertThat(SignedFormParameters.sorted(request)).isNull();
   }
 
+  @Test
+  void acceptsARepeatedContentType() {
+    var headers = Headers.of("Content-Type", FORM, "content-type", FORM);
+    var request = new UnverifiedRequest("POST", "/", headers, "a=1".getBytes(UTF_8), 0);
+    assertThat(SignedFormParameters.sorted(request)).isNotNull();
+  }
+
   private static String parameters(int count) {
     return IntStream.range(0, count)
         .mapToObj("p%04d=v"::formatted)
