@@ -57,7 +57,11 @@ class ConsoleSourceFormTest {
   @Test
   void aSourceIsSetUpAndTestedByKeyboardAlone() {
     browser.go("sources/new", "Deliver to");
-    form.tabTo("Provider", "GitH");
+    // One letter, because the browser starts a new search if the next key is a second late.
+    form.tabTo("Provider", "G");
+    for (int i = 0; i < 10 && !form.valueOf("Provider").equals("github"); i++) {
+      form.type(Keys.ARROW_DOWN);
+    }
     form.tabTo("Name", "form-keys", Keys.ENTER);
     form.awaitErrorAt("Secret", "Secret is required.");
     form.type(" s3cret ");

@@ -14,6 +14,8 @@ import dev.highwater.store.StoreException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,6 +130,19 @@ class ReplacedInstancesTest {
     await().until(() -> count("hw_takeover") > 0);
     assertThat(database.strings("SELECT member_name || ' by ' || revoked_by FROM hw_takeover"))
         .containsExactly("dead by a");
+    // It leaves first, or the nodes would miss it as after a loss of the database.
+    database.execute(
+        "UPDATE hw_member SET incarnation = NULL, revoked_at = hw_now() WHERE name = 'slow'");
+    for (TestNode node : List.of(a, b)) {
+      Path remembered = node.dataDirectory().resolve("cluster.members");
+
+      await()
+          .ignoreExceptions()
+          .until(
+              () ->
+                  Files.readString(remembered).contains("dead")
+                      && !Files.readString(remembered).contains("slow"));
+    }
     database.execute("DELETE FROM hw_member WHERE name = 'slow'");
   }
 
