@@ -220,7 +220,11 @@ public final class EventRule {
   }
 
   public Events eventsOf(Headers headers, LazyDecodedBody body) {
-    return eventsOf(headers, body, lists);
+    Events events = eventsOf(headers, body, lists);
+    // A body that cannot be decompressed shows no list, but may have one.
+    return readsBatches() && !body.canInflate() && body.content() == null
+        ? new Events(events.all(), false)
+        : events;
   }
 
   private Events eventsOf(Headers headers, LazyDecodedBody body, List<List<String>> declared) {

@@ -15,6 +15,7 @@ import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.ExpressionException;
+import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.hook.filter.FilterSettings;
@@ -24,6 +25,7 @@ import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -690,6 +692,14 @@ class BatchTest {
     assertThat(filter("[0].body=id.0;[0].in=3").matches(hook)).isFalse();
     assertThat(parallel.events().eventsOf(Headers.none(), hook.body()).isComplete())
         .isEqualTo(!isUnread);
+  }
+
+  @Test
+  void theEventsOfABodyThatInflatesTooMuchAreNotComplete() throws IOException {
+    Headers headers = Headers.of("content-encoding", "gzip");
+    var body = new LazyDecodedBody(headers, ExpressionFixtures.gzip(THREE + " ".repeat(5 << 20)));
+
+    assertThat(source.events().eventsOf(headers, body).isComplete()).isFalse();
   }
 
   @Test
