@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.ingest.tomcat.PublicPortCustomizer;
+import dev.highwater.queue.QueueProperties;
 import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.TenantLimitResolver;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.boot.tomcat.TomcatWebServer;
@@ -56,6 +58,7 @@ public abstract class PublicPortFixture {
   }
 
   @EnableAutoConfiguration
+  @EnableConfigurationProperties(QueueProperties.class)
   @Import(IngestConfiguration.class)
   static class Application {
     @Bean
