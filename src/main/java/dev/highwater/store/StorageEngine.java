@@ -64,7 +64,8 @@ public interface StorageEngine {
 
   /**
    * Adapts garbage collection to the free space; call every second. While space is low it also
-   * starts periodic flushes, without waiting for them, so that deletions free space.
+   * starts periodic flushes, without waiting for them, so that deletions free space. It also
+   * flushes if the log file has been deleted.
    *
    * @param free free disk space in bytes
    */

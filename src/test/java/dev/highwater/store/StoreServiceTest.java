@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.store.rocks.RocksEngine;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -606,5 +607,37 @@ class StoreServiceTest {
               }
             })
         .get(60, SECONDS);
+  }
+
+  @Test
+  void theContentsOfADeletedLogAreSaved() throws Exception {
+    StoreSettings settings = TestStores.settings(directory);
+    try (var real = new StoreService(RocksEngine.factory(settings), settings, clock)) {
+      real.start();
+      try (var handle = real.acquire()) {
+        handle.writeSynced(TestStores.group(1, 0, 100));
+      }
+      for (Path log : filesIn(settings.database(), ".log")) {
+        Files.delete(log);
+      }
+
+      await().until(() -> filesIn(settings.database(), ".sst").size() >= 2);
+      try (var handle = real.acquire()) {
+        handle.writeSynced(TestStores.group(2, 1, 100));
+      }
+    }
+
+    StorageEngine reopened = RocksEngine.factory(settings).open();
+    try {
+      assertThat(TestStores.hooks(reopened)).isEqualTo(2);
+    } finally {
+      reopened.close();
+    }
+  }
+
+  private static List<Path> filesIn(Path directory, String suffix) throws IOException {
+    try (var files = Files.list(directory)) {
+      return files.filter(file -> file.toString().endsWith(suffix)).toList();
+    }
   }
 }

@@ -27,12 +27,16 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One open RocksDB. Owns its native objects and frees them in the only safe order: handles,
  * database, options.
  */
 public final class RocksEngine implements StorageEngine {
+  private static final Logger log = LoggerFactory.getLogger(RocksEngine.class);
+
   private static final Duration RECLAIM_INTERVAL = Duration.ofSeconds(10);
 
   /** A shorter log is read in less time than a flush takes. */
@@ -53,6 +57,9 @@ public final class RocksEngine implements StorageEngine {
   /** For startup and fence rollback only; hooks are written unsynced. */
   private final WriteOptions synced = new WriteOptions().setSync(true);
 
+  private final DeletedLogDetector logFile;
+  private boolean isLogDeleted;
+
   private volatile boolean closed;
 
   private long nextReclaimNanos = System.nanoTime();
@@ -66,6 +73,7 @@ public final class RocksEngine implements StorageEngine {
     this.onClose = onClose;
     this.options = options;
     this.database = database;
+    this.logFile = new DeletedLogDetector(Path.of(database.getName()));
     this.handles = List.copyOf(handles);
     this.files = new RocksDeletedDataCompaction(database, this.handles);
     this.blobTuners =
@@ -213,8 +221,15 @@ public final class RocksEngine implements StorageEngine {
       for (var tuner : blobTuners) {
         tuner.tune(free, level != SpaceLevel.ENOUGH, due);
       }
-      if (due && level == SpaceLevel.FULL) {
-        // The log, which also holds bodies, is deleted only once every family has been flushed.
+      boolean isDeleted = logFile.isDeleted();
+      if (isDeleted && !isLogDeleted) {
+        log.error(
+            "The write-ahead log in {} was deleted. Saving its contents and starting a new one; keep clean-up jobs away from the data directory",
+            database.getName());
+      }
+      isLogDeleted = isDeleted;
+      if (isDeleted || (due && level == SpaceLevel.FULL)) {
+        // The log, which also holds bodies, is replaced only once every family has been flushed.
         database.flush(flushOptions, handles);
       } else if (due && level == SpaceLevel.LOW) {
         database.flush(
