@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * reconnects.
  */
 final class NatsConnection {
-  /** Covers TCP, TLS and the server's first response. */
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  /** Covers TCP, TLS, the greeting and the login. Leaves a default attempt time for two servers. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(12);
 
   /** The client disconnects after two missed pings. */
   private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
