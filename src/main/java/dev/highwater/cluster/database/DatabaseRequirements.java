@@ -9,12 +9,12 @@ import java.util.function.UnaryOperator;
 /**
  * Checks the server's settings and the user's privileges. Each failure is one line with its fix.
  */
-final class DatabaseRequirements {
+public final class DatabaseRequirements {
   private static final int MIN_VERSION = 15;
 
   private DatabaseRequirements() {}
 
-  static void checkServer(Transaction transaction) throws SQLException, StoreException {
+  public static void checkServer(Transaction transaction) throws SQLException, StoreException {
     refuseIfAny(
         transaction,
         "SELECT v FROM (SELECT current_setting('server_version_num')::int / 10000 AS v) s WHERE v < "

@@ -3,6 +3,7 @@ package dev.highwater.cluster.status;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.clock.DatabaseClock;
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.database.DatabaseRequirements;
 import dev.highwater.cluster.member.ClusterTasks;
 import dev.highwater.cluster.member.DepartedMembers;
 import dev.highwater.cluster.member.Heartbeat;
@@ -139,6 +140,20 @@ class ClusterStatusConfiguration {
   @Bean
   SecondPrimaryDetector secondPrimaryDetector(Database database) {
     return new SecondPrimaryDetector(database);
+  }
+
+  /** A reload of the server's settings can turn {@code fsync} off while this node runs. */
+  @Bean
+  BackgroundTask databaseSettingsTask(Database database) {
+    return ClusterTasks.polling(
+        "database-settings",
+        Duration.ofSeconds(10),
+        () ->
+            database.transaction(
+                transaction -> {
+                  DatabaseRequirements.checkServer(transaction);
+                  return false;
+                }));
   }
 
   @Bean

@@ -24,6 +24,9 @@ import java.util.concurrent.TimeUnit;
  * the rows of running attempts, which dispatch bounds in number and bytes.
  */
 final class BatchWriter {
+  /** An insert does not notice that its table has become unlogged. */
+  private static final Duration RECHECK_AFTER = Duration.ofSeconds(5);
+
   static final int MAX_ROWS = 500;
 
   /** A row that is larger goes alone. */
@@ -49,6 +52,8 @@ final class BatchWriter {
 
   /** Owned by the thread. */
   private boolean isTableChecked;
+
+  private long checkedAt;
 
   private record Pending(
       InboxRow row,
@@ -177,7 +182,7 @@ final class BatchWriter {
 
   private void insert(List<Pending> batch) throws SQLException, UnusableTableException {
     List<InboxRow> rows = batch.stream().map(Pending::row).toList();
-    if (isTableChecked) {
+    if (isTableChecked && System.nanoTime() - checkedAt < RECHECK_AFTER.toNanos()) {
       try {
         table.insert(rows, insertLimitsOf(batch));
         return;
@@ -191,6 +196,7 @@ final class BatchWriter {
     }
     table.createOrCheck(limitsOf(batch));
     isTableChecked = true;
+    checkedAt = System.nanoTime();
     table.insert(rows, insertLimitsOf(batch));
   }
 

@@ -60,7 +60,12 @@ final class InboxTable {
       """
       SELECT a.attname::text, t.typname::text,
         coalesce((SELECT max(p.relpersistence::text) FROM pg_partition_tree(c.oid) tree
-          JOIN pg_class p ON p.oid = tree.relid WHERE tree.isleaf), c.relpersistence::text),
+          JOIN pg_class p ON p.oid = tree.relid WHERE tree.isleaf),
+          (SELECT min(p.relpersistence::text) FROM pg_rewrite r
+            JOIN pg_depend d ON d.classid = 'pg_rewrite'::regclass AND d.objid = r.oid
+            JOIN pg_class p ON d.refclassid = 'pg_class'::regclass AND p.oid = d.refobjid
+            WHERE c.relkind = 'v' AND r.ev_class = c.oid AND p.relkind = 'r'),
+          c.relpersistence::text),
         has_column_privilege(c.oid, a.attnum, 'INSERT')
           AND (a.attname <> 'delivery_id' OR has_column_privilege(c.oid, a.attnum, 'SELECT'))
       FROM pg_class c

@@ -580,6 +580,19 @@ class PostgresSinkTest {
   }
 
   @Test
+  void refusesAViewWhoseTableBecomesUnlogged() throws Exception {
+    database.execute(InboxTable.DDL.formatted(table + "_plain"));
+    database.execute("CREATE VIEW @ AS SELECT * FROM @_plain".replace("@", table));
+    try (Sink sink = sink(settings(database, table))) {
+      assertDelivered(sink.deliver(attempt(1, "{}")));
+
+      database.execute("ALTER TABLE " + table + "_plain SET UNLOGGED");
+
+      await().until(() -> sink.deliver(attempt(1, "{}")).detail().contains("unlogged"));
+    }
+  }
+
+  @Test
   void refusesATableWhileOneOfItsPartitionsIsUnlogged() throws Exception {
     database.execute(InboxTable.DDL.formatted(table + "_plain"));
     database.execute(
