@@ -111,6 +111,7 @@ public final class ReplayThrottle {
       boolean isDelaying,
       boolean lacksConsumer,
       int inFlightHere,
+      long deliveredHere,
       SinkBacklog state) {
     static List<Target> of(
         ReplayJob job, List<SinkDefinition> sinks, DispatchStats stats, ReplayStorage storage) {
@@ -125,6 +126,7 @@ public final class ReplayThrottle {
                 sink.isDelaying(),
                 unpulledSince < storage.stamp() - MAX_UNPULLED.toMillis(),
                 sink.inFlight(),
+                sink.delivered(),
                 storage.state(sink)));
       }
       return sinks.stream()
@@ -132,7 +134,7 @@ public final class ReplayThrottle {
               sink ->
                   known.getOrDefault(
                       sink.name(),
-                      new Target(sink.name(), false, false, false, 0, SinkBacklog.EMPTY)))
+                      new Target(sink.name(), false, false, false, 0, 0, SinkBacklog.EMPTY)))
           .toList();
     }
 
@@ -288,9 +290,15 @@ public final class ReplayThrottle {
               || sink.state().oldestDue().orElse(Long.MAX_VALUE)
                   < backlog.at() - RestingDeliveries.MAX_LAG.toMillis()
               || sink.state().pendingBytes() >= MAX_HELD_BYTES;
-      resting
-          .computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now))
-          .observe(backlog.own(), isBusy, view.tally().delivered(), now);
+      RestingDeliveries known =
+          resting.computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now));
+      long delivered = view.tally().delivered();
+      if (sinks.size() > 1) {
+        // The job's successes may all be another sink's.
+        delivered =
+            Math.min(delivered, known.countSuccesses(sink.deliveredHere(), sink.state().failing()));
+      }
+      known.observe(backlog.own(), isBusy, delivered, now);
     }
   }
 

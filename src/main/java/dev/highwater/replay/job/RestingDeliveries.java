@@ -19,6 +19,9 @@ final class RestingDeliveries {
   private boolean wasBusy;
   private boolean isSuspended;
   private long deliveredAtRaise;
+  private long lastDeliveredHere = -1;
+  private boolean wasFailing;
+  private long successes;
 
   RestingDeliveries(long now) {
     periodStart = now;
@@ -47,6 +50,19 @@ final class RestingDeliveries {
     periodStart = now;
     lowest = own;
     wasBusy = isBusy;
+  }
+
+  /**
+   * Returns a lower bound of the sink's successes since the first call. Peers report only whether
+   * it is failing, so each end of that counts as one.
+   */
+  long countSuccesses(long deliveredHere, boolean isFailing) {
+    if (lastDeliveredHere >= 0) {
+      successes += Math.max(deliveredHere - lastDeliveredHere, wasFailing && !isFailing ? 1 : 0);
+    }
+    lastDeliveredHere = deliveredHere;
+    wasFailing = isFailing;
+    return successes;
   }
 
   /** None after a busy period, since their retries may have come due. */

@@ -51,8 +51,10 @@ class ReplayThrottleTest {
                         false,
                         false,
                         0,
+                        0,
                         SinkBacklog.waiting(pending, bytes, OptionalLong.empty())),
-                    new Target("neighbour", isNeighbourPaused, false, false, 0, SinkBacklog.EMPTY)),
+                    new Target(
+                        "neighbour", isNeighbourPaused, false, false, 0, 0, SinkBacklog.EMPTY)),
                 List.of(new Backlog(pending, 0, 0, 0), new Backlog(0, 0, 0, 0)),
                 limits,
                 MAX_BODY);
@@ -85,6 +87,7 @@ class ReplayThrottleTest {
             false,
             false,
             0,
+            0,
             SinkBacklog.waiting(reported, bytes, OptionalLong.empty()));
 
     long[] room =
@@ -104,8 +107,8 @@ class ReplayThrottleTest {
             .room(
                 job,
                 List.of(
-                    new Target("paused", false, false, true, 0, waiting),
-                    new Target("neighbour", false, false, false, 0, SinkBacklog.EMPTY)),
+                    new Target("paused", false, false, true, 0, 0, waiting),
+                    new Target("neighbour", false, false, false, 0, 0, SinkBacklog.EMPTY)),
                 List.of(new Backlog(100, 0, 0, 0), new Backlog(0, 0, 0, 0)),
                 DispatchProperties.defaults(),
                 1);

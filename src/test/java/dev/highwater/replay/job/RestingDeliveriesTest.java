@@ -42,4 +42,12 @@ class RestingDeliveriesTest {
     assertThat(afterTwoPeriods(5_000, true, 1)).isZero();
     assertThat(afterTwoPeriods(300, false, 1)).isEqualTo(300);
   }
+
+  @Test
+  void aSinksSuccessesAreThoseSinceTheStartHereOrAtAPeer() {
+    assertThat(resting.countSuccesses(200, false)).isZero();
+    assertThat(resting.countSuccesses(200, true)).isZero();
+    assertThat(resting.countSuccesses(200, false)).isOne();
+    assertThat(resting.countSuccesses(205, true)).isEqualTo(6);
+  }
 }
