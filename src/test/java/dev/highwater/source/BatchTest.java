@@ -25,6 +25,7 @@ import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.zip.DeflaterOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -700,6 +702,23 @@ class BatchTest {
     var body = new LazyDecodedBody(headers, ExpressionFixtures.gzip(THREE + " ".repeat(5 << 20)));
 
     assertThat(source.events().eventsOf(headers, body).isComplete()).isFalse();
+  }
+
+  @Test
+  void eachOfSeveralDeflateStreamsIsRead() throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    for (String id : List.of("a", "b")) {
+      try (var stream = new DeflaterOutputStream(bytes)) {
+        stream.write("{\"id\":\"%s\"}\n".formatted(id).getBytes(UTF_8));
+      }
+    }
+    bytes.write('\n');
+    Headers headers = Headers.of("content-encoding", "deflate");
+    EventRule rule = SourceFixture.parse(source.ref(), Map.of("event-id.body", "id")).events();
+
+    assertThat(rule.eventsOf(headers, new LazyDecodedBody(headers, bytes.toByteArray())).all())
+        .extracting(EventRule.Event::id)
+        .containsExactly("a", "b");
   }
 
   @Test

@@ -79,11 +79,22 @@ final class BoundedInflater {
     return left <= 0 || written > limit ? Long.MAX_VALUE : written;
   }
 
-  /** Whether the body is a valid deflate stream up to the limit. Trailing bytes are ignored. */
+  /**
+   * Whether the body is valid deflate up to the limit. Streams with zlib's header may follow each
+   * other, as gzip's members do. Other trailing bytes are ignored.
+   */
   boolean isDeflate(boolean raw) {
     Inflater inflater = new Inflater(raw);
     try {
-      return inflate(inflater);
+      long before = left;
+      boolean isValid = inflate(inflater);
+      while (isValid && !raw && left > 0 && isAtZlibHeader()) {
+        left = Math.min(left, before - MIN_MEMBER_COST);
+        before = left;
+        inflater.reset();
+        isValid = inflate(inflater);
+      }
+      return isValid;
     } finally {
       inflater.end();
     }
@@ -139,6 +150,13 @@ final class BoundedInflater {
     }
     at = body.length - inflater.getRemaining();
     return true;
+  }
+
+  /** RFC 1950: the method deflate with a valid window, and a check of the two bytes. */
+  private boolean isAtZlibHeader() {
+    return at + 2 <= body.length
+        && (body[at] & 0x8F) == 8
+        && (((body[at] & 0xFF) << 8) | (body[at + 1] & 0xFF)) % 31 == 0;
   }
 
   private boolean isAtMagic() {
