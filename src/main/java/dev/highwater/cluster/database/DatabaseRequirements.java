@@ -14,7 +14,7 @@ public final class DatabaseRequirements {
 
   private DatabaseRequirements() {}
 
-  public static void checkServer(Transaction transaction) throws SQLException, StoreException {
+  static void checkServer(Transaction transaction) throws SQLException, StoreException {
     refuseIfAny(
         transaction,
         "SELECT v FROM (SELECT current_setting('server_version_num')::int / 10000 AS v) s WHERE v < "
@@ -34,6 +34,21 @@ public final class DatabaseRequirements {
         "SELECT v FROM current_setting('server_encoding') v WHERE v NOT IN ('UTF8', 'SQL_ASCII')",
         encoding ->
             "the database has the encoding " + encoding + "; create it with ENCODING 'UTF8'");
+  }
+
+  /** Checks what a running node relies on and the database's owner can turn off at any time. */
+  public static void checkDurability(Transaction transaction) throws SQLException, StoreException {
+    checkServer(transaction);
+    refuseIfAny(
+        transaction,
+        """
+        SELECT relname::text FROM pg_class WHERE relpersistence <> 'p' AND oid IN (
+          SELECT to_regclass(name) FROM unnest(ARRAY['hw_hook', 'hw_delivery', 'hw_dedupe_key',
+            'hw_quarantine', 'hw_tombstone', 'hw_member']) name)
+        LIMIT 1""",
+        table ->
+            "the table %1$s is unlogged, so a crash would empty it; run ALTER TABLE %1$s SET LOGGED"
+                .formatted(table));
   }
 
   /** Looks only at the cluster's own tables, which are in that schema. */

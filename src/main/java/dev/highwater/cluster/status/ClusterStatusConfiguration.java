@@ -142,7 +142,7 @@ class ClusterStatusConfiguration {
     return new SecondPrimaryDetector(database);
   }
 
-  /** A reload of the server's settings can turn {@code fsync} off while this node runs. */
+  /** The database can stop being durable while this node runs. */
   @Bean
   BackgroundTask databaseSettingsTask(Database database) {
     return ClusterTasks.polling(
@@ -151,7 +151,7 @@ class ClusterStatusConfiguration {
         () ->
             database.transaction(
                 transaction -> {
-                  DatabaseRequirements.checkServer(transaction);
+                  DatabaseRequirements.checkDurability(transaction);
                   return false;
                 }));
   }

@@ -316,4 +316,22 @@ class DatabaseTest {
       }
     }
   }
+
+  @Test
+  void anUnloggedTableOfHooksIsNotDurable() throws Exception {
+    try (var database = open(server.url())) {
+      new SchemaMigrator(database).migrate();
+      Database.Work<Boolean> check =
+          transaction -> {
+            DatabaseRequirements.checkDurability(transaction);
+            return true;
+          };
+      assertThat(database.transaction(check)).isTrue();
+
+      server.execute("ALTER TABLE hw_delivery SET UNLOGGED");
+
+      assertThatThrownBy(() -> database.transaction(check))
+          .hasMessageContaining("ALTER TABLE hw_delivery SET LOGGED");
+    }
+  }
 }
