@@ -90,7 +90,13 @@ public abstract class ReplayConformance extends OperatorConformance {
 
     String job = replay("'kind':'stored','rate':64");
 
-    JsonNode waiting = awaitDelivered(job, MANY, "waiting for the sink one: it is paused");
+    awaitDelivered(job, MANY, "waiting for the sink one: it is paused");
+    // A delivery can be counted before the step that queued it is shown.
+    JsonNode waiting =
+        await()
+            .until(
+                () -> b.get(job).json(),
+                view -> view.path("due").asInt() >= MANY + ReplayThrottle.MIN_OUTSTANDING);
     assertThat(waiting.path("state").asString()).isEqualTo("running");
     assertThat(waiting.path("due").asInt()).isEqualTo(MANY + ReplayThrottle.MIN_OUTSTANDING);
 
