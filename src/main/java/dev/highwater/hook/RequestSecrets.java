@@ -4,13 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -46,12 +43,6 @@ public final class RequestSecrets {
 
   /** A cookie's shorter values are settings, such as a language. */
   private static final int MIN_COOKIE_LENGTH = 16;
-
-  /** A shorter value may be ordinary text of a body. */
-  private static final int MIN_URL_TOKEN_LENGTH = 8;
-
-  /** Bounds the searches of a body, because the sender chooses the parameters. */
-  private static final int MAX_TOKENS = 4;
 
   /** Less than the shortest signature, MD5 in Base64. */
   private static final Pattern SIGNATURE = Pattern.compile("[\\w+/%-]{20}");
@@ -100,60 +91,13 @@ public final class RequestSecrets {
     return new RequestSecrets(source, ConfiguredSecrets.NONE, hook, List.of(), true);
   }
 
-  /**
-   * The secrets that a sender may repeat in the body: a catch URL's token, secret parameters, and
-   * the password or token in a header.
-   */
-  public static List<String> tokensOf(Hook.Content hook) {
-    return tokensOf(hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
-  }
-
-  /** The same without those that only the API hides. */
-  public static List<String> tokensForSinksOf(Hook.Content hook) {
-    return tokensOf(hook, List.of());
-  }
-
-  /** Whether the hook has a token that only the API hides. */
-  public static boolean hasTokenForApi(Hook.Content hook) {
-    return hook.headers().first(SecretLocations.RECORDED_FOR_API) != null;
-  }
-
-  private static List<String> tokensOf(Hook.Content hook, List<String> hidden) {
-    Stream<String> inQuery = Stream.empty();
-    if (hook.target().indexOf('?') >= 0) {
-      var secrets = of(SecretLocations.RECORDED, ConfiguredSecrets.NONE, hook, hidden);
-      inQuery =
-          secrets.query().stream()
-              .filter(sent -> sent.contains("=") && secrets.isKnownSecretParameter(nameOf(sent)))
-              .map(sent -> sent.substring(sent.indexOf('=') + 1))
-              .filter(token -> token.length() >= MIN_URL_TOKEN_LENGTH)
-              .limit(MAX_TOKENS)
-              .flatMap(token -> Stream.of(token, token.replace('+', ' ')).distinct())
-              .flatMap(
-                  token ->
-                      Stream.concat(
-                          Stream.of(token, SecretText.decode(token)), afterPrefixes(hook, token)));
-    }
-    // A guessable password could be told from the ordinary text that it hides.
-    Stream<String> inHeaders =
-        Stream.of(
-                List.of("authorization"),
-                SecretLocations.TOKEN_HEADERS,
-                hook.headers().all(SecretLocations.RECORDED_HEADER))
-            .flatMap(Collection::stream)
-            .flatMap(name -> hook.headers().all(name).stream())
-            .flatMap(value -> secretsWithin(hook, value))
-            .filter(secret -> secret.length() >= ConfiguredSecrets.MIN_LENGTH)
-            .distinct()
-            .limit(MAX_TOKENS);
-    Stream<String> inCookies =
-        hook.headers().all("cookie").stream()
-            .flatMap(value -> afterPrefixes(hook, value))
-            .limit(MAX_TOKENS);
-    return Stream.of(Stream.ofNullable(HookPath.tokenOf(hook)), inQuery, inHeaders, inCookies)
-        .flatMap(tokens -> tokens)
-        .distinct()
-        .toList();
+  /** The values, as sent, of the parameters that the hook has recorded as secret or hidden. */
+  static Stream<String> secretParametersOf(Hook.Content hook, List<String> hidden) {
+    var secrets =
+        new RequestSecrets(SecretLocations.RECORDED, ConfiguredSecrets.NONE, hook, hidden, false);
+    return secrets.query().stream()
+        .filter(sent -> sent.contains("=") && secrets.isKnownSecretParameter(nameOf(sent)))
+        .map(sent -> sent.substring(sent.indexOf('=') + 1));
   }
 
   private RequestSecrets(
@@ -213,7 +157,7 @@ public final class RequestSecrets {
       if (name.length() < parameter.length() && isSecretParameter(name)) {
         String value = parameter.substring(name.length() + 1);
         text.add(value);
-        afterPrefixes(hook, value).forEach(text::add);
+        RequestTokens.afterPrefixes(hook, value).forEach(text::add);
       }
     }
     hook.headers().forEach(this::collectValue);
@@ -234,34 +178,7 @@ public final class RequestSecrets {
         }
       }
     } else {
-      secretsWithin(hook, value).forEach(text::add);
-    }
-  }
-
-  private static Stream<String> afterPrefixes(Hook.Content hook, String encoded) {
-    return SecretLocations.afterPrefixes(hook.headers(), SecretText.decode(encoded));
-  }
-
-  private static Stream<String> secretsWithin(Hook.Content hook, String value) {
-    return Stream.of(
-            SecretLocations.afterPrefixes(hook.headers(), value),
-            // Relays repeat a Basic password in clear text, as PHP does in php-auth-pw.
-            basicPasswordIn(value).stream(),
-            // The part after a scheme such as Bearer.
-            Stream.of(value.substring(value.indexOf(' ') + 1)))
-        .flatMap(secrets -> secrets);
-  }
-
-  private static Optional<String> basicPasswordIn(String authorization) {
-    if (!authorization.regionMatches(true, 0, "Basic ", 0, 6)) {
-      return Optional.empty();
-    }
-    try {
-      byte[] login = Base64.getDecoder().decode(authorization.substring(6).strip());
-      return Optional.of(ConfiguredSecrets.secretHalfOf(new String(login, ISO_8859_1)));
-    } catch (IllegalArgumentException e) {
-      // Not Base64, so it has no other form.
-      return Optional.empty();
+      RequestTokens.secretsWithin(hook, value).forEach(text::add);
     }
   }
 

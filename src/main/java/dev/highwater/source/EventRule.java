@@ -8,7 +8,7 @@ import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookHead;
-import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
@@ -131,7 +131,7 @@ public final class EventRule {
    * @param knownId is not masked: the caller has named it, and must be able to find and erase it
    */
   public EventRule shownFor(Hook.Content hook, @Nullable String knownId) {
-    List<String> own = RequestSecrets.tokensOf(hook);
+    List<String> own = RequestTokens.of(hook);
     return own.isEmpty() ? this : new EventRule(this, own, knownId);
   }
 

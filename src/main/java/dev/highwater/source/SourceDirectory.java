@@ -3,6 +3,7 @@ package dev.highwater.source;
 import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.MaskedBody;
@@ -92,7 +93,7 @@ public interface SourceDirectory {
   /** Whether {@link #maskedBodyOf} must read the body. */
   default boolean mayHaveSecretsInBody(Hook.Content hook) {
     return hasSecretFields(hook)
-        || !RequestSecrets.tokensOf(hook).isEmpty()
+        || !RequestTokens.of(hook).isEmpty()
         || !configuredSecretsOf(hook).inTargetOf(hook).isEmpty();
   }
 

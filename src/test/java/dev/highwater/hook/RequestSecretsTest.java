@@ -111,7 +111,7 @@ class RequestSecretsTest {
             "account-1234567");
     var stored = sent.with(source.recordIn(sent.headers()));
 
-    assertThat(RequestSecrets.tokensOf(stored)).contains(token);
+    assertThat(RequestTokens.of(stored)).contains(token);
     assertThat(RequestSecrets.forSinks(source, stored).stripped().headers())
         .isEqualTo(Headers.of("x-account", "account-1234567"));
   }

@@ -9,6 +9,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.VerificationStatus;
 import java.io.ByteArrayOutputStream;
@@ -79,7 +80,7 @@ public final class MaskedBody {
   public static MaskedBody of(Set<String> sourceFields, Hook.Content hook) {
     Set<String> fields = SecretLocations.fieldsOf(sourceFields, hook.headers());
     HookPart part =
-        fields.isEmpty() && !RequestSecrets.hasTokenForApi(hook)
+        fields.isEmpty() && !RequestTokens.hasTokenForApi(hook)
             ? null
             : HookPart.of(hook.headers());
     if (part == null) {
@@ -94,7 +95,7 @@ public final class MaskedBody {
   /** Masks the fields that enclose the parts of a request. */
   public static MaskedEnvelope maskEnvelope(
       Set<String> sourceFields, Hook.Content hook, String envelope) {
-    return maskEnvelope(sourceFields, hook, envelope, List.of(), RequestSecrets.tokensOf(hook));
+    return maskEnvelope(sourceFields, hook, envelope, List.of(), RequestTokens.of(hook));
   }
 
   private static MaskedEnvelope maskEnvelope(
@@ -123,7 +124,7 @@ public final class MaskedBody {
         request,
         envelope,
         of(sourceFields, request).values,
-        RequestSecrets.tokensForSinksOf(request));
+        RequestTokens.forSinks(request));
   }
 
   private static MaskedBody ofBody(Set<String> fields, Hook.Content hook) {
@@ -153,7 +154,7 @@ public final class MaskedBody {
   /** The same, with those of the source's secrets that are in the hook's URL. */
   public MaskedBody withoutTokens(ConfiguredSecrets configured) {
     return without(
-        Stream.concat(RequestSecrets.tokensOf(hook).stream(), configured.inTargetOf(hook).stream())
+        Stream.concat(RequestTokens.of(hook).stream(), configured.inTargetOf(hook).stream())
             .toList());
   }
 
@@ -201,7 +202,7 @@ public final class MaskedBody {
             encoding, hook.body(), window -> !copiesIn(window, tokens).isEmpty());
   }
 
-  /** Masks a hook's {@linkplain RequestSecrets#tokensOf tokens} in one value from its body. */
+  /** Masks a hook's {@linkplain RequestTokens#of tokens} in one value from its body. */
   public static String maskValue(String value, List<String> tokens) {
     String shown = value;
     for (String token : tokens) {
@@ -341,7 +342,7 @@ public final class MaskedBody {
    * Masks the body's secrets and tokens in a consumer's text, which may quote them in any format.
    */
   public String maskQuoted(String text, boolean isCutOff) {
-    List<String> tokens = RequestSecrets.tokensOf(hook);
+    List<String> tokens = RequestTokens.of(hook);
     if (fields.isEmpty() && tokens.isEmpty()) {
       return text;
     }

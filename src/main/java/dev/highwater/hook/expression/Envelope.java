@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import java.util.Set;
@@ -45,14 +45,14 @@ public final class Envelope {
 
   /** For the API. Any of its parts has the tokens that were left in for the sinks. */
   synchronized Envelope masked(Set<String> secretFields, Hook.Content part) {
-    boolean hasTokens = RequestSecrets.hasTokenForApi(part);
+    boolean hasTokens = RequestTokens.hasTokenForApi(part);
     if (secretFields.isEmpty() && !hasTokens) {
       return this;
     }
     if (masked == null || !maskedFields.equals(secretFields)) {
       String text =
           MaskedBody.maskEnvelope(secretFields, hook, new String(hook.body(), UTF_8)).text();
-      String shown = hasTokens ? MaskedBody.maskValue(text, RequestSecrets.tokensOf(part)) : text;
+      String shown = hasTokens ? MaskedBody.maskValue(text, RequestTokens.of(part)) : text;
       masked = new Envelope(hook.with(shown.getBytes(UTF_8)));
       maskedFields = secretFields;
     }

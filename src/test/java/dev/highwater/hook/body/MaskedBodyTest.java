@@ -10,6 +10,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
@@ -182,7 +183,7 @@ class MaskedBodyTest {
     assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
         .asString(UTF_8)
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
-    assertThat(MaskedBody.maskValue("u?t=" + copy, RequestSecrets.tokensOf(hook)))
+    assertThat(MaskedBody.maskValue("u?t=" + copy, RequestTokens.of(hook)))
         .isEqualTo("u?t=(hidden)");
   }
 

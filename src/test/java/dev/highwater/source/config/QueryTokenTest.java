@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.Source;
@@ -65,6 +65,6 @@ class QueryTokenTest {
             "",
             null);
 
-    assertThat(RequestSecrets.tokensOf(hook)).contains("correct+horse", "correct horse");
+    assertThat(RequestTokens.of(hook)).contains("correct+horse", "correct horse");
   }
 }
