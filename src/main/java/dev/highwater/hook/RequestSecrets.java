@@ -58,7 +58,11 @@ public final class RequestSecrets {
   /** The secrets that no user of the API may see. */
   public static RequestSecrets of(
       SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {
-    return of(source, configured, hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
+    var secrets =
+        of(source, configured, hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
+    // Not for sinks, whose consumers may verify the JWT that has one.
+    RequestTokens.of(hook).forEach(secrets.text::addInBase64);
+    return secrets;
   }
 
   private static RequestSecrets of(
@@ -67,8 +71,6 @@ public final class RequestSecrets {
       Hook.Content hook,
       List<String> hidden) {
     var secrets = new RequestSecrets(source, configured, hook, hidden, false);
-    // Not for sinks, whose consumers may verify the token that has it.
-    EncodedCatchToken.formsIn(hook).forEach(secrets::addValue);
     if (hook.verification() == VerificationStatus.FAILED) {
       // A sender that does not sign may send the secret itself.
       source.signatureHeaders().stream()
@@ -185,6 +187,7 @@ public final class RequestSecrets {
   /** Adds a secret of the body, as one char for each byte, so that its copies are masked. */
   public void addValue(String value) {
     text.add(value);
+    text.addInBase64(value);
   }
 
   private boolean isSecretName(String normalized) {

@@ -30,6 +30,7 @@ final class SecretText {
 
   private final Predicate<String> isSecretParameter;
   private final List<String> values = new ArrayList<>();
+  private final List<String> encoded = new ArrayList<>();
   private boolean findsEveryValue = true;
 
   /** The predicate takes a decoded name. */
@@ -45,6 +46,16 @@ final class SecretText {
         && values.size() < MAX_VALUES
         && !values.contains(value)) {
       values.add(value);
+    }
+  }
+
+  /** Adds a secret's forms within Base64. They have their own bound, and so displace no value. */
+  void addInBase64(String secret) {
+    for (String form : Base64Forms.of(secret)) {
+      String value = form.replace('+', ' ');
+      if (encoded.size() < MAX_VALUES && !encoded.contains(value)) {
+        encoded.add(value);
+      }
     }
   }
 
@@ -128,7 +139,12 @@ final class SecretText {
   }
 
   private void findValues(String plain, BitSet secret) {
-    for (String value : values) {
+    findAll(values, plain, secret);
+    findAll(encoded, plain, secret);
+  }
+
+  private static void findAll(List<String> sought, String plain, BitSet secret) {
+    for (String value : sought) {
       if (value.length() >= MIN_CONTAINED_LENGTH || value.length() == plain.length()) {
         for (int at = plain.indexOf(value);
             at >= 0;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.CredentialMasker;
-import dev.highwater.hook.EncodedCatchToken;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
@@ -187,10 +186,10 @@ public final class MaskedBody {
     return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
   }
 
-  private SecretSpans copiesIn(byte[] bytes, List<String> tokens) {
+  private static SecretSpans copiesIn(byte[] bytes, List<String> tokens) {
     var spans = new SecretSpans(bytes);
     spans.addCopiesInAnySpelling(tokens);
-    spans.addEncodedCopies(EncodedCatchToken.formsIn(hook));
+    spans.addEncodedCopies(tokens);
     return spans;
   }
 
@@ -278,6 +277,7 @@ public final class MaskedBody {
         .forEach(values::add);
     values.addAll(HookPart.secretsOf(hook.headers()));
     spans.addCopiesInAnySpelling(values);
+    spans.addEncodedCopies(values);
     if (spans.isEmpty()) {
       return unchanged(fields, hook);
     }

@@ -3,7 +3,7 @@ package dev.highwater.hook.body;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.highwater.hook.EncodedCatchToken;
+import dev.highwater.hook.Base64Forms;
 import dev.highwater.hook.RequestSecrets;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -87,13 +87,27 @@ final class SecretSpans {
     }
   }
 
-  /** Adds each occurrence of {@link EncodedCatchToken#formsIn}. The node chose those. */
-  void addEncodedCopies(List<String> forms) {
-    for (String form : forms) {
-      for (int at = text.indexOf(form);
-          at >= 0 && !isOverBound();
-          at = text.indexOf(form, at + form.length())) {
-        spans.add(new Span(at, at + form.length(), EncodedCatchToken.MASK));
+  /** Adds each occurrence of these values within Base64. */
+  void addEncodedCopies(Collection<String> values) {
+    values.stream()
+        .flatMap(value -> Base64Forms.of(value).stream())
+        .distinct()
+        .forEach(this::addEncodedCopy);
+  }
+
+  private void addEncodedCopy(String form) {
+    // Few bodies have one, and the JDK's search is much faster for so short a text.
+    int first = text.indexOf(form.substring(0, Base64Forms.MIN_LENGTH));
+    if (first < 0) {
+      return;
+    }
+    int[] fallback = fallbackOf(form);
+    int matched = 0;
+    for (int i = first; i < text.length() && !isOverBound(); i++) {
+      matched = extend(form, fallback, matched, text.charAt(i));
+      if (matched == form.length()) {
+        spans.add(new Span(i + 1 - matched, i + 1, Base64Forms.MASK));
+        matched = 0;
       }
     }
   }

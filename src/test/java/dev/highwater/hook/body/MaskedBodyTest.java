@@ -5,6 +5,7 @@ import static dev.highwater.hook.VerificationStatus.VERIFIED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.CredentialMasker;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
@@ -218,9 +219,13 @@ class MaskedBodyTest {
     var shown = LazyDecodedBody.of(MaskedBody.of(Set.of(), hook).withoutTokens().readable());
 
     assertThat(shown.select(List.of("aud")).text())
-        .matches("https://\\w+/in/\\w{0,2}-\\(hidden\\).{2,4}");
+        .matches("https://\\w+/in/\\w{0,2}-\\(hidden\\).{0,2}");
     assertThat(shown.select(List.of("jti")).text()).isEqualTo("7");
-    assertThat(RequestSecrets.of(SecretLocations.RECORDED, hook).masked().headers().first("x-jwt"))
+    assertThat(
+            RequestSecrets.of(SecretLocations.RECORDED, ConfiguredSecrets.NONE, hook)
+                .masked()
+                .headers()
+                .first("x-jwt"))
         .isEqualTo("(hidden)");
     assertThat(
             RequestSecrets.forSinks(SecretLocations.RECORDED, hook)
@@ -285,6 +290,53 @@ class MaskedBodyTest {
       var body = new StringBuilder(i % 2 == 0 ? SENT : "auth.token=s3cret/value&a={");
       random.ints(20, 0, alphabet.length()).forEach(at -> body.append(alphabet.charAt(at)));
       assertThat(shown(FAILED, body.toString(), "text/plain")).doesNotContain("s3cret");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"parameter", "header", "field"})
+  void masksASecretWithinBase64InEitherAlphabet(String place) {
+    String secret = "Zq7~~~Lm2Pk8Vt4N";
+    var source = new SecretLocations(Set.of(), Set.of(), FIELDS, Set.of(), Set.of(), true);
+    for (var encoder : List.of(Base64.getEncoder(), Base64.getUrlEncoder())) {
+      for (String before : List.of("", "<", "<<")) {
+        String copy = encoder.encodeToString((before + secret + " and more").getBytes(UTF_8));
+        String body =
+            "{\"auth\":{\"token\":\"%s\"},\"copy\":\"%s\"}"
+                .formatted(place.equals("field") ? secret : "", copy);
+        var hook =
+            hook(
+                    VERIFIED,
+                    body.getBytes(UTF_8),
+                    "x-copy",
+                    copy,
+                    "x-gitlab-token",
+                    place.equals("header") ? secret : "")
+                .withTarget(
+                    "/webhooks/shop?access_token=" + (place.equals("parameter") ? secret : ""));
+
+        String shown =
+            LazyDecodedBody.of(MaskedBody.of(FIELDS, hook).withoutTokens().readable())
+                .select(List.of("copy"))
+                .text();
+
+        assertThat(shown)
+            .asBase64Decoded()
+            .asString(UTF_8)
+            .matches(before + ".{0,2}-\\(hidden\\).{0,2} and more");
+        assertThat(
+                MaskedBody.secretsOf(source, ConfiguredSecrets.NONE, hook)
+                    .masked()
+                    .headers()
+                    .first("x-copy"))
+            .isEqualTo("(hidden)");
+        assertThat(
+                RequestSecrets.forSinks(SecretLocations.RECORDED, hook)
+                    .stripped()
+                    .headers()
+                    .first("x-copy"))
+            .isEqualTo(copy);
+      }
     }
   }
 }

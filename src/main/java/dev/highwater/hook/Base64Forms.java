@@ -1,0 +1,38 @@
+package dev.highwater.hook;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** How a secret is spelt within Base64, as in a JWT whose audience is the URL that has it. */
+public final class Base64Forms {
+
+  /** Whole groups of three bytes in place of others, so that the Base64 around them stays valid. */
+  public static final String MASK =
+      Base64.getEncoder().encodeToString(("-" + RequestSecrets.HIDDEN).getBytes(ISO_8859_1));
+
+  /** A shorter secret occurs in ordinary text. No form is shorter either. */
+  public static final int MIN_LENGTH = 8;
+
+  private Base64Forms() {}
+
+  /**
+   * The secret's whole groups, for each alignment and alphabet. Up to two characters at each end
+   * share their group with other text, and are left out.
+   *
+   * @param secret has one char for each byte
+   */
+  public static Set<String> of(String secret) {
+    byte[] bytes = secret.getBytes(ISO_8859_1);
+    Set<String> forms = new LinkedHashSet<>();
+    for (int start = 0; start < 3 && bytes.length >= MIN_LENGTH; start++) {
+      byte[] groups = Arrays.copyOfRange(bytes, start, bytes.length - (bytes.length - start) % 3);
+      forms.add(Base64.getEncoder().encodeToString(groups));
+      forms.add(Base64.getUrlEncoder().encodeToString(groups));
+    }
+    return forms;
+  }
+}
