@@ -79,8 +79,10 @@ final class PostgresErrors {
 
   /** The outcome of a row that failed alone. */
   static DeliveryOutcome refusal(SQLException e) {
-    // A lock on the whole table stops every row, and the breaker should see that.
-    return isIn(e, "55P03")
+    // A lock on the whole table stops every row, and the breaker should see that. A wait for a row,
+    // or within a trigger, has a context.
+    ServerErrorMessage message = serverMessage(e);
+    return isIn(e, "55P03") && (message == null || message.getWhere() == null)
         ? failure(e)
         : withMessage(DeliveryOutcome.Transient.refusal("row refused: " + describe(e)), e);
   }

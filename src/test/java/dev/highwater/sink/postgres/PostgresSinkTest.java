@@ -342,6 +342,27 @@ class PostgresSinkTest {
   }
 
   @Test
+  void aLockThatOnlyOneRowsTriggerNeedsIsNoOutage() throws Exception {
+    database.execute(
+        "CREATE TABLE %s_accounts AS SELECT generate_series(1, 2) AS id".formatted(table));
+    createTableWithTrigger(
+        "PERFORM FROM %s_accounts a WHERE a.id = NEW.payload::int FOR UPDATE NOWAIT"
+            .formatted(table));
+    try (Sink sink = sink(settings(database, table));
+        Connection worker = database.connect();
+        Statement statement = worker.createStatement()) {
+      worker.setAutoCommit(false);
+      statement.execute("SELECT FROM %s_accounts WHERE id = 1 FOR UPDATE".formatted(table));
+
+      var failure = (Transient) sink.deliver(attempt(1, "1"));
+
+      assertThat(failure.detail()).contains("holds a lock");
+      assertThat(failure.looksLikeOutage()).isFalse();
+      assertDelivered(sink.deliver(attempt(2, "2")));
+    }
+  }
+
+  @Test
   void saysThatTheTableIsLocked() throws Exception {
     database.execute(InboxTable.DDL.formatted(table));
     try (Sink sink = sink(settings(database, table, "timeout", "5s"));
