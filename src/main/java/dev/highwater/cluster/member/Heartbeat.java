@@ -51,6 +51,10 @@ public final class Heartbeat {
   private @Nullable Membership watchedAs;
   private long watchedAt;
   private long attemptedAt;
+
+  /** Why the last attempt failed; null if it did not. */
+  private @Nullable StoreException failure;
+
   private volatile int liveMembers = 1;
   private final AtomicLong revocations = new AtomicLong();
 
@@ -87,10 +91,12 @@ public final class Heartbeat {
     interrupted |= !joined || session.refusal() != null;
     if (System.nanoTime() - attemptedAt >= (joined ? intervalNanos : RETRY_NANOS)) {
       attemptedAt = System.nanoTime();
+      failure = null;
       try {
         watch(session.heartbeat());
-      } catch (DatabaseException e) {
-        if (e.isContention()) {
+      } catch (StoreException e) {
+        failure = e;
+        if (e instanceof DatabaseException refused && refused.isContention()) {
           database.transaction(this::endAbandonedTransactions);
         }
         throw e;
@@ -99,6 +105,9 @@ public final class Heartbeat {
         && session.hasUnpublishedPosition()
         && gate.nanosSinceConfirmed() >= PUBLISH_DELAY.toNanos()) {
       session.heartbeat();
+    } else if (!joined && failure != null) {
+      // A step between two attempts to join would otherwise look like a recovery.
+      throw failure;
     }
     return false;
   }
