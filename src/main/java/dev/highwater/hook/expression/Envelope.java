@@ -7,6 +7,8 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +17,16 @@ public final class Envelope {
   /** A value such as {@code 1,} takes that many times its bytes once it is parsed. */
   private static final int MAX_GROWTH = 25;
 
+  /** Bounds the expressions whose fields are kept together. */
+  private static final int MAX_SELECTIONS = 256;
+
   private final Hook.Content hook;
 
   // Guarded by this.
   private @Nullable Object value;
-  private @Nullable FieldSelection selected;
+  private boolean isPartial;
+  private boolean combines = true;
+  private final List<FieldSelection> selected = new ArrayList<>();
   private @Nullable Envelope masked;
   private Set<String> maskedFields = Set.of();
 
@@ -61,18 +68,33 @@ public final class Envelope {
 
   /** Has at least the wanted fields: all, unless they need too much memory. */
   synchronized Object value(FieldSelection wanted) {
-    if (value == null && selected == null) {
+    if (value != null && (!isPartial || selected.contains(wanted))) {
+      return value;
+    }
+    if (!isPartial) {
       try {
         value = read(FieldSelection.everything());
         return value;
       } catch (EvaluationAbort tooLarge) {
-        selected = wanted;
+        isPartial = true;
       }
     }
-    if (value == null || (selected != null && !selected.equals(wanted))) {
-      value = read(wanted);
-      selected = wanted;
+    // Expressions take turns for each part, so the fields of the earlier ones are kept if they fit.
+    if (combines && !selected.isEmpty() && selected.size() < MAX_SELECTIONS) {
+      var all = new FieldSelection();
+      selected.forEach(all::addAll);
+      all.addAll(wanted);
+      try {
+        value = read(all);
+        selected.add(wanted);
+        return value;
+      } catch (EvaluationAbort tooLarge) {
+        combines = false;
+      }
     }
+    value = read(wanted);
+    selected.clear();
+    selected.add(wanted);
     return value;
   }
 

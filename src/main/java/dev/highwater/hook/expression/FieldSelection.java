@@ -51,6 +51,16 @@ final class FieldSelection {
     }
   }
 
+  /** Adds what the other one needs. */
+  void addAll(FieldSelection other) {
+    whole |= other.whole;
+    topLevel |= other.topLevel;
+    other.fields.forEach((name, field) -> add(name).addAll(field));
+    if (other.items != null) {
+      addItems().addAll(other.items);
+    }
+  }
+
   private FieldSelection add(String name) {
     if (fields.isEmpty()) {
       fields = HashMap.newHashMap(1);
