@@ -42,6 +42,7 @@ class EncodedBatchTest {
   static Stream<Hook.Content> unreadableHooks() throws IOException {
     return Stream.of(
         gzipped("new", 5 << 20),
+        hook(Headers.none(), (token("{\"e\":[{\"t\":\"new\"}]}") + "\n").repeat(2).getBytes(UTF_8)),
         hook(Headers.of("content-encoding", "br"), new byte[] {11, 2, -128}),
         hook(Headers.of("content-encoding", "snappy"), new byte[] {11, 2, -128}),
         hook(FormRequests.FORM, ("x=1&".repeat(5_000) + "e[0][t]=new").getBytes(UTF_8)),
@@ -100,6 +101,22 @@ class EncodedBatchTest {
         .extracting(EventRule.Event::id)
         .containsExactly("a", "b");
     assertThat(BY_TYPE.matches(new ExpressionInput(nested, hook))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"paid, true", "old, false"})
+  void eachLineWithATokenIsAnEvent(String second, boolean passes) {
+    String lines =
+        "{\"jwt\":\"%s\"}\n{\"jwt\":\"%s\"}\n"
+            .formatted(
+                token("{\"e\":[{\"id\":\"a\",\"t\":\"new\"}]}"),
+                token("{\"e\":[{\"id\":\"b\",\"t\":\"" + second + "\"}]}"));
+    Hook.Content hook = hook(Headers.none(), lines.getBytes(UTF_8));
+
+    assertThat(idsOf(hook)).containsExactly("a", "b");
+    assertThat(BY_TYPE.matches(new ExpressionInput(source, hook))).isEqualTo(passes);
+    assertThat(BY_PATH.matches(new ExpressionInput(source, hook))).isEqualTo(passes);
+    assertThat(LazyDecodedBody.of(hook).token()).as("one that a signature could cover").isNull();
   }
 
   @Test

@@ -230,7 +230,7 @@ public final class Batch {
 
   private boolean findLine(Predicate<BatchItem> wanted) {
     if (fieldsWithLines.isEmpty()) {
-      return body.lists().findLine(wanted::test);
+      return body.lists().findLine(wanted);
     }
     FormField field = fieldsWithLines.getFirst();
     return field

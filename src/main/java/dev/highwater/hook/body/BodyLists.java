@@ -54,8 +54,9 @@ public final class BodyLists {
   }
 
   /** See {@link JsonDocument#findLine}. */
-  boolean findLine(Predicate<JsonDocument> wanted) {
-    return body.decoded() instanceof Json(var document) && document.findLine(wanted);
+  boolean findLine(Predicate<BatchItem> wanted) {
+    return body.decoded() instanceof Json(var document)
+        && document.findLine(line -> wanted.test(TokenLine.orPlain(line)));
   }
 
   /** Whether there is a list at the path, even an empty one. It may be in numbered fields. */

@@ -53,6 +53,13 @@ public final class BodyToken {
     return null;
   }
 
+  /** The token at the start of a text that has more, as a body with one on each line does. */
+  static @Nullable BodyToken atStartOf(BytesWithCharset body) {
+    var text = new Latin1View(body.bytes(), body.start(), body.length());
+    Matcher parts = (body.looksLikeJson() ? IN_JSON : ALONE).matcher(text);
+    return parts.lookingAt() ? new BodyToken(text, parts) : null;
+  }
+
   /** Whether a token can be found in a field of this name. */
   public static boolean isFieldName(String name) {
     return name.matches(FIELD);

@@ -46,6 +46,7 @@ public final class LazyDecodedBody implements BodyValues {
   private final byte[] raw;
   private BodyDecoder decoder;
   private @Nullable BodyToken token;
+  private @Nullable BodyToken firstOfTokens;
   private boolean tokenSought;
   private boolean isPrefix;
   private boolean neededMore;
@@ -286,6 +287,10 @@ public final class LazyDecodedBody implements BodyValues {
             case Form(_, var text) -> BodyToken.in(text);
             case Opaque() -> null;
           };
+      firstOfTokens =
+          token == null && decoded() instanceof Json(var document)
+              ? BodyToken.atStartOf(document.text())
+              : null;
       tokenSought = true;
     }
     return token;
@@ -293,7 +298,14 @@ public final class LazyDecodedBody implements BodyValues {
 
   private BodyPathResult orClaim(
       BodyPathResult value, List<String> path, TokenEnteringItem.Lookup lookup) {
-    BodyToken found = value.isPresent() ? null : token();
+    if (value.isPresent()) {
+      return value;
+    }
+    BodyToken found = token();
+    if (firstOfTokens != null) {
+      // Bare tokens are not visited as lines, so the first must not speak for the others.
+      return lists().hasLines() ? firstOfTokens.find(path, lookup) : BodyPathResult.UNREADABLE;
+    }
     return found == null ? value : found.find(path, lookup);
   }
 
@@ -401,12 +413,14 @@ public final class LazyDecodedBody implements BodyValues {
   public void dropCopies() {
     decoder = new BodyDecoder(headers, raw);
     token = null;
+    firstOfTokens = null;
     tokenSought = false;
   }
 
   /** The size of the body plus that of its inflated and decoded copies. */
   public int heldBytes() {
-    return raw.length + decoder.inflatedBytes() + (token == null ? 0 : token.heldBytes());
+    BodyToken held = token == null ? firstOfTokens : token;
+    return raw.length + decoder.inflatedBytes() + (held == null ? 0 : held.heldBytes());
   }
 
   /**
