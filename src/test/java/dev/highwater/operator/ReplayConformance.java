@@ -309,6 +309,24 @@ public abstract class ReplayConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aRunOfRefusedHooksThatOpensTheBreakerDoesNotPauseAReplay() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        "{'name':'one','type':'http','url':'%s','retry':{'delays':['1h']}}"
+            .formatted(consumer.url(source)));
+    IntStream.range(0, 180)
+        .mapToObj(n -> send(n, n < 90 || n >= 170 ? "good" : "bad"))
+        .toList()
+        .forEach(id -> awaitState(a, id, "delivered"));
+    consumer.respondWith(source, body -> body.equals("bad") ? 422 : 204);
+
+    String job = replay("'kind':'stored','rate':64");
+
+    await().until(() -> a.get(job).json().path("delivered").asInt() == 100);
+  }
+
+  @Test
   protected void aStoredReplaySelectsByFilterAndPriorOutcome() {
     define(UNSIGNED, "one");
     List<String> sent = sendAndAwait(4, "delivered");

@@ -256,10 +256,14 @@ public final class ReplayThrottle {
 
   /**
    * One refused hook keeps an idle sink's breaker open, which says nothing about the job's hooks.
+   * Nor does a run of retries, between which the consumer takes others.
    */
   private boolean stopsJob(String sink, BreakerStatus breaker) {
     boolean isOld = breakerAtStart.computeIfAbsent(sink, _ -> breaker.since()) == breaker.since();
-    return breaker.state() == BreakerStatus.State.OPEN && (breaker.holdsDeliveries() || !isOld);
+    RestingDeliveries known = resting.get(sink);
+    boolean takesHooks = known != null && known.takesHooks();
+    return breaker.state() == BreakerStatus.State.OPEN
+        && (breaker.holdsDeliveries() || !(isOld || takesHooks));
   }
 
   /** Returns how many deliveries the job's rate allows in a step at that monotonic time. */
@@ -286,9 +290,11 @@ public final class ReplayThrottle {
       boolean isBusy =
           sink.isPaused()
               || sink.lacksConsumer()
-              || sink.state().breaker().state() != BreakerStatus.State.CLOSED
-              || sink.state().oldestDue().orElse(Long.MAX_VALUE)
-                  < backlog.at() - RestingDeliveries.MAX_LAG.toMillis()
+              || sink.state().breaker().holdsDeliveries()
+              // Failures that used no attempt look overdue, although they only await a retry.
+              || (!sink.state().breaker().answering()
+                  && sink.state().oldestDue().orElse(Long.MAX_VALUE)
+                      < backlog.at() - RestingDeliveries.MAX_LAG.toMillis())
               || sink.state().pendingBytes() >= MAX_HELD_BYTES;
       RestingDeliveries known =
           resting.computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now));
@@ -299,6 +305,8 @@ public final class ReplayThrottle {
             Math.min(delivered, known.countSuccesses(sink.deliveredHere(), sink.state().failing()));
       }
       known.observe(backlog.own(), isBusy, delivered, now);
+      known.observeBreaker(
+          sink.state().breaker().state() == BreakerStatus.State.CLOSED, delivered, now);
     }
   }
 

@@ -13,6 +13,9 @@ final class RestingDeliveries {
   /** A delivery that was due this long ago is overdue. A peer's report is seconds old. */
   static final Duration MAX_LAG = Duration.ofSeconds(4);
 
+  /** Long enough for deliveries to be taken to rest, and for the next ones to be attempted. */
+  static final Duration MAX_REFUSING = Duration.ofSeconds(15);
+
   private long count;
   private long periodStart;
   private long lowest = Long.MAX_VALUE;
@@ -22,6 +25,9 @@ final class RestingDeliveries {
   private long lastDeliveredHere = -1;
   private boolean wasFailing;
   private long successes;
+  private long lastDelivered;
+  private long workedAt;
+  private boolean takesHooks;
 
   RestingDeliveries(long now) {
     periodStart = now;
@@ -63,6 +69,20 @@ final class RestingDeliveries {
     lastDeliveredHere = deliveredHere;
     wasFailing = isFailing;
     return successes;
+  }
+
+  /** Notes the job's successes and the breaker's state, for {@link #takesHooks}. */
+  void observeBreaker(boolean isClosed, long delivered, long now) {
+    if (isClosed || delivered > lastDelivered) {
+      workedAt = now;
+    }
+    lastDelivered = delivered;
+    takesHooks = delivered > 0 && now - workedAt < MAX_REFUSING.toNanos();
+  }
+
+  /** Whether an open breaker may be due to the retries of these deliveries alone. */
+  boolean takesHooks() {
+    return takesHooks;
   }
 
   /** None after a busy period, since their retries may have come due. */

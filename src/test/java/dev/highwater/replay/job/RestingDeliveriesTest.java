@@ -50,4 +50,16 @@ class RestingDeliveriesTest {
     assertThat(resting.countSuccesses(200, false)).isOne();
     assertThat(resting.countSuccesses(205, true)).isEqualTo(6);
   }
+
+  @Test
+  void anOpenBreakerIsExcusedOnlyForAWhileAfterASuccess() {
+    long limit = RestingDeliveries.MAX_REFUSING.toNanos();
+    resting.observeBreaker(true, 0, 0);
+    assertThat(resting.takesHooks()).isFalse();
+    resting.observeBreaker(false, 5, 1);
+    resting.observeBreaker(false, 5, limit);
+    assertThat(resting.takesHooks()).isTrue();
+    resting.observeBreaker(false, 5, limit + 1);
+    assertThat(resting.takesHooks()).isFalse();
+  }
 }
