@@ -246,14 +246,17 @@ final class EngineSupervisor {
     }
   }
 
-  /** The next start would read the log three times, and then do the same flush. */
+  /**
+   * The next start would read the log three times, and then do the same flush. A log that was just
+   * deleted, or is while the node is down, then costs nothing.
+   */
   private void flushBeforeExit() {
     var open = engine;
     if (open == null || failures.last() != null || space.isLowOnSpace()) {
       return;
     }
     try {
-      open.flushLongLog();
+      open.flushLog();
     } catch (StoreException e) {
       log.warn("The next start will replay the write-ahead log: {}", e.getMessage());
     }

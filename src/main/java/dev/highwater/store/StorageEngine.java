@@ -100,8 +100,8 @@ public interface StorageEngine {
     return null;
   }
 
-  /** Writes a long write-ahead log to tables, so that the next open need not read it. */
-  default void flushLongLog() throws StoreException {}
+  /** Writes the write-ahead log to tables, so that the next open need not read it. */
+  default void flushLog() throws StoreException {}
 
   /** Closes the database. A failure leaves it closed as well. */
   void close() throws StoreException;

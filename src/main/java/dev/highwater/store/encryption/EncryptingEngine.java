@@ -204,8 +204,8 @@ final class EncryptingEngine implements StorageEngine {
   }
 
   @Override
-  public void flushLongLog() throws StoreException {
-    engine.flushLongLog();
+  public void flushLog() throws StoreException {
+    engine.flushLog();
   }
 
   @Override

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.LogFile;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -38,9 +37,6 @@ public final class RocksEngine implements StorageEngine {
   private static final Logger log = LoggerFactory.getLogger(RocksEngine.class);
 
   private static final Duration RECLAIM_INTERVAL = Duration.ofSeconds(10);
-
-  /** A shorter log is read in less time than a flush takes. */
-  private static final long LONG_LOG_BYTES = 8 << 20;
 
   /** A buffer for each read would cost a scan of small hooks more than reading them. */
   private static final ThreadLocal<byte[]> PREFIX_BUFFER =
@@ -73,7 +69,7 @@ public final class RocksEngine implements StorageEngine {
     this.onClose = onClose;
     this.options = options;
     this.database = database;
-    this.logFile = new DeletedLogDetector(Path.of(database.getName()));
+    this.logFile = new DeletedLogDetector(database);
     this.handles = List.copyOf(handles);
     this.files = new RocksDeletedDataCompaction(database, this.handles);
     this.blobTuners =
@@ -224,7 +220,7 @@ public final class RocksEngine implements StorageEngine {
       boolean isDeleted = logFile.isDeleted();
       if (isDeleted && !isLogDeleted) {
         log.error(
-            "The write-ahead log in {} was deleted. Saving its contents and starting a new one; keep clean-up jobs away from the data directory",
+            "The write-ahead log in {} was deleted or emptied. Saving its contents and starting a new one; keep clean-up jobs away from the data directory",
             database.getName());
       }
       isLogDeleted = isDeleted;
@@ -272,13 +268,11 @@ public final class RocksEngine implements StorageEngine {
   }
 
   @Override
-  public void flushLongLog() throws StoreException {
+  public void flushLog() throws StoreException {
     checkOpen();
     try (var flushOptions = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-      long bytes = database.getSortedWalFiles().stream().mapToLong(LogFile::sizeFileBytes).sum();
-      if (bytes >= LONG_LOG_BYTES) {
-        database.flush(flushOptions, handles);
-      }
+      database.flush(flushOptions, handles);
+      var _ = logFile.isMissing();
     } catch (RocksDBException e) {
       throw failure("cannot flush the log", e);
     }

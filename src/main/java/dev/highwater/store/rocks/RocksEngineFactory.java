@@ -91,6 +91,7 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
       } catch (StoreException e) {
         throw beyondRepair(e, StoreFailureKind.of(e));
       }
+      lossCheck.checkOldestLogExists();
       if (!openedBefore) {
         lossCheck.checkNoHole(acknowledged);
       }
@@ -182,8 +183,7 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
   }
 
   /** Rejects files on which RocksDB's open would hang. */
-  private static void checkNoRecycledRecords(Path database, boolean withLogs)
-      throws StoreException {
+  static void checkNoRecycledRecords(Path database, boolean withLogs) throws StoreException {
     try {
       var files = new ArrayList<>(RocksLogSalvageReader.manifest(database));
       if (withLogs && !files.isEmpty()) {

@@ -11,6 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -32,6 +34,8 @@ final class RocksLogSalvageReader {
   static final int WHOLE = 1;
   static final int FIRST = 2;
   static final int LAST = 4;
+
+  private static final Pattern LOG_NAME = Pattern.compile("\\d{1,18}\\.log");
 
   private static final int BLOCK = 32 * 1024;
   private static final int HEADER = 7;
@@ -76,13 +80,17 @@ final class RocksLogSalvageReader {
   static List<Path> logs(Path database) throws IOException {
     try (var files = Files.list(database)) {
       return files
-          .filter(file -> file.getFileName().toString().matches("\\d+\\.log"))
+          .filter(file -> LOG_NAME.matcher(file.getFileName().toString()).matches())
           .sorted(Comparator.comparingLong(RocksLogSalvageReader::number))
           .toList();
     }
   }
 
-  private static long number(Path log) {
+  static Path log(Path database, long number) {
+    return database.resolve(String.format(Locale.ROOT, "%06d.log", number));
+  }
+
+  static long number(Path log) {
     String name = log.getFileName().toString();
     return Long.parseLong(name.substring(0, name.indexOf('.')));
   }

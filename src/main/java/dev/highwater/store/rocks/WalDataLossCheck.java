@@ -12,6 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.WALRecoveryMode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,11 +60,40 @@ final class WalDataLossCheck {
     if (scan.seqBeforeHole() < 0 || scan.seqBeforeHole() >= acknowledged) {
       return;
     }
-    var loss =
+    requireAccepted(
         RocksEngineFactory.dataLoss(
             acknowledged,
             scan.seqBeforeHole(),
-            "the log of " + settings.database() + " has a hole" + scan.location());
+            "the log of " + settings.database() + " has a hole" + scan.location()));
+  }
+
+  /** Rejects a log that has lost its first file, which RocksDB would not report either. */
+  void checkOldestLogExists() throws StoreException {
+    var oldest = new OldestLogFile(settings.database());
+    Path missing;
+    try {
+      missing = oldest.missing();
+      if (missing == null) {
+        return;
+      }
+      RocksEngineFactory.checkNoRecycledRecords(settings.database(), true);
+      if (!oldest.isNeeded(missing)) {
+        return;
+      }
+    } catch (IOException | RocksDBException | StoreException _) {
+      // The open meets the same damage, and says more about it.
+      return;
+    }
+    requireAccepted(
+        new StoreException(
+            "the write-ahead log "
+                + missing
+                + " was deleted or emptied: its acknowledged hooks or their deliveries are missing; put it back, restore a backup, or set "
+                + StoreSettings.ACCEPT_LOSS_KEY
+                + ": true to continue without them"));
+  }
+
+  private void requireAccepted(StoreException loss) throws StoreException {
     if (!settings.acceptLoss()) {
       throw loss;
     }
@@ -118,15 +148,8 @@ final class WalDataLossCheck {
       neutralizeRecycledRecords(settings.database());
       return WALRecoveryMode.PointInTimeRecovery;
     }
-    var loss = RocksEngineFactory.dataLoss(acknowledged, readable, damage);
-    if (!settings.acceptLoss()) {
-      throw loss;
-    }
+    requireAccepted(RocksEngineFactory.dataLoss(acknowledged, readable, damage));
     // This mode loses least: it skips corrupt records and keeps later ones.
-    log.warn(
-        "Opening the store despite data loss because {} is set: {}",
-        StoreSettings.ACCEPT_LOSS_KEY,
-        loss.getMessage());
     neutralizeRecycledRecords(settings.database());
     return WALRecoveryMode.SkipAnyCorruptedRecords;
   }
