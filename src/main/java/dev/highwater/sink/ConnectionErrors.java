@@ -73,8 +73,16 @@ public final class ConnectionErrors {
     return earlier == null || progressOf(later) > progressOf(earlier) ? later : earlier;
   }
 
+  /**
+   * Whether the failure may only mean that this machine cannot use the address, as without IPv6.
+   */
+  public static boolean lacksRoute(Exception failure) {
+    return failure instanceof NoRouteToHostException || (failure.getClass() == SocketException.class
+            && !String.valueOf(failure.getMessage()).matches("Connection reset.*|Broken pipe.*"));
+  }
+
   private static int progressOf(IOException failure) {
-    if (failure instanceof NoRouteToHostException || failure.getClass() == SocketException.class) {
+    if (lacksRoute(failure)) {
       return 0;
     }
     return failure instanceof SSLException ? 2 : 1;

@@ -1,15 +1,21 @@
 package dev.highwater.sink.egress;
 
 import dev.highwater.sink.ConnectionErrors;
+import dev.highwater.sink.HostRotation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -29,12 +35,21 @@ import org.springframework.boot.ssl.SslOptions;
  * <p>Thread-safe. On a virtual thread, an interrupt ends any step and closes the socket.
  */
 public final class EgressDialer {
-  /** Applies to lookup and connect together, and again to the TLS handshake. */
+  /** Applies to connecting to all of a name's addresses, and again to the TLS handshake. */
   public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   /** The type of a subject alternative name that is a host name. */
   private static final int DNS_NAME = 2;
 
+  private static final int MIN_CONNECT_MILLIS = 2_000;
+
+  /** Beyond this many names with several addresses, all start again at their first. */
+  private static final int MAX_ROTATIONS = 1_024;
+
+  /** A name server may give the same addresses in any order. */
+  private record Addresses(Set<InetAddress> all, int port) {}
+
+  private final Map<Addresses, HostRotation<InetAddress>> rotations;
   private final EgressResolver resolver;
   private final Supplier<SSLContext> tls;
   private final SslOptions options;
@@ -45,10 +60,15 @@ public final class EgressDialer {
    * @param tls called lazily, because a TLS context loads every trusted certificate
    */
   public EgressDialer(EgressResolver resolver, Supplier<SSLContext> tls) {
-    this(resolver, tls, SslOptions.NONE);
+    this(resolver, tls, SslOptions.NONE, new ConcurrentHashMap<>());
   }
 
-  private EgressDialer(EgressResolver resolver, Supplier<SSLContext> tls, SslOptions options) {
+  private EgressDialer(
+      EgressResolver resolver,
+      Supplier<SSLContext> tls,
+      SslOptions options,
+      Map<Addresses, HostRotation<InetAddress>> rotations) {
+    this.rotations = rotations;
     this.options = options;
     this.resolver = resolver;
     this.tls = tls;
@@ -75,36 +95,62 @@ public final class EgressDialer {
       return this;
     }
     SslBundle current = bundle.get();
-    return new EgressDialer(resolver, current::createSslContext, current.getOptions());
-  }
-
-  /** Returns the host's checked addresses, for a client that opens its own sockets. */
-  public InetAddress[] resolve(String host, EgressPolicy egress) throws IOException {
-    return resolver.resolve(host, egress);
+    return new EgressDialer(resolver, current::createSslContext, current.getOptions(), rotations);
   }
 
   /**
-   * Connects to the first address that accepts. The socket has no read timeout.
+   * Opens a connection to the first of the host's checked addresses that completes the login, for a
+   * client with its own sockets. A frozen server still accepts a socket, and can use up a whole
+   * attempt, so the next call begins behind it.
    *
    * @param host a name or a literal address, IPv6 with or without brackets
+   * @param saysLittle see {@link HostRotation#connect}
    */
-  public Socket connect(String host, int port, EgressPolicy egress) throws IOException {
-    long deadline = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
-    InetAddress[] addresses = resolver.resolve(host, egress);
-    IOException failure = null;
-    for (int i = 0; i < addresses.length; i++) {
-      // Split the remaining time, so an unresponsive address cannot use it all.
-      long millis = (deadline - System.nanoTime()) / 1_000_000 / (addresses.length - i);
-      if (millis <= 0) {
-        throw new SocketTimeoutException("connect timed out");
-      }
-      try {
-        return connect(new InetSocketAddress(addresses[i], port), (int) millis);
-      } catch (IOException e) {
-        failure = ConnectionErrors.moreTelling(failure, e);
-      }
+  public <C> C open(
+      String host,
+      int port,
+      EgressPolicy egress,
+      HostRotation.Opener<InetAddress, C> opener,
+      Predicate<Exception> saysLittle)
+      throws Exception {
+    return addressesOf(host, port, egress)
+        .connect(opener, saysLittle.or(ConnectionErrors::lacksRoute));
+  }
+
+  /**
+   * The same with a connected socket, which has no read timeout. An opener that fails must close
+   * it.
+   */
+  public <C> C connect(
+      String host,
+      int port,
+      EgressPolicy egress,
+      HostRotation.Opener<Socket, C> opener,
+      Predicate<Exception> saysLittle)
+      throws Exception {
+    HostRotation<InetAddress> addresses = addressesOf(host, port, egress);
+    // Split the time, so an unresponsive address cannot use it all.
+    int millis =
+        (int) Math.max(MIN_CONNECT_MILLIS, CONNECT_TIMEOUT.toMillis() / addresses.all().size());
+    return addresses.connect(
+        address -> opener.open(connect(new InetSocketAddress(address, port), millis)),
+        saysLittle.or(ConnectionErrors::lacksRoute));
+  }
+
+  private HostRotation<InetAddress> addressesOf(String host, int port, EgressPolicy egress)
+      throws IOException {
+    List<InetAddress> found = List.of(resolver.resolve(host, egress));
+    if (found.isEmpty()) {
+      throw new UnknownHostException("the name has no address");
     }
-    throw failure == null ? new IOException("the name has no address") : failure;
+    if (found.size() == 1) {
+      return new HostRotation<>(found);
+    }
+    if (rotations.size() >= MAX_ROTATIONS) {
+      rotations.clear();
+    }
+    return rotations.computeIfAbsent(
+        new Addresses(Set.copyOf(found), port), _ -> new HostRotation<>(found));
   }
 
   private static Socket connect(InetSocketAddress address, int millis) throws IOException {

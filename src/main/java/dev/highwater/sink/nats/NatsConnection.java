@@ -12,7 +12,6 @@ import io.nats.client.impl.Headers;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
@@ -71,16 +70,13 @@ final class NatsConnection {
 
   private static NatsConnection open(
       NatsConnectionKey endpoint, BrokerUrl server, EgressDialer dialer, NatsSendBuffers buffers)
-      throws IOException, InterruptedException {
-    IOException failure = new UnknownHostException();
-    for (InetAddress address : dialer.resolve(server.host(), endpoint.egress())) {
-      try {
-        return open(endpoint, server, address, dialer, buffers);
-      } catch (IOException e) {
-        failure = e;
-      }
-    }
-    throw failure;
+      throws Exception {
+    return dialer.open(
+        server.host(),
+        server.port(),
+        endpoint.egress(),
+        address -> open(endpoint, server, address, dialer, buffers),
+        NatsConnection::namesNoCause);
   }
 
   private static NatsConnection open(

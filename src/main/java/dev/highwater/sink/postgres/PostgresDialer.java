@@ -44,9 +44,17 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
         && PostgresErrors.READ_ONLY.equals(sql.getSQLState());
   }
 
-  private BatchWriter connect(UrlHost host)
+  private BatchWriter connect(UrlHost host) throws Exception {
+    return dialer.connect(
+        host.name(),
+        host.port(),
+        endpoint.egress(),
+        plain -> logIn(plain, host),
+        PostgresDialer::isStandby);
+  }
+
+  private BatchWriter logIn(Socket plain, UrlHost host)
       throws IOException, SQLException, GeneralSecurityException {
-    Socket plain = dialer.connect(host.name(), host.port(), endpoint.egress());
     boolean isStarted = false;
     try {
       plain.setSoTimeout((int) EgressDialer.CONNECT_TIMEOUT.toMillis());

@@ -88,16 +88,24 @@ final class RabbitConnection {
       throws Exception {
     return endpoint
         .servers()
-        .connect(server -> open(endpoint, server, dialer, learnedLimit), _ -> false);
+        .connect(
+            server ->
+                dialer.connect(
+                    server.host(),
+                    server.port(),
+                    endpoint.egress(),
+                    plain -> logIn(plain, endpoint, server, dialer, learnedLimit),
+                    _ -> false),
+            _ -> false);
   }
 
-  private static RabbitConnection open(
+  private static RabbitConnection logIn(
+      Socket plain,
       RabbitConnectionKey endpoint,
       BrokerUrl server,
       EgressDialer dialer,
       AtomicInteger learnedLimit)
       throws IOException, TimeoutException {
-    Socket plain = dialer.connect(server.host(), server.port(), endpoint.egress());
     try {
       Socket transport =
           server.tls() ? dialer.startTls(plain, server.host(), server.port()) : plain;

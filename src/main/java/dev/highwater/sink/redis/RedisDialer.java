@@ -6,7 +6,6 @@ import io.lettuce.core.protocol.CommandType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -39,7 +38,23 @@ final class RedisDialer {
   /** Uses the first of the node's addresses that accepts. */
   RedisConnection open(RedisNode node, @Nullable Login login)
       throws IOException, InterruptedException {
-    RedisConnection connection = connect(node);
+    try {
+      return dialer.open(
+          node.host(),
+          node.port(),
+          endpoint.egress(),
+          address -> open(node, address, login),
+          _ -> false);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      throw e;
+    } catch (Exception undeclared) {
+      throw new IllegalStateException(undeclared);
+    }
+  }
+
+  private RedisConnection open(RedisNode node, InetAddress address, @Nullable Login login)
+      throws IOException, InterruptedException {
+    RedisConnection connection = connect(node, address);
     try {
       logIn(connection, login);
       return connection;
@@ -49,23 +64,18 @@ final class RedisDialer {
     }
   }
 
-  private RedisConnection connect(RedisNode node) throws IOException, InterruptedException {
-    IOException failure = new UnknownHostException();
-    for (InetAddress address : dialer.resolve(node.host(), endpoint.egress())) {
-      var target = new InetSocketAddress(address, node.port());
-      try {
-        return connect(target, node.host());
-      } catch (SSLException e) {
-        // Managed clusters announce addresses, and present the certificate of their public name.
-        if (node.isLiteral() && !endpoint.seeds().contains(node)) {
-          return connect(target, endpoint.seeds().getFirst().host());
-        }
-        throw e;
-      } catch (IOException e) {
-        failure = e;
+  private RedisConnection connect(RedisNode node, InetAddress address)
+      throws IOException, InterruptedException {
+    var target = new InetSocketAddress(address, node.port());
+    try {
+      return connect(target, node.host());
+    } catch (SSLException e) {
+      // Managed clusters announce addresses, and present the certificate of their public name.
+      if (node.isLiteral() && !endpoint.seeds().contains(node)) {
+        return connect(target, endpoint.seeds().getFirst().host());
       }
+      throw e;
     }
-    throw failure;
   }
 
   private RedisConnection connect(InetSocketAddress target, String name)

@@ -38,11 +38,11 @@ class EgressDialerTest {
     EgressPolicy onlyThat = address -> address.getHostAddress().equals("127.0.0.1");
     EgressDialer dialer =
         dialer(host -> addresses(lookups.getAndIncrement() == 0 ? "127.0.0.1" : "127.0.0.2"));
-    try (Socket socket = dialer.connect("rebound.test", server.port(), onlyThat)) {
+    try (Socket socket = connect(dialer, "rebound.test", server.port(), onlyThat)) {
       assertThat(socket.getInetAddress().getHostAddress()).isEqualTo("127.0.0.1");
       assertThat(lookups).hasValue(1);
     }
-    assertThatThrownBy(() -> dialer.connect("rebound.test", server.port(), onlyThat))
+    assertThatThrownBy(() -> connect(dialer, "rebound.test", server.port(), onlyThat))
         .isInstanceOf(EgressResolver.RefusedAddressException.class);
     // The kernel completes the connection before accept() returns.
     await().untilAsserted(() -> assertThat(server.accepted()).isEqualTo(1));
@@ -51,7 +51,7 @@ class EgressDialerTest {
   @Test
   void oneAddressThatIsRefusedRefusesTheName() {
     EgressDialer dialer = dialer(host -> addresses("1.1.1.1", "127.0.0.1"));
-    assertThatThrownBy(() -> dialer.connect("mixed.test", server.port(), EgressPolicy.PUBLIC_ONLY))
+    assertThatThrownBy(() -> connect(dialer, "mixed.test", server.port(), EgressPolicy.PUBLIC_ONLY))
         .isInstanceOf(EgressResolver.RefusedAddressException.class);
     assertThat(server.accepted()).isZero();
   }
@@ -60,7 +60,7 @@ class EgressDialerTest {
   void triesNextAddressAfterConnectionRefused() throws Exception {
     // Nothing listens on the first address.
     EgressDialer dialer = dialer(host -> addresses("127.0.0.9", "127.0.0.1"));
-    try (Socket socket = dialer.connect("two.test", server.port(), EgressPolicy.ANY)) {
+    try (Socket socket = connect(dialer, "two.test", server.port(), EgressPolicy.ANY)) {
       assertThat(socket.getInetAddress().getHostAddress()).isEqualTo("127.0.0.1");
     }
   }
@@ -81,7 +81,7 @@ class EgressDialerTest {
               return addresses("127.0.0.1");
             });
     var dialling =
-        new FutureTask<>(() -> dialer.connect("slow.test", server.port(), EgressPolicy.ANY));
+        new FutureTask<>(() -> connect(dialer, "slow.test", server.port(), EgressPolicy.ANY));
     Thread thread = Thread.startVirtualThread(dialling);
     assertThat(asked.await(60, TimeUnit.SECONDS)).isTrue();
     thread.interrupt();
@@ -96,7 +96,7 @@ class EgressDialerTest {
       assertThat(ConnectionErrors.describe(failureOfTls(tls, "wrong.test")))
           .isEqualTo("TLS failed: the certificate is not for this host");
       EgressDialer dialer = trusting(AUTHORITY);
-      try (Socket plain = dialer.connect("right.test", tls.port(), EgressPolicy.ANY);
+      try (Socket plain = connect(dialer, "right.test", tls.port(), EgressPolicy.ANY);
           Socket secure = dialer.startTls(plain, "right.test", tls.port())) {
         secure.getOutputStream().write('x');
         assertThat(secure.getInputStream().read()).isEqualTo('x');
@@ -112,9 +112,9 @@ class EgressDialerTest {
     }
   }
 
-  private static IOException failureOfTls(FakeServer tls, String host) throws IOException {
+  private static IOException failureOfTls(FakeServer tls, String host) throws Exception {
     EgressDialer dialer = trusting(AUTHORITY);
-    try (Socket plain = dialer.connect(host, tls.port(), EgressPolicy.ANY)) {
+    try (Socket plain = connect(dialer, host, tls.port(), EgressPolicy.ANY)) {
       dialer.startTls(plain, host, tls.port());
     } catch (IOException e) {
       return e;
@@ -142,5 +142,34 @@ class EgressDialerTest {
 
   private static InetAddress[] addresses(String... literals) {
     return Arrays.stream(literals).map(InetAddress::ofLiteral).toArray(InetAddress[]::new);
+  }
+
+  private static Socket connect(EgressDialer dialer, String host, int port, EgressPolicy egress)
+      throws Exception {
+    return dialer.connect(host, port, egress, socket -> socket, _ -> false);
+  }
+
+  @Test
+  void anAddressThatUsedUpAnAttemptIsNotTheFirstOfTheNext() throws Exception {
+    EgressDialer dialer = dialer(host -> addresses("127.0.0.9", "127.0.0.1"));
+    assertThatThrownBy(
+            () ->
+                dialer.open(
+                    "two.test",
+                    1,
+                    EgressPolicy.ANY,
+                    _ -> {
+                      throw new InterruptedException();
+                    },
+                    _ -> false))
+        .isInstanceOf(InterruptedException.class);
+
+    String samePort =
+        dialer.open("two.test", 1, EgressPolicy.ANY, InetAddress::getHostAddress, _ -> false);
+    String otherPort =
+        dialer.open("two.test", 2, EgressPolicy.ANY, InetAddress::getHostAddress, _ -> false);
+
+    assertThat(samePort).isEqualTo("127.0.0.1");
+    assertThat(otherPort).isEqualTo("127.0.0.9");
   }
 }
