@@ -16,7 +16,8 @@ public final class SequenceRepair {
   /** These are cheap to check, so they come last and stand for all. */
   private static final String COLUMNS =
       """
-      SELECT c.oid::regclass::text, quote_ident(attname), sequence, c.relname IN ('hw_hook', 'hw_member') AS is_probe
+      SELECT c.oid::regclass::text, quote_ident(attname), sequence, c.relname IN ('hw_hook', 'hw_member') AS is_probe,
+        has_sequence_privilege(sequence, 'SELECT')
       FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attidentity <> '' AND NOT attisdropped,
         pg_get_serial_sequence(c.oid::regclass::text, attname) AS sequence
       WHERE c.relnamespace = (SELECT relnamespace FROM pg_class WHERE oid = 'hw_hook'::regclass)
@@ -24,7 +25,8 @@ public final class SequenceRepair {
       ORDER BY is_probe""";
 
   /** The names are quoted by the server. */
-  private record Column(String table, String name, String sequence, boolean isProbe) {}
+  private record Column(
+      String table, String name, String sequence, boolean isProbe, boolean isReadable) {}
 
   private SequenceRepair() {}
 
@@ -34,7 +36,12 @@ public final class SequenceRepair {
         transaction.query(
             COLUMNS,
             row ->
-                new Column(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4)),
+                new Column(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getString(3),
+                    row.getBoolean(4),
+                    row.getBoolean(5)),
             (Object) ShippedSchema.INSTANCE.tables());
     boolean anyBehind = false;
     for (Column column : columns) {
@@ -59,7 +66,12 @@ public final class SequenceRepair {
 
   /** The rows are as of the statement's start, and the sequence is read later. */
   private static String ifBehind(Column column) {
-    return "FROM (SELECT max(%s) AS highest FROM %s) m WHERE highest > coalesce(pg_sequence_last_value(?::regclass), 0)"
-        .formatted(column.name(), column.table());
+    // After ALTER SEQUENCE ... RESTART, only the sequence itself shows where it goes on.
+    String restarted =
+        column.isReadable()
+            ? "(SELECT last_value - (NOT is_called)::int FROM " + column.sequence() + ")"
+            : "0";
+    return "FROM (SELECT max(%s) AS highest FROM %s) m WHERE highest > coalesce(pg_sequence_last_value(?::regclass), %s)"
+        .formatted(column.name(), column.table(), restarted);
   }
 }

@@ -30,7 +30,13 @@ class SequenceRepairTest {
           .hasSize(2)
           .endsWith(newest);
       node.api().delete("/api/v1/hooks/" + newest).is(200);
-      cluster.b().start();
+      node.send("shop", "{}");
+
+      database.execute("ALTER SEQUENCE hw_hook_seq_seq RESTART 1000000");
+      cluster.b().start().send("shop", "{}");
+      assertThat(database.number("SELECT max(seq) FROM hw_hook"))
+          .as("a sequence that is ahead stays there")
+          .isGreaterThanOrEqualTo(1_000_000);
     }
   }
 }
