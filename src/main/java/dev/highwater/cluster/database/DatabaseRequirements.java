@@ -43,12 +43,12 @@ public final class DatabaseRequirements {
         transaction,
         """
         SELECT relname::text FROM pg_class WHERE relpersistence <> 'p' AND oid IN (
-          SELECT to_regclass(name) FROM unnest(ARRAY['hw_hook', 'hw_delivery', 'hw_dedupe_key',
-            'hw_quarantine', 'hw_tombstone', 'hw_member']) name)
+          SELECT to_regclass(name) FROM unnest(?::text[]) name)
         LIMIT 1""",
         table ->
             "the table %1$s is unlogged, so a crash would empty it; run ALTER TABLE %1$s SET LOGGED"
-                .formatted(table));
+                .formatted(table),
+        (Object) ShippedSchema.INSTANCE.loggedTables());
   }
 
   /** Looks only at the cluster's own tables, which are in that schema. */

@@ -22,6 +22,7 @@ final class ShippedSchema {
   private final List<String> versions = new ArrayList<>();
   private final String script;
   private final List<String> tables;
+  private final List<String> loggedTables;
   private final List<String> functions;
 
   private ShippedSchema() {
@@ -39,6 +40,8 @@ final class ShippedSchema {
     }
     script = all.toString();
     tables = Stream.concat(Stream.of(HISTORY_TABLE), created("TABLE")).toList();
+    List<String> unlogged = created("UNLOGGED TABLE").toList();
+    loggedTables = tables.stream().filter(table -> !unlogged.contains(table)).toList();
     functions = created("FUNCTION").toList();
   }
 
@@ -55,6 +58,10 @@ final class ShippedSchema {
 
   String[] tables() {
     return tables.toArray(String[]::new);
+  }
+
+  String[] loggedTables() {
+    return loggedTables.toArray(String[]::new);
   }
 
   String[] functions() {

@@ -61,10 +61,12 @@ final class InboxTable {
       SELECT a.attname::text, t.typname::text,
         coalesce((SELECT max(p.relpersistence::text) FROM pg_partition_tree(c.oid) tree
           JOIN pg_class p ON p.oid = tree.relid WHERE tree.isleaf),
-          (SELECT min(p.relpersistence::text) FROM pg_rewrite r
+          (SELECT min(coalesce((SELECT max(leaf.relpersistence::text) FROM pg_partition_tree(p.oid) tree
+              JOIN pg_class leaf ON leaf.oid = tree.relid WHERE tree.isleaf), p.relpersistence::text))
+            FROM pg_rewrite r
             JOIN pg_depend d ON d.classid = 'pg_rewrite'::regclass AND d.objid = r.oid
             JOIN pg_class p ON d.refclassid = 'pg_class'::regclass AND p.oid = d.refobjid
-            WHERE c.relkind = 'v' AND r.ev_class = c.oid AND p.relkind = 'r'),
+            WHERE c.relkind = 'v' AND r.ev_class = c.oid AND p.relkind IN ('r', 'p')),
           c.relpersistence::text),
         has_column_privilege(c.oid, a.attnum, 'INSERT')
           AND (a.attname <> 'delivery_id' OR has_column_privilege(c.oid, a.attnum, 'SELECT'))

@@ -317,8 +317,9 @@ class DatabaseTest {
     }
   }
 
-  @Test
-  void anUnloggedTableOfHooksIsNotDurable() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"hw_delivery", "hw_state"})
+  void aTableThatWasMadeUnloggedIsNotDurable(String table) throws Exception {
     try (var database = open(server.url())) {
       new SchemaMigrator(database).migrate();
       Database.Work<Boolean> check =
@@ -328,10 +329,10 @@ class DatabaseTest {
           };
       assertThat(database.transaction(check)).isTrue();
 
-      server.execute("ALTER TABLE hw_delivery SET UNLOGGED");
+      server.execute("ALTER TABLE " + table + " SET UNLOGGED");
 
       assertThatThrownBy(() -> database.transaction(check))
-          .hasMessageContaining("ALTER TABLE hw_delivery SET LOGGED");
+          .hasMessageContaining("ALTER TABLE " + table + " SET LOGGED");
     }
   }
 }

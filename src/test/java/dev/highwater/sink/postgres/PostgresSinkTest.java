@@ -631,4 +631,22 @@ class PostgresSinkTest {
       assertDelivered(sink.deliver(attempt(1, "{}")));
     }
   }
+
+  @Test
+  void refusesAViewOfATableWithAnUnloggedPartition() throws Exception {
+    database.execute(InboxTable.DDL.formatted(table + "_model"));
+    database.execute(
+        """
+   CREATE TABLE @_all (LIKE @_model INCLUDING DEFAULTS INCLUDING IDENTITY, UNIQUE (delivery_id)) PARTITION BY HASH (delivery_id);
+   CREATE UNLOGGED TABLE @_0 PARTITION OF @_all FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+   CREATE VIEW @ AS SELECT * FROM @_all"""
+            .replace("@", table));
+    try (Sink sink = sink(settings(database, table))) {
+      assertThat(((Transient) sink.deliver(attempt(1, "{}"))).detail()).contains("unlogged");
+
+      database.execute("ALTER TABLE " + table + "_0 SET LOGGED");
+
+      assertDelivered(sink.deliver(attempt(1, "{}")));
+    }
+  }
 }
