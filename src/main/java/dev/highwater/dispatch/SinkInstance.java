@@ -166,6 +166,12 @@ public final class SinkInstance {
     return rules.newest();
   }
 
+  /** Whether it takes a key or version from the body to skip outdated hooks. */
+  public boolean comparesBodies() {
+    return newest().remembersVersions()
+        && (newest().version() != null || order() instanceof OrderRule.ByBody);
+  }
+
   /** Whether the key or version is read from a list, beside which the hook has further events. */
   public boolean missesEventsOf(Hook hook) {
     VersionRule version = newest().version();

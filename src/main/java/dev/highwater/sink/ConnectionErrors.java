@@ -77,7 +77,8 @@ public final class ConnectionErrors {
    * Whether the failure may only mean that this machine cannot use the address, as without IPv6.
    */
   public static boolean lacksRoute(Exception failure) {
-    return failure instanceof NoRouteToHostException || (failure.getClass() == SocketException.class
+    return failure instanceof NoRouteToHostException
+        || (failure.getClass() == SocketException.class
             && !String.valueOf(failure.getMessage()).matches("Connection reset.*|Broken pipe.*"));
   }
 

@@ -12,6 +12,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.body.TakenTurns;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.RememberedVersion;
@@ -109,6 +110,44 @@ class NewestStateTest extends KeyedOrderFixture {
     assertThat(List.of(stats().superseded(), stats().delivered(), stats().failed()))
         .containsExactly(2L, 6L, 0L);
     assertThat(rig.rows.parked()).isEmpty();
+  }
+
+  private void sendLargeBatch(int version, String lastKey) {
+    String event = "{\"k\":\"%s\",\"v\":%d,\"text\":\"" + "x".repeat(150_000) + "\"}";
+    rig.acceptBodies(
+        "default",
+        "shop",
+        "[" + event.formatted("a", 0) + "," + event.formatted(lastKey, version) + "]");
+  }
+
+  @Test
+  void aLargeBatchIsComparedInATurnThatOtherSinksDoNotWaitFor() throws StoreException {
+    FakeSink sink = configure(VERSION);
+    FakeSink other = rig.sink("default", "small", "main");
+    rig.start();
+
+    try (var _ = new TakenTurns()) {
+      sendLargeBatch(5, "a");
+      sendLargeBatch(4, "a");
+      sendLargeBatch(3, "b");
+      rig.acceptBodies("default", "small", "{}");
+      eventually().until(() -> other.attempts() == 1);
+      assertThat(sink.attempts()).isZero();
+    }
+
+    eventually().untilAsserted(() -> assertThat(sink.seqs()).containsExactly(1L, 3L));
+  }
+
+  @Test
+  void ofMoreLargeBatchesThanResultsAreKeptForOnlyTheNewestIsSent() throws StoreException {
+    FakeSink sink = start(BOTH);
+    IntStream.rangeClosed(1, 200).forEach(version -> sendLargeBatch(version, "a"));
+    awaitBurst(199);
+
+    advance(5);
+
+    awaitPending(0);
+    assertThat(sink.seqs()).containsExactly(200L);
   }
 
   /** Stores a batch for each text such as "a1 b2", which names its events' keys and versions. */

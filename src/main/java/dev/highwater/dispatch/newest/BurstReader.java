@@ -36,6 +36,9 @@ final class BurstReader {
 
   private static final int BYTES_PER_STEP = 32;
 
+  /** Each event of a batch is copied and parsed on its own. */
+  private static final int BYTES_PER_EVENT = 2_048;
+
   /** The comparison starts again after each long run of the filter, so it takes in few of them. */
   private static final int BYTES_PER_LONG_RUN = MAX_BYTES / 16;
 
@@ -108,7 +111,7 @@ final class BurstReader {
         lane.keyOrder().parked(lane, key, orderReader, Direction.FORWARD, MAX_PASSED_OVER)) {
       Hook hook = row.seq() > burst.lastSeq() ? null : candidate(lane, sink, row.seq());
       if (hook != null) {
-        return comparable(hook, sink, kind);
+        return comparable(hook, filters.stateOf(lane, sink, hook), kind);
       }
     }
     return null;
@@ -147,7 +150,14 @@ final class BurstReader {
       if (stored != null && sink.filterResults().hasAnyFor(stored.content().id())) {
         bytes += BYTES_PER_LONG_RUN;
       }
-      Burst.Candidate next = hook == null ? null : comparable(hook, sink, kind);
+      Burst.Candidate next = null;
+      if (hook != null) {
+        HookState state = filters.stateOf(lane, sink, hook);
+        next = comparable(hook, state, kind);
+        if (state instanceof HookState.InBody read) {
+          bytes += Math.min(BYTES_PER_EVENT * read.body().eventsRead(), BYTES_PER_LONG_RUN);
+        }
+      }
       if (next != null && next.version() == null) {
         versionless = newerOf(next, versionless);
       } else if (next != null) {
@@ -168,9 +178,8 @@ final class BurstReader {
 
   /** Returns null if the hook's version is of another kind. */
   private Burst.@Nullable Candidate comparable(
-      Hook hook, SinkInstance sink, @Nullable StateVersion kind) {
-    VersionRule rule = sink.newest().version();
-    StateVersion version = rule == null ? null : rule.of(hook.content(), sink.eventLists());
+      Hook hook, HookState state, @Nullable StateVersion kind) {
+    StateVersion version = state.version();
     return version == null || kind == null || kind.isTime() == version.isTime()
         ? Burst.Candidate.of(hook, version, gate)
         : null;
@@ -222,7 +231,7 @@ final class BurstReader {
     try {
       return hook != null
               && hook.content().verification() != VerificationStatus.FAILED
-              && !sink.isUnsplit(hook)
+              && !filters.stateOf(lane, sink, hook).isUnsplit()
               && filters.maySupersede(lane, sink, hook)
           ? hook
           : null;

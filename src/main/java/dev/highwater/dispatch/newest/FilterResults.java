@@ -4,17 +4,18 @@ import dev.highwater.hook.HookId;
 import dev.highwater.store.StoreException;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link FilterRunner} has lately found for one sink. Owned by the dispatch thread. */
 public final class FilterResults {
   /** More than the judgement of one delivery needs, or that would never end. */
-  private static final int MAX_RESULTS = 128;
+  private static final int MAX_RESULTS = 192;
 
   record Key(HookId hook, FilterRunner.Check check) {}
 
   /** Holds null for a run that failed. */
-  private final SequencedMap<Key, @Nullable Boolean> results = new LinkedHashMap<>();
+  private final SequencedMap<Key, @Nullable Object> results = new LinkedHashMap<>();
 
   private boolean isAwaited;
 
@@ -27,7 +28,7 @@ public final class FilterResults {
     isAwaited = true;
   }
 
-  void put(Key key, @Nullable Boolean result) {
+  void put(Key key, @Nullable Object result) {
     isAwaited = false;
     results.putLast(key, result);
     if (results.size() > MAX_RESULTS) {
@@ -36,8 +37,8 @@ public final class FilterResults {
   }
 
   boolean hasAnyFor(HookId hook) {
-    return results.containsKey(new Key(hook, FilterRunner.Check.SELECTS))
-        || results.containsKey(new Key(hook, FilterRunner.Check.SPEAKS_FOR_KEY));
+    return Stream.of(FilterRunner.Check.values())
+        .anyMatch(check -> results.containsKey(new Key(hook, check)));
   }
 
   /**
@@ -45,11 +46,11 @@ public final class FilterResults {
    *
    * @throws StoreException once, if the run failed
    */
-  @Nullable Boolean get(Key key) throws StoreException {
+  @Nullable Object get(Key key) throws StoreException {
     if (!results.containsKey(key)) {
       return null;
     }
-    Boolean result = results.remove(key);
+    Object result = results.remove(key);
     if (result == null) {
       throw new StoreException("hook " + key.hook() + " could not be read and filtered");
     }

@@ -16,12 +16,14 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a sink's filter for {@link NewestJudge}. That can take seconds for a batch, and all lanes
- * share the dispatch thread. So a long run moves to a thread of its own, and only its lane waits.
+ * Runs a sink's filter, and reads the {@link HookState}, for {@link NewestJudge}. That can take
+ * seconds for a batch, and all lanes share the dispatch thread. So a long run moves to a thread of
+ * its own, and only its lane waits.
  *
  * <p>Owned by the dispatch thread. Each sink has at most one such run, which holds no body until
  * its turn and shares only the queue of finished runs.
@@ -29,19 +31,19 @@ import org.slf4j.LoggerFactory;
 public final class FilterRunner {
   private static final Logger log = LoggerFactory.getLogger(FilterRunner.class);
 
+  /** Reading each event of a larger batch takes over ten milliseconds. */
+  private static final int MAX_BRIEF_BYTES = 256 << 10;
+
   enum Check {
     SELECTS,
-    SPEAKS_FOR_KEY;
-
-    private boolean holds(SinkInstance sink, Hook hook, Effort effort) {
-      return this == SELECTS ? sink.selects(hook, effort) : sink.speaksForItsKey(hook, effort);
-    }
+    SPEAKS_FOR_KEY,
+    STATE
   }
 
   private record Run(
       DeliveryLane lane, SourceRef source, SinkInstance sink, long seq, FilterResults.Key key) {}
 
-  private record Finished(Run run, Optional<Boolean> result) {}
+  private record Finished(Run run, @Nullable Object result) {}
 
   private final Store store;
   private final Runnable wake;
@@ -52,9 +54,37 @@ public final class FilterRunner {
     this.wake = wake;
   }
 
-  /** Whether the hook would be sent, and may supersede others. Throws like {@link #holds}. */
+  /** Whether the hook would be sent, and may supersede others. Throws like {@link #ask}. */
   boolean maySupersede(DeliveryLane lane, SinkInstance sink, Hook hook) throws StoreException {
-    return holds(Check.SELECTS, lane, sink, hook) && holds(Check.SPEAKS_FOR_KEY, lane, sink, hook);
+    return (Boolean) ask(Check.SELECTS, lane, sink, hook) && speaksForItsKey(lane, sink, hook);
+  }
+
+  /** See {@link SinkInstance#speaksForItsKey}. Throws like {@link #ask}. */
+  boolean speaksForItsKey(DeliveryLane lane, SinkInstance sink, Hook hook) throws StoreException {
+    return (Boolean) ask(Check.SPEAKS_FOR_KEY, lane, sink, hook);
+  }
+
+  /** Throws like {@link #ask}. */
+  HookState stateOf(DeliveryLane lane, SinkInstance sink, Hook hook) throws StoreException {
+    return (HookState) ask(Check.STATE, lane, sink, hook);
+  }
+
+  private static Object make(Check check, SinkInstance sink, Hook hook, Effort effort) {
+    return switch (check) {
+      case SELECTS -> sink.selects(hook, effort);
+      case SPEAKS_FOR_KEY -> sink.speaksForItsKey(hook, effort);
+      case STATE -> read(new HookState.InBody(sink, hook), effort);
+    };
+  }
+
+  private static HookState read(HookState.InBody state, Effort effort) {
+    if (effort == Effort.FULL) {
+      return state.readAll();
+    }
+    if (state.sink().comparesBodies() && state.body().sizeUpTo(MAX_BRIEF_BYTES) > MAX_BRIEF_BYTES) {
+      throw new WorkLimitException();
+    }
+    return state;
   }
 
   /**
@@ -62,12 +92,12 @@ public final class FilterRunner {
    *
    * @throws WorkLimitException once a long run has begun; ask again when the lane resumes
    */
-  boolean holds(Check check, DeliveryLane lane, SinkInstance sink, Hook hook)
+  private Object ask(Check check, DeliveryLane lane, SinkInstance sink, Hook hook)
       throws StoreException {
     var key = new FilterResults.Key(hook.content().id(), check);
-    Boolean known = sink.filterResults().get(key);
+    Object known = sink.filterResults().get(key);
     try {
-      return known != null ? known : check.holds(sink, hook, Effort.BRIEF);
+      return known != null ? known : make(check, sink, hook, Effort.BRIEF);
     } catch (WorkLimitException e) {
       var run = new Run(lane, lane.source(), sink, hook.seq(), key);
       Thread.ofVirtual().name("highwater-filter").start(() -> runInTurn(run));
@@ -79,13 +109,13 @@ public final class FilterRunner {
   /** Resumes the lanes whose runs have finished. */
   public void collect(Consumer<DeliveryLane> changed) {
     for (Finished next = finished.poll(); next != null; next = finished.poll()) {
-      next.run().sink().filterResults().put(next.run().key(), next.result().orElse(null));
+      next.run().sink().filterResults().put(next.run().key(), next.result());
       changed.accept(next.run().lane());
     }
   }
 
   private void runInTurn(Run run) {
-    Optional<Boolean> result = Optional.empty();
+    Optional<Object> result = Optional.empty();
     try {
       result =
           ReadBudget.PROCESS.inBackground(
@@ -95,12 +125,12 @@ public final class FilterRunner {
     } catch (RuntimeException | OutOfMemoryError e) {
       log.warn("Failed to run the filter of sink {}: {}", run.sink(), e.getClass().getName());
     } finally {
-      finished.add(new Finished(run, result));
+      finished.add(new Finished(run, result.orElse(null)));
       wake.run();
     }
   }
 
-  private Optional<Boolean> check(Run run) {
+  private Optional<Object> check(Run run) {
     Hook hook;
     try (var handle = store.acquire()) {
       hook = HookReader.hook(handle, run.seq());
@@ -112,6 +142,6 @@ public final class FilterRunner {
       return Optional.empty();
     }
     ReadBudget.requireToParse(hook.content());
-    return Optional.of(run.key().check().holds(run.sink(), hook, Effort.FULL));
+    return Optional.of(make(run.key().check(), run.sink(), hook, Effort.FULL));
   }
 }

@@ -2,7 +2,6 @@ package dev.highwater.dispatch.newest;
 
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.ordering.OrderRowReader;
-import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.dispatch.scheduling.DeliveryGateEnforcer;
 import dev.highwater.dispatch.scheduling.DeliveryLane;
 import dev.highwater.dispatch.scheduling.DeliveryStateChange;
@@ -83,10 +82,14 @@ public final class NewestJudge {
     NewestPolicy policy = sink.newest();
     Hook hook = loaded.hook();
     Delivery delivery = loaded.delivery();
-    OrderKey key = policy.remembersVersions() && sink.isUnsplit(hook) ? null : row.orderKey();
+    HookState state =
+        row.orderKey() == null
+            ? new HookState.Known(false, false, null)
+            : filters.stateOf(row.lane(), sink, hook);
+    OrderKey key = policy.remembersVersions() && state.isUnsplit() ? null : row.orderKey();
     VersionRule rule = policy.version();
     StateVersion version =
-        key == null || rule == null ? null : versionOf(row.lane(), sink, rule, hook);
+        key == null || rule == null ? null : versionOf(row.lane(), state, rule, hook);
     StateVersion own = rule == null && policy.debounces() ? arrivalAsVersion(hook) : version;
     row.versionRaise(null);
     RememberedVersion known =
@@ -102,7 +105,7 @@ public final class NewestJudge {
     if (known != null
         && version != null
         && version.isOlderThan(known.version())
-        && maySkip(sink, hook)) {
+        && state.maySkip()) {
       return superseded(hook, DeliveryNote.Rule.VERSION, known.hook());
     }
     boolean isRequested = isRequested(delivery);
@@ -117,9 +120,7 @@ public final class NewestJudge {
         }
         return debounced;
       }
-      if (known != null
-          && wasOvertaken(hook, rule != null, version, known)
-          && maySkip(sink, hook)) {
+      if (known != null && wasOvertaken(hook, rule != null, version, known) && state.maySkip()) {
         return superseded(hook, DeliveryNote.Rule.DEBOUNCE, known.hook());
       }
       Burst burst = row.lane().keyOrder().burst(key);
@@ -153,8 +154,8 @@ public final class NewestJudge {
   }
 
   private static @Nullable StateVersion versionOf(
-      DeliveryLane lane, SinkInstance sink, VersionRule rule, Hook hook) {
-    StateVersion version = rule.of(hook.content(), sink.eventLists());
+      DeliveryLane lane, HookState state, VersionRule rule, Hook hook) {
+    StateVersion version = state.version();
     if (version == null && lane.logSuppressor().isFirstVersionless()) {
       log.warn(
           "Sink {} takes versions from {} but hook {} has no number or timestamp there; such hooks"
@@ -225,7 +226,7 @@ public final class NewestJudge {
     }
     return newer == null
             || isNewerOnlyBySeq(newer, loaded.hook(), version)
-            || !maySkip(sink, loaded.hook())
+            || !filters.stateOf(row.lane(), sink, loaded.hook()).maySkip()
         ? null
         : superseded(loaded.hook(), DeliveryNote.Rule.DEBOUNCE, newer.id());
   }
@@ -283,8 +284,7 @@ public final class NewestJudge {
 
   /** This runs the filter, which a hook that is skipped does not need. */
   private void confirmRaise(DueDelivery row, SinkInstance sink, Hook hook) throws StoreException {
-    if (row.versionRaise() != null
-        && !filters.holds(FilterRunner.Check.SPEAKS_FOR_KEY, row.lane(), sink, hook)) {
+    if (row.versionRaise() != null && !filters.speaksForItsKey(row.lane(), sink, hook)) {
       row.versionRaise(null);
     }
   }
@@ -316,13 +316,6 @@ public final class NewestJudge {
     return until > now || mayMissBacklog
         ? new DeliveryStateChange.Waiting(Math.max(until, now + 1), DeliveryNote.Rule.DEBOUNCE)
         : null;
-  }
-
-  /** Newer state of one key does not replace a batch's events of other keys. */
-  private static boolean maySkip(SinkInstance sink, Hook hook) {
-    return !(sink.order() instanceof OrderRule.Keyed order
-            && order.hasOtherKeys(hook.content(), sink.eventLists()))
-        && !sink.missesEventsOf(hook);
   }
 
   private static DeliveryStateChange superseded(Hook hook, DeliveryNote.Rule rule, HookId by) {

@@ -1,7 +1,6 @@
 package dev.highwater.dispatch.newest;
 
 import dev.highwater.dispatch.ordering.OrderRule;
-import dev.highwater.hook.Hook;
 import dev.highwater.hook.StateVersion;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
@@ -48,8 +47,7 @@ public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
    * Returns null if the hook has no readable version. A number is read as sent, to every digit. A
    * batch has the highest version among the events of its key, if they all have one of one kind.
    */
-  @Nullable StateVersion of(Hook.Content hook, List<List<String>> eventLists) {
-    var body = new LazyDecodedBody(hook.headers(), hook.body());
+  @Nullable StateVersion of(LazyDecodedBody body, List<List<String>> eventLists) {
     return new VersionRule(path.in(body), keyPath == null ? null : keyPath.in(body), id)
         .read(body, eventLists);
   }

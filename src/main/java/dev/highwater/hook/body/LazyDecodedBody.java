@@ -405,7 +405,7 @@ public final class LazyDecodedBody implements BodyValues {
     eventsRead += count;
   }
 
-  long eventsRead() {
+  public long eventsRead() {
     return eventsRead;
   }
 

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.hook.body.LargeBodyTurns;
+import dev.highwater.hook.body.TakenTurns;
 import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
@@ -27,7 +27,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -154,25 +153,12 @@ class SuccessRuleTest {
     String padded = "{\"ok\":true,\"n\":" + new Random(1).ints(30_000, 0, 4).boxed().toList() + "}";
     String gzip = new String(ExpressionFixtures.gzip(padded), ISO_8859_1);
     var large = new FutureTask<>(() -> deliver(OK, 200, gzip, "Content-Encoding: gzip"));
-    var finish = new CompletableFuture<Boolean>();
-    try {
-      for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-        var busy =
-            new FutureTask<>(
-                () ->
-                    LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
-                        SourceRef.of("busy"), finish::join));
-        Thread holder = Thread.ofPlatform().daemon().start(busy);
-        await().until(() -> holder.getState() == Thread.State.WAITING);
-      }
-
+    try (var _ = new TakenTurns()) {
       Thread attempt = Thread.ofPlatform().daemon().start(large);
 
       await().until(() -> Arrays.toString(attempt.getStackTrace()).contains("LargeBodyTurns"));
       assertDelivered(deliver(OK, 200, "{\"ok\":true}"), 200);
       assertThat(large.isDone()).isFalse();
-    } finally {
-      finish.complete(true);
     }
     assertDelivered(large.get(), 200);
   }

@@ -1,0 +1,55 @@
+package dev.highwater.dispatch.newest;
+
+import dev.highwater.dispatch.SinkInstance;
+import dev.highwater.dispatch.ordering.OrderRule;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.StateVersion;
+import dev.highwater.hook.body.LazyDecodedBody;
+import org.jspecify.annotations.Nullable;
+
+/** What a hook's body says of the state that it carries, by one sink's rules. */
+sealed interface HookState {
+
+  /** See {@link SinkInstance#isUnsplit}. */
+  boolean isUnsplit();
+
+  /** Null if the sink or the hook has none. */
+  @Nullable StateVersion version();
+
+  /** Newer state of one key does not replace a batch's events of other keys. */
+  boolean maySkip();
+
+  /** Reads the body at each call. Confined to one thread. */
+  record InBody(SinkInstance sink, Hook hook, LazyDecodedBody body) implements HookState {
+    InBody(SinkInstance sink, Hook hook) {
+      this(sink, hook, new LazyDecodedBody(hook.content().headers(), hook.content().body()));
+    }
+
+    @Override
+    public boolean isUnsplit() {
+      return sink.isUnsplit(hook);
+    }
+
+    @Override
+    public @Nullable StateVersion version() {
+      VersionRule rule = sink.newest().version();
+      return rule == null ? null : rule.of(body, sink.eventLists());
+    }
+
+    @Override
+    public boolean maySkip() {
+      return !(sink.order() instanceof OrderRule.Keyed order
+              && order.hasOtherKeys(hook.content(), sink.eventLists()))
+          && !sink.missesEventsOf(hook);
+    }
+
+    Known readAll() {
+      // The version last, since its copies of the body stay.
+      return isUnsplit() ? new Known(true, false, null) : new Known(false, maySkip(), version());
+    }
+  }
+
+  /** Holds no body. */
+  record Known(boolean isUnsplit, boolean maySkip, @Nullable StateVersion version)
+      implements HookState {}
+}
