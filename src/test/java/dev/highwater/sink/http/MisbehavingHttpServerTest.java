@@ -201,6 +201,20 @@ class MisbehavingHttpServerTest {
     awaitNoConnections();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Content-Length: 2\r\nContent-Length: 2\r\n\r\nok",
+        "Content-Length: 2, 2\r\n\r\nok",
+        "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n",
+        "Transfer-Encoding: identity\r\nContent-Length: 2\r\n\r\nok"
+      })
+  void acceptsRedundantFramingAndClosesTheConnection(String rest) {
+    assertThat(deliverTo((request, wire) -> wire.write("HTTP/1.1 200 OK\r\n" + rest)))
+        .isInstanceOf(DeliveryOutcome.Delivered.class);
+    awaitNoConnections();
+  }
+
   @Test
   void acceptsAFewInterimResponses() {
     assertThat(
@@ -225,6 +239,7 @@ class MisbehavingHttpServerTest {
         "HTTP/1.1 101 Upgrade\r\n\r\n",
         "\u0000\u0001\u0002\u0003\r\n\r\n",
         "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
+        "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nok",
         "HTTP/1.1 99 Low\r\n\r\n",
         "HTTP/1.1 1000 High\r\n\r\n"
       })

@@ -236,6 +236,7 @@ final class Http1Connection extends Connection {
       }
       HttpResponse response = parser.parse(buffer, endOfStream);
       if (response != null) {
+        ResponseFraming.repair(response);
         awaitingResponse = response.getCode() < HttpStatus.SC_SUCCESS;
         if (awaitingResponse && ++interimResponses > Exchange.MAX_INTERIM_RESPONSES) {
           throw new ProtocolException("too many interim responses");
