@@ -10,7 +10,9 @@ import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.RepeatedTimeMark;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LargeBodyTurns;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.UnsplitReason;
+import dev.highwater.hook.expression.WorkLimitException;
 import dev.highwater.ingest.split.RequestSplitter;
 import dev.highwater.ingest.tomcat.RawRequestHeaders;
 import dev.highwater.queue.HookSubmitter;
@@ -466,13 +468,15 @@ final class IngestPipeline {
     if (wait != null) {
       return new Result(ProblemResponse.rateLimited(wait), body.length);
     }
+    LazyDecodedBody view = verified.request().view();
+    Supplier<Progress> routing = () -> route(incoming, verified, rates, reservation);
     try {
-      return largeBodies.run(
-          source.ref(),
-          verified.request().view(),
-          source.hasCostlyFilters(),
-          maxWaitForTurn,
-          () -> route(incoming, verified, rates, reservation));
+      try {
+        return largeBodies.run(
+            source.ref(), view, source.hasCostlyFilters(), maxWaitForTurn, routing);
+      } catch (WorkLimitException manyParts) {
+        return largeBodies.run(source.ref(), view, true, maxWaitForTurn, routing);
+      }
     } catch (TimeoutException _) {
       rates.refundTenant(source, IngestErrorCode.OVERLOAD, 1, body.length);
       return new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD), body.length);
@@ -494,7 +498,9 @@ final class IngestPipeline {
             source.dedupe().keyOf(verified, source.split()));
     UnsplitReason unsplit = null;
     if (source.split().isOn()) {
-      switch (new RequestSplitter(source, content, sinkIds, null).split(verified.request())) {
+      switch (new RequestSplitter(source, content, sinkIds, null)
+          .onlyFewWithoutTurn()
+          .split(verified.request())) {
         case RequestSplitter.Whole(var reason) -> {
           observer.notSplit(source.ref(), reason);
           unsplit = reason;

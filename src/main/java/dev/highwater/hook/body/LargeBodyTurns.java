@@ -107,6 +107,11 @@ public final class LargeBodyTurns {
     return result;
   }
 
+  /** Whether {@link #run} has given the calling thread a turn. */
+  public static boolean isInTurn() {
+    return CURRENT.isBound();
+  }
+
   /** Whether the body is large, or may be another long batch of its source. */
   public boolean needsTurn(SourceRef source, LazyDecodedBody body) {
     return body.isLarge() || (withLongBatches.contains(source) && body.isOver(MAX_SHORT_BYTES));

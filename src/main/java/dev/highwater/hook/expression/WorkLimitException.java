@@ -1,6 +1,9 @@
 package dev.highwater.hook.expression;
 
-/** Filtering takes longer than its thread may spend. Unlike a failure, it decides nothing. */
+/**
+ * Work on a body takes more than its thread may spend without a turn. Unlike a failure, it decides
+ * nothing.
+ */
 public final class WorkLimitException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -22,6 +22,7 @@ import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.hook.expression.Envelope;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.ExpressionInput;
+import dev.highwater.hook.expression.WorkLimitException;
 import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand.IncomingHook;
 import dev.highwater.queue.rows.SinkIds;
@@ -58,6 +59,9 @@ public final class RequestSplitter {
    */
   private static final int MAX_DELIVERIES = 50_000;
 
+  /** Parts take kilobytes each before any budget counts them, and each CPU may be making some. */
+  static final int MAX_PARTS_WITHOUT_TURN = 200;
+
   /** Headers that are true only of the whole request, or by which consumers drop duplicates. */
   private static final Pattern OF_WHOLE_REQUEST =
       Pattern.compile(
@@ -87,6 +91,7 @@ public final class RequestSplitter {
   private boolean anyOwnKey;
   private int deliveries;
   private int batchIds;
+  private int maxParts = Integer.MAX_VALUE;
 
   /**
    * Prepares a split.
@@ -100,6 +105,15 @@ public final class RequestSplitter {
     this.request = request;
     this.sinkIds = sinkIds;
     this.replay = replay;
+  }
+
+  /**
+   * Makes a split into many parts throw {@link WorkLimitException}, unless the thread has a turn.
+   * Returns this.
+   */
+  public RequestSplitter onlyFewWithoutTurn() {
+    maxParts = LargeBodyTurns.isInTurn() ? Integer.MAX_VALUE : MAX_PARTS_WITHOUT_TURN;
+    return this;
   }
 
   /** Splits the request, whose body {@code received} has already decoded. Call once. */
@@ -147,6 +161,9 @@ public final class RequestSplitter {
   }
 
   private Outcome split(ListSplitter.Elements list) {
+    if (list.elements().size() > maxParts) {
+      throw new WorkLimitException();
+    }
     Headers headers =
         sharedHeaders()
             .with(
