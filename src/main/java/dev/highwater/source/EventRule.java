@@ -161,7 +161,19 @@ public final class EventRule {
    * lists.
    */
   public Batch batchOf(Headers headers, LazyDecodedBody body) {
-    return batchOf(headers, body, lists, filterPaths).withContext(contextLists);
+    return batchOf(headers, body, lists, filterPaths).withContext(contextOf(body));
+  }
+
+  /** A list that has the same events in another form does not say which of them a part is. */
+  private List<List<String>> contextOf(LazyDecodedBody body) {
+    if (!body.isPart() || lists.isEmpty() || !separateLists().isEmpty()) {
+      return contextLists;
+    }
+    return Stream.concat(
+            contextLists.stream(),
+            lists.stream()
+                .filter(first -> !body.lists().hasItems(first.subList(0, first.size() - 1))))
+        .toList();
   }
 
   private Batch batchOf(

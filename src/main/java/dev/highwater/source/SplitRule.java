@@ -67,7 +67,7 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
   /**
    * Whether one of the paths finds a value in one of the request's elements.
    *
-   * @param ifUnreadable the result if that is not known
+   * @param ifUnreadable the result if that is not known, or the value is null
    */
   boolean hasInAnElement(LazyDecodedBody body, List<BodyPath> paths, boolean ifUnreadable) {
     List<List<String>> firsts = lists.stream().map(ElementValues::firstOf).toList();
@@ -79,7 +79,7 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
                         .map(path -> Stream.concat(first.stream(), path.steps().stream()).toList()))
             .toList();
     Predicate<BodyPathResult> counts =
-        value -> value.text() != null || (ifUnreadable && value.isUnreadable());
+        value -> value.text() != null || (ifUnreadable && (value.isUnreadable() || value.isNull()));
     Batch.End end =
         new Batch(
                 body,

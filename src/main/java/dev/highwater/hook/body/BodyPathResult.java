@@ -11,13 +11,15 @@ public record BodyPathResult(State state, @Nullable Object scalar) {
   /** Whether the path leads to a value. */
   public enum State {
     PRESENT,
-    /** Missing or JSON null. */
     ABSENT,
+    /** The path meets a JSON null. That counts as absent, but is the answer of this body. */
+    NULL,
     /** Unknown: the body is over a bound or cannot be decoded. */
     UNREADABLE
   }
 
   public static final BodyPathResult ABSENT = new BodyPathResult(State.ABSENT, null);
+  static final BodyPathResult NULL = new BodyPathResult(State.NULL, null);
   static final BodyPathResult UNREADABLE = new BodyPathResult(State.UNREADABLE, null);
 
   /** Present, but without text: an object, for example. */
@@ -32,7 +34,11 @@ public record BodyPathResult(State state, @Nullable Object scalar) {
   }
 
   public boolean isAbsent() {
-    return state == State.ABSENT;
+    return state == State.ABSENT || isNull();
+  }
+
+  public boolean isNull() {
+    return state == State.NULL;
   }
 
   public boolean isUnreadable() {

@@ -100,12 +100,12 @@ final class JsonDocument implements BatchItem {
   }
 
   private BodyPathResult streamTo(List<String> path) {
-    try (JsonParser json = JsonPathNavigator.open(() -> text.parser(STREAM), path)) {
+    try (JsonParser json = JsonPathNavigator.openUpToNull(() -> text.parser(STREAM), path)) {
       if (json == null) {
         return BodyPathResult.ABSENT;
       }
       return switch (json.currentToken()) {
-        case VALUE_NULL -> BodyPathResult.ABSENT;
+        case VALUE_NULL -> BodyPathResult.NULL;
         case VALUE_STRING, VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
             BodyPathResult.of(json.getString());
         default -> BodyPathResult.OTHER;
@@ -262,6 +262,9 @@ final class JsonDocument implements BatchItem {
     for (String step : path) {
       if (at instanceof Map<?, ?> object) {
         at = object.get(step);
+        if (at == null && object.containsKey(step)) {
+          return BodyPathResult.NULL;
+        }
       } else if (at instanceof List<?> array && JsonPathNavigator.isIndex(step)) {
         int index = Integer.parseInt(step);
         index = index < 0 ? index + array.size() : index;

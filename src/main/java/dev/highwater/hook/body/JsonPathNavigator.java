@@ -34,12 +34,17 @@ public final class JsonPathNavigator {
    * @throws JacksonException if the text is not JSON up to there
    */
   public static @Nullable JsonParser open(Supplier<JsonParser> parsers, List<String> path) {
+    return open(parsers, path, false);
+  }
+
+  private static @Nullable JsonParser open(
+      Supplier<JsonParser> parsers, List<String> path, boolean stopsAtNull) {
     String[] steps = path.toArray(String[]::new);
     for (int pass = 0; pass < MAX_PASSES; pass++) {
       JsonParser json = parsers.get();
       Result result = Result.MISSING;
       try {
-        result = follow(json, steps);
+        result = follow(json, steps, stopsAtNull);
       } finally {
         if (result != Result.FOUND) {
           json.close();
@@ -52,6 +57,11 @@ public final class JsonPathNavigator {
     return null;
   }
 
+  /** The same, but a member on the way that is null counts as the value. */
+  static @Nullable JsonParser openUpToNull(Supplier<JsonParser> parsers, List<String> path) {
+    return open(parsers, path, true);
+  }
+
   private enum Result {
     FOUND,
     MISSING,
@@ -59,7 +69,7 @@ public final class JsonPathNavigator {
   }
 
   /** Asks for a restart after it has resolved a negative index in {@code steps}. */
-  private static Result follow(JsonParser json, String[] steps) {
+  private static Result follow(JsonParser json, String[] steps, boolean stopsAtNull) {
     boolean found = json.nextToken() != null;
     for (int i = 0; found && i < steps.length; i++) {
       if (json.isExpectedStartArrayToken() && isIndex(steps[i])) {
@@ -76,6 +86,9 @@ public final class JsonPathNavigator {
         found = json.currentToken() != JsonToken.END_ARRAY;
       } else {
         found = json.isExpectedStartObjectToken() && moveToMember(json, steps[i]);
+        if (stopsAtNull && json.hasToken(JsonToken.VALUE_NULL)) {
+          break;
+        }
       }
     }
     return found ? Result.FOUND : Result.MISSING;

@@ -178,7 +178,7 @@ public final class LazyDecodedBody implements BodyValues {
     BodyPathResult own = scanOwn(path);
     return part == null || !own.isAbsent()
         ? own
-        : part.find(path, this::scanOwn, LazyDecodedBody::scan);
+        : part.find(path, own, this::scanOwn, LazyDecodedBody::scan);
   }
 
   BodyPathResult scanOwn(List<String> path) {
@@ -229,7 +229,7 @@ public final class LazyDecodedBody implements BodyValues {
     BodyPathResult own = orClaim(selectField(path), path, BatchItem::select);
     return part == null || !own.isAbsent()
         ? own
-        : part.find(path, this::selectField, LazyDecodedBody::select);
+        : part.find(path, own, this::selectField, LazyDecodedBody::select);
   }
 
   private BodyPathResult selectField(List<String> path) {

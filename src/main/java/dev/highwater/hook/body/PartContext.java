@@ -42,12 +42,17 @@ final class PartContext {
     return envelope;
   }
 
+  /** A field that is null in the element is its own, and no enclosing one stands in for it. */
   BodyPathResult find(
       List<String> path,
+      BodyPathResult own,
       Function<List<String>, BodyPathResult> inElement,
       BiFunction<LazyDecodedBody, List<String>, BodyPathResult> inEnvelope) {
     List<String> rest = withinElement(path);
-    return rest != null ? inElement.apply(rest) : inEnvelope.apply(envelope(), path);
+    if (rest != null) {
+      return inElement.apply(rest);
+    }
+    return own.isNull() ? own : inEnvelope.apply(envelope(), path);
   }
 
   /** Spells a path that was written for the element as one from the request's root. */

@@ -64,6 +64,9 @@ final class StreamingJsonSelector {
   private static Found read(JsonParser json, List<String> path, int depth) {
     String step = depth < path.size() ? path.get(depth) : null;
     JsonToken start = json.currentToken();
+    if (start == JsonToken.VALUE_NULL && depth > 0) {
+      return new Found(BodyPathResult.NULL, 0);
+    }
     if (!start.isStructStart()) {
       return step == null ? new Found(scalar(json), 0) : Found.ABSENT;
     }

@@ -15,10 +15,12 @@ import dev.highwater.hook.HookPart;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.hook.expression.ExpressionInput;
+import dev.highwater.hook.expression.WorkLimitException;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.queue.command.IncomingHooks;
@@ -37,11 +39,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -1050,5 +1055,88 @@ class RequestSplitterTest {
     String body = "{'entry':{'list':[" + "{'type':'a'},".repeat(10_000) + "{'type':'b'}]}}";
 
     assertThat(passes(source("entry.0.list"), "type", "b", "application/json", body)).isTrue();
+  }
+
+  @Test
+  void manyPartsAreMadeOnlyInATurn() throws TimeoutException {
+    Source source = source("$");
+    var few =
+        request(
+            "/webhooks/shop",
+            Collections.nCopies(RequestSplitter.MAX_PARTS_WITHOUT_TURN, 1).toString());
+    var many =
+        request(
+            "/webhooks/shop",
+            Collections.nCopies(RequestSplitter.MAX_PARTS_WITHOUT_TURN + 1, 1).toString());
+    Function<UnverifiedRequest, RequestSplitter.Outcome> split =
+        request ->
+            new RequestSplitter(source, contentOf(source, request), (_, _) -> 1, null)
+                .onlyFewWithoutTurn()
+                .split(request);
+
+    RequestSplitter.Outcome inTurn =
+        new LargeBodyTurns().run(SHOP, many.view(), true, Duration.ZERO, () -> split.apply(many));
+
+    assertThat(inTurn).isInstanceOf(RequestSplitter.Parts.class);
+    assertThat(split.apply(few)).isInstanceOf(RequestSplitter.Parts.class);
+    assertThatThrownBy(() -> split.apply(many)).isInstanceOf(WorkLimitException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, delta.users.0, 2",
+    "delta.users, list_folder.accounts.0, b",
+    "true, list_folder.accounts.0, b"
+  })
+  void aFilterOnAPartReadsAllOfDropboxsOtherList(String list, String path, String second) {
+    Source dropbox = source(list, "type", "dropbox", "secrets[0]", "a-long-enough-secret");
+    var part =
+        parts(dropbox, json("{'list_folder':{'accounts':['a','b']},'delta':{'users':[1,2]}}"))
+            .getLast();
+
+    assertThat(List.of(second, "3"))
+        .map(id -> new HashMap<>(Map.of("filter[0].body", path, "filter[0].in", id)))
+        .map(
+            rule ->
+                FilterSettings.extractFrom(rule)
+                    .filter()
+                    .matches(new ExpressionInput(dropbox, part)))
+        .containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2 << 20})
+  void aNullInAnElementIsNotReplacedByAnEnclosingField(int padding) {
+    String elements =
+        "[{@'user':null},{@'user':{'id':null}},{@},null]".replace("@", " ".repeat(padding));
+    var bodies =
+        parts(source("e"), json("{'user':{'id':'shop'},'e':" + elements + "}")).stream()
+            .map(LazyDecodedBody::of)
+            .toList();
+    List<String> path = List.of("user", "id");
+
+    assertThat(bodies)
+        .map(body -> body.scan(path).text())
+        .containsExactly(null, null, "shop", "shop");
+    assertThat(bodies)
+        .map(body -> body.select(path).text())
+        .containsExactly(null, null, "shop", "shop");
+  }
+
+  @Test
+  void requestsWhoseElementsHaveNullIdsAreNoDuplicatesByAnEnclosingId() {
+    Source source = source("e", "dedupe.body", "id");
+    var ann = request("/webhooks/shop", "{'id':'shop','e':[{'id':null,'guest':'ann'}]}");
+    var bob = request("/webhooks/shop", "{'id':'shop','e':[{'id':null,'guest':'bob'}]}");
+
+    assertThat(List.of(ann, bob))
+        .map(
+            request ->
+                source
+                    .dedupe()
+                    .keyOf(
+                        new VerifiedRequest(request, VerificationStatus.VERIFIED), source.split()))
+        .map(key -> ByteBuffer.wrap(Objects.requireNonNull(key).bytes()))
+        .doesNotHaveDuplicates();
   }
 }
