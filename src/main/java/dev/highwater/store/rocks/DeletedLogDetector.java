@@ -1,15 +1,15 @@
 package dev.highwater.store.rocks;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -22,14 +22,14 @@ final class DeletedLogDetector {
   /** RocksDB deletes only the files below this number. */
   static final String FIRST_NEEDED = "rocksdb.min-log-number-to-keep";
 
-  private static final int HEADER_BYTES = 7;
+  private record Seen(@Nullable Object identity, boolean hadRecord) {}
 
   private final RocksDB database;
   private final Path directory;
   private final OldestLogFile oldest;
 
-  /** By number, the files that RocksDB needs, and whether each was seen with a record. */
-  private final NavigableMap<Long, Boolean> needed = new TreeMap<>();
+  /** By number, the files that RocksDB needs. */
+  private final NavigableMap<Long, Seen> needed = new TreeMap<>();
 
   private boolean wasMissing;
 
@@ -53,27 +53,42 @@ final class DeletedLogDetector {
   boolean isMissing() throws RocksDBException {
     try {
       List<Path> files = RocksLogSalvageReader.logs(directory);
-      files.forEach(file -> needed.putIfAbsent(RocksLogSalvageReader.number(file), false));
+      files.forEach(
+          file -> needed.putIfAbsent(RocksLogSalvageReader.number(file), new Seen(null, false)));
       long newestLost = -1;
-      for (long number : List.copyOf(needed.keySet())) {
-        newestLost = isLost(number) ? number : newestLost;
+      for (var log : new TreeMap<>(needed).entrySet()) {
+        newestLost = isLost(log.getKey(), log.getValue()) ? log.getKey() : newestLost;
       }
       // Read last, so that it covers every file that RocksDB itself has deleted.
       long firstNeeded = database.getLongProperty(FIRST_NEEDED);
       needed.headMap(firstNeeded).clear();
-      oldest.record(needed.size() > 1 ? needed.firstKey() : OldestLogFile.NONE);
+      if (newestLost >= firstNeeded && hasUnflushedRows()) {
+        // The flush that saves them may fail halfway.
+        oldest.record(newestLost);
+      } else {
+        oldest.record(needed.size() > 1 ? needed.firstKey() : OldestLogFile.NONE);
+      }
       return files.isEmpty() || newestLost >= firstNeeded;
     } catch (IOException | UncheckedIOException _) {
       return false;
     }
   }
 
-  private boolean isLost(long number) throws IOException {
-    try (InputStream file = Files.newInputStream(RocksLogSalvageReader.log(directory, number))) {
-      byte[] header = file.readNBytes(HEADER_BYTES);
-      boolean hadRecord = needed.merge(number, header.length > 0, Boolean::logicalOr);
-      // After a truncation RocksDB writes on at its former offset, behind zeros.
-      return header.length == 0 ? hadRecord : Arrays.equals(header, new byte[HEADER_BYTES]);
+  private boolean hasUnflushedRows() throws RocksDBException {
+    return database.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") > 0
+        || database.getAggregatedLongProperty("rocksdb.num-entries-imm-mem-tables") > 0;
+  }
+
+  private boolean isLost(long number, Seen before) throws IOException {
+    Path file = RocksLogSalvageReader.log(directory, number);
+    try {
+      BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+      // A log rotation may put a new file in its place.
+      if (before.identity() != null && !before.identity().equals(now.fileKey())) {
+        return true;
+      }
+      needed.put(number, new Seen(now.fileKey(), before.hadRecord() || now.size() > 0));
+      return now.size() == 0 ? before.hadRecord() : RocksLogSalvageReader.startsWithZeros(file);
     } catch (NoSuchFileException _) {
       return true;
     }

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names the oldest file of the write-ahead log while there are several. Without that file the rest
- * has no gap and ends at the newest seq, so nothing else would show the loss. RocksDB's own
- * tracking would add writes of the manifest to the fsync of hooks.
+ * Names the oldest file of the write-ahead log while there are several, or one whose rows are being
+ * saved. Without that file the rest has no gap and ends at the newest seq, so nothing else would
+ * show the loss. RocksDB's own tracking would add writes of the manifest to the fsync of hooks.
  *
  * <p>The name may be stale or missing, since RocksDB is asked whether it still needs the file. Not
  * thread-safe.
@@ -58,7 +58,11 @@ final class OldestLogFile {
       return null;
     }
     Path named = RocksLogSalvageReader.log(database, Long.parseLong(text.strip()));
-    return Files.exists(named) && Files.size(named) > 0 ? null : named;
+    return Files.exists(named)
+            && Files.size(named) > 0
+            && !RocksLogSalvageReader.startsWithZeros(named)
+        ? null
+        : named;
   }
 
   /** Whether the closed database has rows in that log alone. Changes no file. */

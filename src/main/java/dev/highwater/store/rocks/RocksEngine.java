@@ -226,7 +226,7 @@ public final class RocksEngine implements StorageEngine {
       isLogDeleted = isDeleted;
       if (isDeleted || (due && level == SpaceLevel.FULL)) {
         // The log, which also holds bodies, is replaced only once every family has been flushed.
-        database.flush(flushOptions, handles);
+        flushAll(flushOptions);
       } else if (due && level == SpaceLevel.LOW) {
         database.flush(
             flushOptions, List.of(handle(ColumnFamily.HOOKS), handle(ColumnFamily.QUARANTINE)));
@@ -271,11 +271,17 @@ public final class RocksEngine implements StorageEngine {
   public void flushLog() throws StoreException {
     checkOpen();
     try (var flushOptions = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-      database.flush(flushOptions, handles);
+      var _ = logFile.isMissing();
+      flushAll(flushOptions);
       var _ = logFile.isMissing();
     } catch (RocksDBException e) {
       throw failure("cannot flush the log", e);
     }
+  }
+
+  /** The family with the next seq comes last, so that a flush which ends early hides no loss. */
+  private void flushAll(FlushOptions flushOptions) throws RocksDBException {
+    database.flush(flushOptions, handles.reversed());
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -93,6 +94,13 @@ final class RocksLogSalvageReader {
   static long number(Path log) {
     String name = log.getFileName().toString();
     return Long.parseLong(name.substring(0, name.indexOf('.')));
+  }
+
+  /** After a truncation RocksDB writes on at its former offset, behind zeros. */
+  static boolean startsWithZeros(Path log) throws IOException {
+    try (var in = Files.newInputStream(log)) {
+      return Arrays.equals(in.readNBytes(HEADER), new byte[HEADER]);
+    }
   }
 
   static void read(Path file, Visitor visitor) throws IOException {

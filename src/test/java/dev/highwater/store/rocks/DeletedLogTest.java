@@ -78,6 +78,29 @@ class DeletedLogTest {
     assertThat(TestStores.hooks(engine)).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEmptyLogThatWasRotatedIsALossOnceItHasRows(boolean hasRows) throws Exception {
+    engine.flushLog();
+    Path only = RocksLogSalvageReader.logs(settings().database()).getLast();
+    Files.move(only, directory.resolve("rotated"));
+    Files.createFile(only);
+    if (hasRows) {
+      engine.write(TestStores.group(3, 2, 100), true);
+    }
+
+    // The first poll only notes it.
+    poll();
+    engine.close();
+
+    if (hasRows) {
+      assertThatThrownBy(this::open).hasMessageContaining(only.toString());
+    } else {
+      engine = open();
+      assertThat(TestStores.hooks(engine)).isEqualTo(2);
+    }
+  }
+
   @Test
   void aFileThatRocksDbHasDeletedIsNoLoss() throws Exception {
     engine.close();
