@@ -113,8 +113,7 @@ public final class EgressDialer {
       HostRotation.Opener<InetAddress, C> opener,
       Predicate<Exception> saysLittle)
       throws Exception {
-    return addressesOf(host, port, egress)
-        .connect(opener, saysLittle.or(ConnectionErrors::lacksRoute));
+    return openFirst(addressesOf(host, port, egress), port, opener, saysLittle);
   }
 
   /**
@@ -132,9 +131,24 @@ public final class EgressDialer {
     // Split the time, so an unresponsive address cannot use it all.
     int millis =
         (int) Math.max(MIN_CONNECT_MILLIS, CONNECT_TIMEOUT.toMillis() / addresses.all().size());
-    return addresses.connect(
+    return openFirst(
+        addresses,
+        port,
         address -> opener.open(connect(new InetSocketAddress(address, port), millis)),
-        saysLittle.or(ConnectionErrors::lacksRoute));
+        saysLittle);
+  }
+
+  private <C> C openFirst(
+      HostRotation<InetAddress> addresses,
+      int port,
+      HostRotation.Opener<InetAddress, C> opener,
+      Predicate<Exception> saysLittle)
+      throws Exception {
+    C connection = addresses.connect(opener, saysLittle.or(ConnectionErrors::lacksRoute));
+    // The name's own order applies again, since this server may yet refuse writes, as a replica
+    // does.
+    rotations.remove(new Addresses(Set.copyOf(addresses.all()), port));
+    return connection;
   }
 
   private HostRotation<InetAddress> addressesOf(String host, int port, EgressPolicy egress)
