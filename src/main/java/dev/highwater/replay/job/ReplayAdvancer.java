@@ -128,6 +128,7 @@ public final class ReplayAdvancer {
           ? stop(job, refusing, now)
           : pause(job, ReplayThrottle.deadAgainReason(refusing, sinks.size()));
     }
+    throttle.observeBreakers(view, targets, now);
     String reason = throttle.pauseReason(view, unfinished);
     if (reason != null) {
       return pause(job, reason);

@@ -298,16 +298,29 @@ public final class ReplayThrottle {
               || sink.state().pendingBytes() >= MAX_HELD_BYTES;
       RestingDeliveries known =
           resting.computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now));
-      long delivered = view.tally().delivered();
-      if (sinks.size() > 1) {
-        // The job's successes may all be another sink's.
-        delivered =
-            Math.min(delivered, known.countSuccesses(sink.deliveredHere(), sink.state().failing()));
-      }
-      known.observe(backlog.own(), isBusy, delivered, now);
-      known.observeBreaker(
-          sink.state().breaker().state() == BreakerStatus.State.CLOSED, delivered, now);
+      known.observe(backlog.own(), isBusy, successesAt(sink, known, view, sinks), now);
     }
+  }
+
+  /** Call before {@link #pauseReason}. */
+  void observeBreakers(ReplayStatus view, List<Target> sinks, long now) {
+    for (Target sink : sinks) {
+      RestingDeliveries known =
+          resting.computeIfAbsent(sink.name(), _ -> new RestingDeliveries(now));
+      known.observeBreaker(
+          sink.state().breaker().state() == BreakerStatus.State.CLOSED,
+          successesAt(sink, known, view, sinks),
+          now);
+    }
+  }
+
+  /** With several sinks, the job's successes may all be another's. */
+  private static long successesAt(
+      Target sink, RestingDeliveries known, ReplayStatus view, List<Target> sinks) {
+    long delivered = view.tally().delivered();
+    return sinks.size() == 1
+        ? delivered
+        : Math.min(delivered, known.countSuccesses(sink.deliveredHere(), sink.state().failing()));
   }
 
   /** Returns how many more deliveries the job may queue at each of its sinks. */

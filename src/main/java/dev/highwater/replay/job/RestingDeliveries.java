@@ -16,6 +16,9 @@ final class RestingDeliveries {
   /** Long enough for deliveries to be taken to rest, and for the next ones to be attempted. */
   static final Duration MAX_REFUSING = Duration.ofSeconds(15);
 
+  private static final int MAX_PER_SUCCESS_WHILE_OPEN = 4;
+
+  private boolean isClosed = true;
   private long count;
   private long periodStart;
   private long lowest = Long.MAX_VALUE;
@@ -48,9 +51,16 @@ final class RestingDeliveries {
     if (now - periodStart < PERIOD.toNanos()) {
       return;
     }
-    if (!wasBusy && lowest > count && delivered > deliveredAtRaise) {
+    long more = lowest - count;
+    // Behind an open breaker, nothing shows whether they have all been attempted.
+    long successesNeeded = isClosed ? 1 : Math.ceilDiv(more, MAX_PER_SUCCESS_WHILE_OPEN);
+    if (!wasBusy && more > 0 && delivered - deliveredAtRaise >= successesNeeded) {
       count = lowest;
-      deliveredAtRaise = delivered;
+      // A few must not use up the successes that a whole allowance may soon need.
+      deliveredAtRaise =
+          more < ReplayThrottle.MIN_OUTSTANDING / 2
+              ? Math.min(delivered, deliveredAtRaise + more)
+              : delivered;
     }
     isSuspended = wasBusy;
     periodStart = now;
@@ -76,6 +86,7 @@ final class RestingDeliveries {
     if (isClosed || delivered > lastDelivered) {
       workedAt = now;
     }
+    this.isClosed = isClosed;
     lastDelivered = delivered;
     takesHooks = delivered > 0 && now - workedAt < MAX_REFUSING.toNanos();
   }

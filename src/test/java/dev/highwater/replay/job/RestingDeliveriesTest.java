@@ -62,4 +62,18 @@ class RestingDeliveriesTest {
     resting.observeBreaker(false, 5, limit + 1);
     assertThat(resting.takesHooks()).isFalse();
   }
+
+  @Test
+  void behindAnOpenBreakerARareSuccessFreesNoAllowance() {
+    resting.observeBreaker(false, 1, now);
+    assertThat(afterTwoPeriods(64, false, 1)).isZero();
+    assertThat(afterTwoPeriods(64, false, 16)).isEqualTo(64);
+  }
+
+  @Test
+  void aFewDeliveriesDoNotUseUpAllSuccesses() {
+    assertThat(afterTwoPeriods(5, false, 90)).isEqualTo(5);
+    assertThat(afterTwoPeriods(69, false, 90)).isEqualTo(69);
+    assertThat(afterTwoPeriods(133, false, 90)).isEqualTo(69);
+  }
 }
