@@ -319,7 +319,8 @@ class RenewedSignatureTest {
 
     var withdrawn = rig.deliver(rig.sink("type: stripe, secrets: [new]", RENEW), request, LATER);
     assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
-    assertThat(withdrawn.detail()).contains("no current secret");
+    assertThat(withdrawn.detail())
+        .contains("no current secret", "external-url or tolerance has changed");
 
     for (UnverifiedRequest invalid : List.of(replayed, request.withBody(new byte[] {'1'}))) {
       rig.deliver(rig.sink(STRIPE + ", on-failure: flag", RENEW), invalid, LATER);

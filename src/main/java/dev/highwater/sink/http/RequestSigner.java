@@ -118,7 +118,7 @@ final class RequestSigner {
     if (renews) {
       return attempt.received().verification() == VerificationStatus.FAILED
           ? "renew-signature did not sign this hook, because it failed verification"
-          : "renew-signature did not sign this hook, because no current secret of the source verifies all that it would sign";
+          : "renew-signature did not sign this hook, because no current secret of the source verifies all that it would sign, or its external-url or tolerance has changed";
     }
     if (!renewer.hasExpired(signed.request(), attempt.hook().content().body())) {
       return null;
