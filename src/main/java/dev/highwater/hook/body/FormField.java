@@ -128,6 +128,12 @@ public final class FormField {
     return document().text().inUtf8();
   }
 
+  /** The {@link #value}, or null if it was sent in UTF-8. Keeps no copy. */
+  public @Nullable String valueInOtherCharset() {
+    BytesWithCharset text = decoder.get();
+    return text.charset().equals(UTF_8) ? null : text.decode();
+  }
+
   public BodyText text() {
     return new BodyText(document().text());
   }

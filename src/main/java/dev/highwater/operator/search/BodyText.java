@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.body.ContentEncoding;
+import dev.highwater.hook.body.FormField;
 import dev.highwater.hook.body.FormParser;
 import dev.highwater.hook.body.InflatedWindows;
 import dev.highwater.hook.body.LazyDecodedBody;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -45,7 +47,17 @@ final class BodyText {
       return true;
     }
     // A label can be wrong, so the form is also searched as UTF-8.
-    return isInForm(decoded.formTextInNamedCharset()) || isInText(headers, decoded.text());
+    return isInForm(decoded.formTextInNamedCharset())
+        || isInText(headers, decoded.text())
+        || isInParts(decoded);
+  }
+
+  /** Each field of a multipart form may name its own charset. */
+  private boolean isInParts(LazyDecodedBody body) {
+    List<FormField> fields =
+        body.isLabelledAsForm() && !body.isForm() ? body.lenientFormFields() : null;
+    return fields != null
+        && fields.stream().anyMatch(field -> isInForm(field.valueInOtherCharset()));
   }
 
   /** A GET has its event there. */

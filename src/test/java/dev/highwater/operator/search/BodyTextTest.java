@@ -1,5 +1,6 @@
 package dev.highwater.operator.search;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,6 +55,17 @@ class BodyTextTest {
 
     assertThat(new BodyText(text).isIn(headers, form.getBytes(UTF_8))).isTrue();
     assertThat(new BodyText(text + "x").isIn(headers, form.getBytes(UTF_8))).isFalse();
+  }
+
+  @Test
+  void findsTextInTheCharsetOfAMultipartField() {
+    var headers = Headers.of("Content-Type", "multipart/form-data; boundary=b");
+    byte[] form =
+        "--b\r\nContent-Disposition: form-data; name=t\r\nContent-Type: text/plain; charset=latin1\r\n\r\ncafé\r\n--b--"
+            .getBytes(ISO_8859_1);
+
+    assertThat(new BodyText("CAFÉ").isIn(headers, form)).isTrue();
+    assertThat(new BodyText("cafè").isIn(headers, form)).isFalse();
   }
 
   @Test
