@@ -281,7 +281,8 @@ class NotificationConfiguration {
             () -> {
               List<TroubleDetector> detectors = new ArrayList<>(others.stream().toList());
               detectors.add(
-                  new StoreTroubleDetector(queue::status, store::headroomBytes, store::isDeleted));
+                  new StoreTroubleDetector(
+                      queue::status, store::headroomBytes, store::isDeleted, store::reopenFailure));
               detectors.add(new ReloadTroubleDetector(reloads.getObject()::status));
               detectors.add(new SinkTroubleDetector(dispatcher.stats()::sinks, queue::timeOf));
               detectors.add(new DeadLetterExpiryDetector(undelivered::takeExpiries));

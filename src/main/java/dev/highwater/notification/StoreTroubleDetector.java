@@ -20,6 +20,7 @@ public final class StoreTroubleDetector implements TroubleDetector {
   private final Supplier<WriteQueueStatus> queue;
   private final LongSupplier headroomBytes;
   private final BooleanSupplier isDeleted;
+  private final Supplier<@Nullable String> reopenFailure;
   private long fences;
 
   /**
@@ -29,7 +30,11 @@ public final class StoreTroubleDetector implements TroubleDetector {
    *     Long#MAX_VALUE}
    */
   public StoreTroubleDetector(
-      Supplier<WriteQueueStatus> queue, LongSupplier headroomBytes, BooleanSupplier isDeleted) {
+      Supplier<WriteQueueStatus> queue,
+      LongSupplier headroomBytes,
+      BooleanSupplier isDeleted,
+      Supplier<@Nullable String> reopenFailure) {
+    this.reopenFailure = reopenFailure;
     this.queue = queue;
     this.isDeleted = isDeleted;
     this.headroomBytes = headroomBytes;
@@ -66,7 +71,7 @@ public final class StoreTroubleDetector implements TroubleDetector {
   }
 
   /** Takes null for a fence that has ended, which is announced but not listed. */
-  private static Trouble fenced(WriteQueueStatus.@Nullable FenceReport fence) {
+  private Trouble fenced(WriteQueueStatus.@Nullable FenceReport fence) {
     return Trouble.ofNode(
             TroubleKind.FENCE,
             "The store is fenced and hooks are refused: "
@@ -75,15 +80,25 @@ public final class StoreTroubleDetector implements TroubleDetector {
         .listed(
             fence == null
                 ? null
-                : Diagnosis.of(
-                        "Hooks are rejected, because the store cannot write",
-                        fence.reason(),
-                        (fence.reason().contains("OutOfMemoryError")
-                                ? "Raise -Xmx."
-                                : "Repair the disk or free space on it.")
-                            + " Accepted hooks are safe, and the node resumes by itself.")
-                    .withSince(fence.since())
-                    .withStatus(UNAVAILABLE));
+                : diagnose(fence.reason()).withSince(fence.since()).withStatus(UNAVAILABLE));
+  }
+
+  private Diagnosis diagnose(String reason) {
+    String summary = "Hooks are rejected, because the store cannot write";
+    String remedy =
+        reason.contains("OutOfMemoryError")
+            ? "Raise -Xmx."
+            : "Repair the disk or free space on it.";
+    String refusal = reopenFailure.get();
+    // Only a store that opens shows that it has lost nothing.
+    return refusal == null
+        ? Diagnosis.of(
+            summary, reason, remedy + " Accepted hooks are safe, and the node resumes by itself.")
+        : Diagnosis.of(
+            summary,
+            reason + ". The store does not reopen: " + refusal,
+            remedy
+                + " The node resumes by itself, unless the cause says that data is missing or corrupt.");
   }
 
   private static Trouble deleted() {

@@ -37,6 +37,7 @@ final class EngineSupervisor {
   private final List<Runnable> ticks = new CopyOnWriteArrayList<>();
   private final LongAdder reopens = new LongAdder();
   private final LongAdder failedReopens = new LongAdder();
+  private volatile @Nullable String reopenFailure;
 
   private volatile @Nullable StorageEngine engine;
   private volatile PrefixCache prefixes = new PrefixCache();
@@ -123,6 +124,10 @@ final class EngineSupervisor {
     return reopens.sum();
   }
 
+  @Nullable String reopenFailure() {
+    return reopenFailure;
+  }
+
   long failedReopens() {
     return failedReopens.sum();
   }
@@ -200,6 +205,7 @@ final class EngineSupervisor {
     try {
       openEngine();
     } catch (StoreException e) {
+      reopenFailure = e.getMessage();
       failedReopens.increment();
       nextAttempt = System.nanoTime() + backoff.toNanos();
       boolean isFirst = backoff.equals(settings.reopenBackoff());
@@ -212,6 +218,7 @@ final class EngineSupervisor {
               : settings.reopenBackoffMax();
       return;
     }
+    reopenFailure = null;
     reopens.increment();
     backoff = settings.reopenBackoff();
     suspensionSeen = false;

@@ -2,6 +2,7 @@ package dev.highwater.store;
 
 import dev.highwater.store.encryption.Keyring;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The view of {@link StoreService} that other modules use. */
 public interface Store {
@@ -41,6 +42,11 @@ public interface Store {
 
   /** Whether handles are granted. */
   boolean isOpen();
+
+  /** Why the last attempt to reopen failed; null once one has succeeded. */
+  default @Nullable String reopenFailure() {
+    return null;
+  }
 
   /** Whether handles are refused for good, and not just until a reopen. */
   default boolean isClosed() {

@@ -259,6 +259,11 @@ public final class StoreService implements Store, AutoCloseable {
   }
 
   @Override
+  public @Nullable String reopenFailure() {
+    return supervisor.reopenFailure();
+  }
+
+  @Override
   public boolean isDeleted() {
     return space.isDeleted();
   }

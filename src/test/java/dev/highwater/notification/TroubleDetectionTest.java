@@ -228,7 +228,10 @@ class TroubleDetectionTest {
     var headroom = new AtomicLong(1_000_000);
     detector =
         new StoreTroubleDetector(
-            () -> queueStatus(headroom.get() > 0, fences.get()), headroom::get, () -> false);
+            () -> queueStatus(headroom.get() > 0, fences.get()),
+            headroom::get,
+            () -> false,
+            () -> null);
     assertThat(poll()).containsExactly("disk.low");
     headroom.set(0);
     fences.set(1);
@@ -240,7 +243,8 @@ class TroubleDetectionTest {
   @Test
   void aDeletedDataDirectoryIsNoFullDisk() {
     detector =
-        new StoreTroubleDetector(() -> queueStatus(false, 0), () -> Long.MAX_VALUE, () -> true);
+        new StoreTroubleDetector(
+            () -> queueStatus(false, 0), () -> Long.MAX_VALUE, () -> true, () -> null);
     assertThat(poll()).containsExactly("store.fenced");
     assertThat(sent.getFirst().message()).contains("deleted or moved");
   }

@@ -170,8 +170,10 @@ class StoreServiceTest {
     await().until(() -> disk.openAttempts() > 5);
     assertThat(store.isOpen()).isFalse();
     assertThat(store.stats().failedReopens()).isGreaterThan(3);
+    assertThat(store.reopenFailure()).isNotBlank();
     disk.heal();
     await().until(store::isOpen);
+    assertThat(store.reopenFailure()).isNull();
     try (var handle = store.acquire()) {
       assertThat(handle.get(ColumnFamily.HOOKS, KEY)).isEqualTo(KEY);
     }
