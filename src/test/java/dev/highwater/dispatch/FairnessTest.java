@@ -137,6 +137,38 @@ class FairnessTest {
     eventually().untilAsserted(() -> assertThat(rig.rows.due()).isEmpty());
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1_500_000, 500_000})
+  void smallHooksPassLargeOnesThatWaitForMemoryUnlessTheSinkIsOrdered(int size)
+      throws StoreException {
+    rig.limits(DispatchRig.limits(64, 16, 4096, DataSize.ofMegabytes(1)));
+    FakeSink first = rig.sink("loud", "shop", "main");
+    FakeSink second = rig.sink("noisy", "shop", "main");
+    FakeSink mixed = rig.sink("quiet", "shop", "main");
+    FakeSink ordered = rig.sink("quiet", "shop", "ordered", "order-by", "source");
+    first.hang();
+    second.hang();
+    mixed.hang();
+    rig.start();
+    rig.accept("loud", "shop", 1, 500_000);
+    rig.accept("noisy", "shop", 1, 1_500_000);
+    eventually().until(() -> first.running() + second.running() == 2);
+
+    rig.accept("quiet", "shop", 10, size);
+    rig.accept("quiet", "shop", 30, 100);
+
+    eventually().until(() -> mixed.running() == 15);
+    assertThat(ordered.attempts()).isZero();
+    second.release();
+    // The slot that the small ones have left goes to the first large one.
+    eventually().untilAsserted(() -> assertThat(mixed.seqs()).contains(3L));
+    first.release();
+    mixed.release();
+    eventually().untilAsserted(() -> assertThat(rig.rows.due()).isEmpty());
+    assertThat(mixed.seqs()).hasSize(40).doesNotHaveDuplicates();
+    assertThat(ordered.seqs()).hasSize(40).isSorted();
+  }
+
   @Test
   void oversizedBodiesAreDeliveredOneAtATime() throws StoreException {
     rig.limits(DispatchRig.limits(64, 16, 4096, DataSize.ofMegabytes(1)));

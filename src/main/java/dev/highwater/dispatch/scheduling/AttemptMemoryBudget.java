@@ -16,9 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Further bodies of a sink or tenant are limited by what remains, as slots are.
  *
  * <p>A body that cannot share the budget runs beside it, as the <em>overflow</em>, one at a time.
- * Tenants take turns at that, and so do a tenant's sinks, so no such body starves.
+ * Tenants take turns at that, and so do a tenant's sinks, so no such body starves. While a large
+ * one waits, its sink's smaller bodies may overtake it.
  */
 final class AttemptMemoryBudget {
+
+  /** A body is large from this part of the budget on. */
+  private static final int LARGE_DIVISOR = 16;
 
   private final long maxBytes;
   private final Predicate<DeliveryLane> hasSlot;
@@ -39,7 +43,10 @@ final class AttemptMemoryBudget {
     this.hasSlot = hasSlot;
   }
 
-  /** Whether the lane's next row may start. If it needs the overflow, the lane joins the queue. */
+  /**
+   * Whether the lane's next row may start, which the caller must then take. If it needs the
+   * overflow, the lane joins the queue, and a smaller row may become its next.
+   */
   boolean admits(DeliveryLane lane) {
     boolean admits = hasRoom(lane);
     boolean holdsMemory = lane.usage().bytes() > 0 || (overflow != null && overflow.lane() == lane);
@@ -52,13 +59,19 @@ final class AttemptMemoryBudget {
       return fits(lane, lane.firstReady().heapBytes());
     }
     waiting.computeIfAbsent(lane.tenant(), _ -> new LinkedHashSet<>()).add(lane);
-    return overflow == null && lane == nextForOverflow();
+    return (overflow == null && lane == nextForOverflow())
+        || lane.overtake(maxBytes / LARGE_DIVISOR, row -> fits(lane, row.heapBytes()));
   }
 
-  /** A sink that holds bytes waits for those, unless its next body can never share the budget. */
+  /**
+   * A sink that holds bytes waits for those, unless its next body can never share the budget or
+   * they have overtaken it.
+   */
   private boolean needsOverflow(DeliveryLane lane) {
-    long length = lane.firstReady().heapBytes();
-    return !fits(lane, length) && (length > maxBytes / 2 || lane.usage().bytes() == 0);
+    DueDelivery next = lane.firstReady();
+    long length = next.heapBytes();
+    return !fits(lane, length)
+        && (length > maxBytes / 2 || lane.usage().bytes() == 0 || lane.isOvertaken(next));
   }
 
   private boolean fits(DeliveryLane lane, long length) {

@@ -454,7 +454,7 @@ public final class DeliveryLane {
 
   /** Whether a scan may find rows and the lane can use them. */
   boolean wantsRows() {
-    return isActive() && floorAt != END && readyCount() < READY_LOW && !isHolding();
+    return isActive() && floorAt != END && readAheadCount() < READY_LOW && !isHolding();
   }
 
   /** Whether the sink was removed and may still have rows that are not in flight. */
@@ -474,6 +474,26 @@ public final class DeliveryLane {
   /** Counts the scanned rows that wait for their turn. */
   int readyCount() {
     return ready(AttemptReason.DUE).size();
+  }
+
+  /** The same without the large rows that others may overtake. */
+  int readAheadCount() {
+    return readyCount() - rows.overtaken();
+  }
+
+  /**
+   * See {@link LaneRows#overtake}. It must cost the large row neither its order, its slot nor its
+   * rate.
+   */
+  boolean overtake(long largeBytes, Predicate<DueDelivery> fits) {
+    return !needsLease()
+        && firstReady().reason() == AttemptReason.DUE
+        && usage.running() + 1 < stats.concurrencyLimit()
+        && rows.overtake(largeBytes, fits);
+  }
+
+  boolean isOvertaken(DueDelivery row) {
+    return rows.isOvertaken(row);
   }
 
   boolean hasReady() {

@@ -61,7 +61,7 @@ final class DueRowReader {
    * @throws StoreException if the scan failed; rows read before the failure stay in the lane
    */
   Result read(DeliveryLane lane, int limit) throws StoreException {
-    var scan = new Scan(lane, limit - lane.readyCount());
+    var scan = new Scan(lane, limit - lane.readAheadCount());
     scan.run();
     if (!scan.isValid()) {
       return Result.FENCED;

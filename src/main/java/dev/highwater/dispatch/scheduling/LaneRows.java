@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * breaker.
  */
 final class LaneRows {
+  private static final int MAX_OVERTAKEN = 64;
+
   private final Map<Long, DueDelivery> held = new LinkedHashMap<>();
   private final ArrayDeque<DueDelivery> due = new ArrayDeque<>();
   private final ArrayDeque<DueDelivery> probes = new ArrayDeque<>(0);
@@ -26,6 +28,10 @@ final class LaneRows {
   private final ArrayDeque<DueDelivery> newest = new ArrayDeque<>(0);
 
   private final ArrayDeque<DueDelivery> catchUp = new ArrayDeque<>(0);
+
+  /** The large due rows that wait for memory. Few lanes ever have one. */
+  private final List<DueDelivery> overtaken = new ArrayList<>();
+
   private int runningRequested;
   private int runningNew;
   private int runningCatchUp;
@@ -76,6 +82,7 @@ final class LaneRows {
   /** Takes a ready row out of its queue, which leaves it in flight. */
   void take(DueDelivery row) {
     queue(row.reason()).remove(row);
+    overtaken.remove(row);
     row.isReady(false);
   }
 
@@ -88,6 +95,7 @@ final class LaneRows {
     List<DueDelivery> dropped = new ArrayList<>();
     queue(reason).removeIf(row -> which.test(row) && dropped.add(row));
     dropped.forEach(this::drop);
+    overtaken.removeAll(dropped);
     return dropped;
   }
 
@@ -115,6 +123,37 @@ final class LaneRows {
       return catchUp.peek();
     }
     return due.isEmpty() ? newest.peekLast() : due.peek();
+  }
+
+  /**
+   * Moves the first smaller due row ahead of the large ones if it fits, and returns whether it did.
+   */
+  boolean overtake(long largeBytes, Predicate<DueDelivery> fits) {
+    overtaken.clear();
+    DueDelivery small = null;
+    for (var rows = due.iterator();
+        small == null && rows.hasNext() && overtaken.size() < MAX_OVERTAKEN; ) {
+      DueDelivery row = rows.next();
+      if (row.heapBytes() < largeBytes) {
+        small = row;
+      } else {
+        overtaken.add(row);
+      }
+    }
+    if (small == null || !fits.test(small)) {
+      return false;
+    }
+    due.remove(small);
+    due.addFirst(small);
+    return true;
+  }
+
+  int overtaken() {
+    return overtaken.size();
+  }
+
+  boolean isOvertaken(DueDelivery row) {
+    return overtaken.contains(row);
   }
 
   /** Records that the row took (1) or returned (-1) a slot. */
