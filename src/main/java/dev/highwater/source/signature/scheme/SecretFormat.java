@@ -34,7 +34,8 @@ public enum SecretFormat {
    * Base64 with an optional {@code whsec_} prefix. The standard alphabet has no {@code _}, so a
    * misspelt prefix is an error rather than a different key.
    */
-  WHSEC("base64, with or without whsec_ in front") {
+  WHSEC(
+      "base64, with or without whsec_ in front (remove Supabase's \"v1,\"; encode all of Polar's polar_whs_ secret in base64)") {
     @Override
     byte @Nullable [] read(String secret) {
       return SignatureEncoding.decodeBase64(withoutPrefix(secret, "whsec_"));
