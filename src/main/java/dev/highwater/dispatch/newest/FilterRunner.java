@@ -12,11 +12,10 @@ import dev.highwater.store.ReadBudget;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.UnreadableValueException;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +42,8 @@ public final class FilterRunner {
   private record Run(
       DeliveryLane lane, SourceRef source, SinkInstance sink, long seq, FilterResults.Key key) {}
 
-  private record Finished(Run run, @Nullable Object result) {}
+  /** Has no results if it failed. */
+  private record Finished(Run run, Map<Check, Object> results) {}
 
   private final Store store;
   private final Runnable wake;
@@ -109,13 +109,20 @@ public final class FilterRunner {
   /** Resumes the lanes whose runs have finished. */
   public void collect(Consumer<DeliveryLane> changed) {
     for (Finished next = finished.poll(); next != null; next = finished.poll()) {
-      next.run().sink().filterResults().put(next.run().key(), next.result());
+      FilterResults known = next.run().sink().filterResults();
+      FilterResults.Key asked = next.run().key();
+      if (next.results().isEmpty()) {
+        known.put(asked, null);
+      }
+      next.results()
+          .forEach(
+              (check, result) -> known.put(new FilterResults.Key(asked.hook(), check), result));
       changed.accept(next.run().lane());
     }
   }
 
   private void runInTurn(Run run) {
-    Optional<Object> result = Optional.empty();
+    Map<Check, Object> result = Map.of();
     try {
       result =
           ReadBudget.PROCESS.inBackground(
@@ -125,23 +132,28 @@ public final class FilterRunner {
     } catch (RuntimeException | OutOfMemoryError e) {
       log.warn("Failed to run the filter of sink {}: {}", run.sink(), e.getClass().getName());
     } finally {
-      finished.add(new Finished(run, result.orElse(null)));
+      finished.add(new Finished(run, result));
       wake.run();
     }
   }
 
-  private Optional<Object> check(Run run) {
+  private Map<Check, Object> check(Run run) {
     Hook hook;
     try (var handle = store.acquire()) {
       hook = HookReader.hook(handle, run.seq());
     } catch (StoreException | UnreadableValueException e) {
       log.debug("Cannot read hook {} for its filter: {}", run.key().hook(), e.getMessage());
-      return Optional.empty();
+      return Map.of();
     }
     if (hook == null) {
-      return Optional.empty();
+      return Map.of();
     }
     ReadBudget.requireToParse(hook.content());
-    return Optional.of(make(run.key().check(), run.sink(), hook, Effort.FULL));
+    Check asked = run.key().check();
+    Object result = make(asked, run.sink(), hook, Effort.FULL);
+    // Without debounce few hooks are skipped, so the other check would follow in a run of its own.
+    return asked == Check.STATE && !run.sink().newest().debounces()
+        ? Map.of(asked, result, Check.SPEAKS_FOR_KEY, run.sink().speaksForItsKey(hook, Effort.FULL))
+        : Map.of(asked, result);
   }
 }
