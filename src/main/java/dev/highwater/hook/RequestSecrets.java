@@ -190,6 +190,11 @@ public final class RequestSecrets {
     text.addInBase64(value);
   }
 
+  /** Adds secrets that are not the request's, as far as the bound on values allows. */
+  public void addAll(ConfiguredSecrets others) {
+    others.values().forEach(text::add);
+  }
+
   private boolean isSecretName(String normalized) {
     return !isRecord(normalized)
         && !NEVER_SECRET.contains(normalized)

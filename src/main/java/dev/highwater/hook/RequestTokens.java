@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,10 @@ public final class RequestTokens {
 
   /** Bounds the searches of a body, because the sender chooses the parameters. */
   private static final int MAX_TOKENS = 4;
+
+  private static final Pattern HEX = Pattern.compile("(?:\\p{XDigit}{2})++");
+  private static final Pattern BASE64 =
+      Pattern.compile("(?:[\\w+/-]{4})++(?:[\\w+/-]{3}=?|[\\w+/-]{2}(?:==)?)?");
 
   private RequestTokens() {}
 
@@ -68,8 +74,25 @@ public final class RequestTokens {
             .limit(MAX_TOKENS);
     return Stream.of(Stream.ofNullable(HookPath.tokenOf(hook)), inQuery, inHeaders, inCookies)
         .flatMap(tokens -> tokens)
+        .flatMap(RequestTokens::withDecoded)
         .distinct()
         .toList();
+  }
+
+  /** A scheme may send its token in hex or Base64, and the body repeat it as text. */
+  private static Stream<String> withDecoded(String token) {
+    byte[] bytes = {};
+    if (HEX.matcher(token).matches()) {
+      bytes = HexFormat.of().parseHex(token);
+    } else if (BASE64.matcher(token).matches()) {
+      bytes = Base64.getDecoder().decode(token.replace('-', '+').replace('_', '/'));
+    }
+    // Of a Basic login, the user's name stays readable.
+    String text = ConfiguredSecrets.secretHalfOf(new String(bytes, ISO_8859_1));
+    return text.length() >= ConfiguredSecrets.MIN_LENGTH
+            && text.chars().allMatch(c -> c >= ' ' && c <= '~')
+        ? Stream.of(token, text)
+        : Stream.of(token);
   }
 
   static Stream<String> afterPrefixes(Hook.Content hook, String encoded) {

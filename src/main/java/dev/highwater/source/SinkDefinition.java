@@ -3,11 +3,13 @@ package dev.highwater.source;
 import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.config.Setting;
+import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.filter.FilterRuleSettings;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.sink.CommonSinkSettings;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A source's sink as configured. Only the sink type interprets the settings.
@@ -62,6 +64,19 @@ public record SinkDefinition(
   public boolean has(String setting) {
     return settings.keySet().stream()
         .anyMatch(key -> uniform(setting).equals(uniform(key.split("[.\\[]", 2)[0])));
+  }
+
+  /**
+   * The values of the settings whose names suggest a credential, without a scheme such as Bearer.
+   */
+  Stream<String> credentials() {
+    return settings.entrySet().stream()
+        .filter(
+            setting ->
+                SecretLocations.suggestsSecret(
+                    setting.getKey().substring(setting.getKey().lastIndexOf('.') + 1)))
+        .map(setting -> setting.getValue().replaceFirst("(?i)^(bearer|basic|token) +", ""))
+        .filter(value -> !value.contains("://"));
   }
 
   /** Omits the settings, which may hold secrets. */

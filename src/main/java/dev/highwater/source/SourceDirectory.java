@@ -79,6 +79,21 @@ public interface SourceDirectory {
         : MaskedBody.secretsOf(source.secretLocations(), source.secrets(), hook);
   }
 
+  /**
+   * The same for a consumer's response. An application may serve several sinks, and list all their
+   * credentials on an error page.
+   */
+  default RequestSecrets quotableSecretsOf(Hook.Content hook) {
+    RequestSecrets secrets = secretsOf(hook);
+    Source source = find(hook.source());
+    if (source != null) {
+      secrets.addAll(
+          new ConfiguredSecrets(
+              source.sinks().stream().flatMap(SinkDefinition::credentials).toList()));
+    }
+    return secrets;
+  }
+
   /** Whether the hook's body may hold a secret. Needs no body. */
   default boolean hasSecretFields(Hook.Content hook) {
     return !SecretLocations.fieldsOf(secretLocationsOf(hook).fields(), hook.headers()).isEmpty();

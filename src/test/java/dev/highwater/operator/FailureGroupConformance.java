@@ -193,6 +193,31 @@ public abstract class FailureGroupConformance extends OperatorConformance {
   }
 
   @Test
+  protected void anotherSinksCredentialThatTheConsumerQuotesIsHidden() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        "{'name':'out','type':'http','url':'%s'},{'name':'other','type':'http','url':'%s','bearer-token':'correct-horse-battery'}"
+            .formatted(consumer.url(source), consumer.url(source)));
+    consumer.respondWith(source, 410);
+    consumer.explainErrors(source, _ -> "{\"error\":\"expected correct-horse-battery\"}");
+
+    String id = send(0, "{}");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(a.get("/api/v1/hooks/" + id + "/attempts?sink=out").body())
+                    .contains("expected (hidden)"));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(groups(b, "dead"))
+                    .map(group -> group.path("message").asString())
+                    .containsExactly("expected (hidden)"));
+  }
+
+  @Test
   protected void mistakesAreNamed() {
     define(UNSIGNED, "out");
     String unknown = failures + "/dead-00000000000000000/retry";

@@ -102,7 +102,7 @@ record FailedHookReader(FailedDeliveryReader reader, HookSearch hooks, SourceDir
     if (needsBody) {
       ReadBudget.requireToParse(hook);
     }
-    RequestSecrets secrets = sources.secretsOf(hook);
+    RequestSecrets secrets = sources.quotableSecretsOf(hook);
     MaskedBody sent = needsBody ? sources.maskedBodyOf(hook) : MaskedBody.of(Set.of(), hook);
     String body =
         secrets.mask(sent.maskQuoted(new String(response.body(), UTF_8), response.isTruncated()));

@@ -160,7 +160,7 @@ final class AttemptsController {
       hook = (found.head().isWhole() ? found : orNotFound(id, hooks.find(id))).hook().content();
       ReadBudget.requireToParse(hook);
     }
-    RequestSecrets secrets = sources.secretsOf(hook);
+    RequestSecrets secrets = sources.quotableSecretsOf(hook);
     MaskedBody sent = needsBody ? sources.maskedBodyOf(hook) : MaskedBody.of(Set.of(), hook);
     var deliveries =
         found.deliveries().stream().filter(to -> sink == null || sink.equals(to.sink())).toList();

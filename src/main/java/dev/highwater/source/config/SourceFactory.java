@@ -128,7 +128,12 @@ final class SourceFactory {
             Stream.ofNullable(properties.externalUrl()),
             jwt == null ? Stream.empty() : jwt.audience().stream());
     return new ConfiguredSecrets(
-        Stream.concat(secrets.stream(), urls.flatMap(ConfiguredSecrets::tokensIn)).toList());
+        Stream.of(
+                secrets.stream(),
+                Stream.ofNullable(properties.verifyToken()),
+                urls.flatMap(ConfiguredSecrets::tokensIn))
+            .flatMap(values -> values)
+            .toList());
   }
 
   /** Applies the declarations: defaults, ranges and {@code file:} references. */

@@ -339,4 +339,15 @@ class MaskedBodyTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"WlFlbmMxMjM0NTY3OA==", "WlFlbmMxMjM0NTY3OA", "5a51656e633132333435363738"})
+  void masksTheTextOfATokenThatWasSentEncoded(String sent) {
+    var hook = hook(VERIFIED, "t=ZQenc12345678".getBytes(UTF_8), "x-gitlab-token", sent);
+
+    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+        .asString(UTF_8)
+        .isEqualTo("t=(hidden)");
+  }
 }
