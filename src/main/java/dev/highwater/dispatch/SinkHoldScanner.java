@@ -15,6 +15,7 @@ import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.DeliveryCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
+import dev.highwater.store.codec.OrderBlockedDeliveryValue;
 import dev.highwater.store.codec.OrderHeadValue;
 import dev.highwater.store.codec.OrderingKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -27,9 +28,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -134,7 +138,11 @@ public final class SinkHoldScanner {
       }
       restsUntil = began;
       List<SinkStats> candidates = sinks.get().stream().filter(SinkHoldScanner::mayHold).toList();
-      readings.keySet().retainAll(new HashSet<>(candidates));
+      Set<SinkStats> kept = new HashSet<>(candidates);
+      readings.keySet().stream()
+          .filter(sink -> !kept.contains(sink))
+          .forEach(sink -> sink.oldestParked(Long.MAX_VALUE));
+      readings.keySet().retainAll(kept);
       failureStamps.keySet().retainAll(readings.keySet());
       blockingStamps.keySet().retainAll(readings.keySet());
       round++;
@@ -157,6 +165,7 @@ public final class SinkHoldScanner {
     return last == null
         || last.paused() != sink.isPaused()
         || last.hasFailingHead()
+        || (sink.hasParkedBehindRetries() && !sink.isPaused())
         || last.failed() != sink.failed()
         || round - last.round() >= ROUNDS_BETWEEN_READS;
   }
@@ -176,7 +185,8 @@ public final class SinkHoldScanner {
       long queued = 0;
       Delivery overlong = null;
       long behindOverlong = 0;
-      var heads = sink.isSerial() ? serialHead(handle, sink, id) : keyHeads(handle, id);
+      var parkedAt = new LongSummaryStatistics();
+      var heads = sink.isSerial() ? serialHead(handle, sink, id) : keyHeads(handle, id, parkedAt);
       for (Map.Entry<Long, Long> head : longestQueues(heads)) {
         byte[] row = handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(head.getKey(), id));
         Delivery delivery = row == null ? null : DeliveryCodec.decode(head.getKey(), id, row);
@@ -197,6 +207,9 @@ public final class SinkHoldScanner {
           behindOverlong += head.getValue();
         }
       }
+      // A run of short retries is no stall, and leaves no row overdue. Between two, no head fails.
+      sink.oldestParked(
+          hasFailingHead || sink.hasParkedBehindRetries() ? parkedAt.getMin() : Long.MAX_VALUE);
       failureStamps.put(sink, kept);
       dropReplaceable(sink, blockers);
       blockers.sort(Comparator.comparing(Blocker::since));
@@ -269,8 +282,12 @@ public final class SinkHoldScanner {
         : Map.of(HookKeyCodec.positionOf(first).seq(), Math.max(0, sink.pending() - 1));
   }
 
-  /** The seq of each key's first delivery, with the number behind it. */
-  private static Map<Long, Long> keyHeads(StoreHandle handle, int id) throws StoreException {
+  /**
+   * The seq of each key's first delivery, with the number behind it. Reports when each key's second
+   * was due.
+   */
+  private static Map<Long, Long> keyHeads(StoreHandle handle, int id, LongConsumer parkedAt)
+      throws StoreException {
     Map<Long, Long> heads = new LinkedHashMap<>();
     byte[] from = OrderingKeyCodec.orderOf(id);
     byte[] to = OrderingKeyCodec.afterOrderOf(id);
@@ -280,8 +297,8 @@ public final class SinkHoldScanner {
         if (OrderingKeyCodec.isOrderHead(cursor.key())) {
           head = OrderHeadValue.decode("an order row", cursor.value()).head();
           heads.put(head, 0L);
-        } else if (head != 0) {
-          heads.merge(head, 1L, Long::sum);
+        } else if (head != 0 && heads.merge(head, 1L, Long::sum) == 1) {
+          parkedAt.accept(OrderBlockedDeliveryValue.decode("an order row", cursor.value()).at());
         }
       }
     }

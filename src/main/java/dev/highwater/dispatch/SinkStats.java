@@ -35,6 +35,7 @@ public final class SinkStats {
   private volatile int inFlight;
   private volatile int concurrencyLimit;
   private volatile long oldestDue = NONE;
+  private volatile long oldestParked = NONE;
   private volatile boolean waitsForCluster;
   private volatile long waitInPlace;
   private volatile BreakerStatus breaker = BreakerStatus.NEVER_OPEN;
@@ -151,6 +152,26 @@ public final class SinkStats {
   public OptionalLong oldestDue() {
     long oldest = oldestDue;
     return oldest == NONE ? OptionalLong.empty() : OptionalLong.of(oldest + waitInPlace);
+  }
+
+  /**
+   * The same with the deliveries behind retries of their keys, as {@link SinkHoldScanner} last saw
+   * them.
+   */
+  public OptionalLong oldestDueOrParked() {
+    long parked = oldestParked;
+    return parked == NONE || pending() < 2
+        ? oldestDue()
+        : OptionalLong.of(Math.min(parked + longestWait, oldestDue().orElse(NONE)));
+  }
+
+  boolean hasParkedBehindRetries() {
+    return oldestParked != NONE;
+  }
+
+  /** {@link Long#MAX_VALUE} for none. */
+  void oldestParked(long stamp) {
+    oldestParked = stamp;
   }
 
   /** Returns the timestamp of the first due row, or 0. */

@@ -47,7 +47,22 @@ public final class HeldSinkDetector implements TroubleDetector {
   /** Timed by moments, because a cluster's timestamps jump with the database's clock. */
   private Map<SinkStats, ObservedRun> waitsForConsumer = Map.of();
 
-  private Map<SinkStats, Moment> announceBehindAt = Map.of();
+  private Map<SinkStats, Lag> lags = Map.of();
+
+  /**
+   * A sink that has been late ever since it was first seen behind. A short hold does not end it,
+   * since a breaker may open at each of the consumer's limits.
+   */
+  private record Lag(Moment since, Moment lastSeen) {
+    boolean isAnnounced() {
+      return !lastSeen.isBefore(since.plus(BEHIND_UNANNOUNCED));
+    }
+
+    /** Once announced, it must not seem to catch up because it is paused or down. */
+    boolean lasts(Moment now) {
+      return isAnnounced() || now.isBefore(lastSeen.plus(LATE));
+    }
+  }
 
   public HeldSinkDetector(
       Supplier<List<SinkStats>> sinks,
@@ -64,7 +79,7 @@ public final class HeldSinkDetector implements TroubleDetector {
   public List<Trouble> detect(Moment now) {
     List<Trouble> found = new ArrayList<>();
     Map<SinkStats, ObservedRun> waits = new HashMap<>();
-    Map<SinkStats, Moment> behind = new HashMap<>();
+    Map<SinkStats, Lag> behind = new HashMap<>();
     for (SinkStats sink : sinks.get()) {
       ObservedRun wait =
           ObservedRun.of(sink.pull().unpulledSince(), waitsForConsumer.get(sink), now);
@@ -73,7 +88,7 @@ public final class HeldSinkDetector implements TroubleDetector {
       }
       SinkHold hold = holds.apply(sink);
       String readFailure = sink.readFailure();
-      OptionalLong oldest = sink.oldestDue();
+      OptionalLong oldest = sink.oldestDueOrParked();
       OptionalLong held = sink.pull().heldSince();
       boolean isLate =
           sink.pending() > 0
@@ -107,23 +122,30 @@ public final class HeldSinkDetector implements TroubleDetector {
           && !awaitsConsumer(sink)) {
         lag = lagOf(sink, timeOfStamp.apply(oldest.getAsLong()));
       }
-      Moment announceAt = announceBehindAt.getOrDefault(sink, now.plus(BEHIND_UNANNOUNCED));
-      boolean isAnnounced = !now.isBefore(announceAt);
-      // Once announced, it must not seem to catch up because it is paused or down.
-      if (lag != null || (isAnnounced && isLate)) {
-        behind.put(sink, announceAt);
-        found.add(behind(sink, isAnnounced).listed(lag));
+      Lag run = lags.get(sink);
+      if (lag != null) {
+        run = new Lag(run == null ? now : run.since(), now);
+      }
+      if (run != null && isLate && run.lasts(now)) {
+        behind.put(sink, run);
+        if (lag != null || run.isAnnounced()) {
+          found.add(behind(sink, run.isAnnounced()).listed(lag));
+        }
       }
     }
     waitsForConsumer = waits;
-    announceBehindAt = behind;
+    lags = behind;
     return found;
   }
 
-  /** Whether a pull sink's consumer is away, or has leased all that it can have. */
+  /**
+   * Whether a pull sink's consumer is away, or has leased all that it can have. One that left late
+   * hooks at its last call may come only every few minutes.
+   */
   private boolean awaitsConsumer(SinkStats sink) {
     return sink.pull().leased() >= sink.pending()
-        || sink.pull().lacksConsumerSince(stamp.getAsLong() - LATE.toMillis() / 2);
+        || (!lags.containsKey(sink)
+            && sink.pull().lacksConsumerSince(stamp.getAsLong() - LATE.toMillis() / 2));
   }
 
   /** Such leases hold up the whole sink as an absent consumer does, so they get the same time. */

@@ -141,4 +141,30 @@ class SinkHoldScannerTest extends KeyedOrderFixture {
     slow.scan();
     assertThat(reads[0]).isEqualTo(2);
   }
+
+  @Test
+  void deliveriesBehindARetryAreOverdueUntilTheyHaveGone() throws StoreException {
+    var sink = new SinkStats(SHOP, stats().sink());
+    sink.keyed(true);
+    sink.addPending(5, 0);
+    long retry = rig.stamp.get() + 5_000;
+    sink.oldestDue(retry);
+    var scanner =
+        new SinkHoldScanner(
+            rig.store,
+            rig.configured,
+            () -> List.of(sink),
+            rig::marks,
+            rig.stamp::get,
+            () -> ClockHistory.NONE,
+            () -> nanos);
+
+    scanner.scan();
+    assertThat(sink.oldestDueOrParked()).hasValue(rig.stamp.get());
+
+    sink.addPending(-5, 0);
+    scanner.scan();
+    sink.addPending(5, 0);
+    assertThat(sink.oldestDueOrParked()).hasValue(retry);
+  }
 }

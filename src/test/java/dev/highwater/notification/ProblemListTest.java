@@ -318,6 +318,47 @@ class ProblemListTest {
   }
 
   @Test
+  void aLagIsAnnouncedAlthoughTheBreakerOpensNowAndThen() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.oldestDue(0);
+    var detector =
+        new HeldSinkDetector(() -> List.of(sink), _ -> null, () -> 600_000, Instant::ofEpochMilli);
+    var open = new BreakerStatus(BreakerStatus.State.OPEN, 1, OptionalLong.empty());
+    List<Trouble> last = List.of();
+
+    for (int second = 0; second <= 300; second += 10) {
+      sink.breaker(second % 20 == 0 ? BreakerStatus.NEVER_OPEN : open);
+      last = detector.detect(new Moment(Instant.EPOCH, 0).plus(Duration.ofSeconds(second)));
+    }
+
+    assertThat(last.getFirst().message()).contains("7 deliveries wait");
+  }
+
+  @Test
+  void aConsumerThatPullsTooLittleEveryTwoMinutesStaysBehind() {
+    SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
+    sink.oldestDue(0);
+    sink.pull().pull(true);
+    ProblemMonitor node =
+        node(
+            null,
+            new HeldSinkDetector(
+                () -> List.of(sink), _ -> null, () -> now.toEpochMilli(), Instant::ofEpochMilli));
+    assertThat(after(Duration.ofHours(1), node)).isEmpty();
+
+    sink.pull().update(7, 0, now.toEpochMilli());
+    sink.pull().leasedAt(now.toEpochMilli());
+
+    assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("behind");
+    assertThat(after(Duration.ofMinutes(2), node))
+        .extracting(Problem::kind)
+        .containsExactly("behind");
+    assertThat(after(HeldSinkDetector.UNPULLED, node))
+        .extracting(Problem::kind)
+        .containsExactly("not_pulled");
+  }
+
+  @Test
   void aPullSinkIsListedOnceNobodyHasLeasedForFiveMinutes() {
     SinkStats sink = SinkStatsFixture.waiting(SHOP, "out", 7, 7);
     sink.oldestDue(0);
