@@ -3,6 +3,7 @@ package dev.highwater;
 import dev.highwater.sink.TestBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,6 +85,8 @@ final class SharedChromium {
             .usingDriverExecutable(driver.orElseThrow().toFile())
             .usingAnyFreePort()
             .build();
+    // Beside the other test JVMs, axe can need more than the default 30 s for a large form.
+    options.setScriptTimeout(Duration.ofMinutes(2));
     return new ChromeDriver(service, options);
   }
 
