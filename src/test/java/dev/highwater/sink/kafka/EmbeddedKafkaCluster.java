@@ -1,6 +1,7 @@
 package dev.highwater.sink.kafka;
 
 import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -151,9 +152,9 @@ final class EmbeddedKafkaCluster implements AutoCloseable {
 
   private void create(NewTopic topic) throws InterruptedException, ExecutionException {
     admin.createTopics(List.of(topic)).all().get();
+    awaitBrokers();
   }
 
-  /** The broker may take a moment to learn of the user. */
   void createUser(String name, String password, String mechanism)
       throws InterruptedException, ExecutionException {
     admin
@@ -165,6 +166,7 @@ final class EmbeddedKafkaCluster implements AutoCloseable {
                     password)))
         .all()
         .get();
+    awaitBrokers();
   }
 
   void configure(String topic, String key, String value)
@@ -176,6 +178,15 @@ final class EmbeddedKafkaCluster implements AutoCloseable {
                 List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
         .all()
         .get();
+    awaitBrokers();
+  }
+
+  /** An admin call returns once the controller has committed it. The brokers apply it later. */
+  private void awaitBrokers() throws InterruptedException, ExecutionException {
+    long committed = admin.describeMetadataQuorum().quorumInfo().get().highWatermark() - 1;
+    for (BrokerServer broker : kit.brokers().values()) {
+      await().until(() -> broker.sharedServer().loader().lastAppliedOffset() >= committed);
+    }
   }
 
   /** Returns all visible records, in order within each partition. */

@@ -168,9 +168,7 @@ class KafkaSinkTest {
     try (Sink sink =
         sink(
             topic, "sasl", sasl.name(), "username", "scram-user", "password", "scram \"secret\"")) {
-      await()
-          .untilAsserted(
-              () -> assertThat(deliver(sink, 1)).isInstanceOf(DeliveryOutcome.Delivered.class));
+      assertThat(deliver(sink, 1)).isInstanceOf(DeliveryOutcome.Delivered.class);
     }
   }
 
