@@ -215,4 +215,25 @@ class FairnessTest {
         .as("the quiet tenant has every other turn")
         .isBetween(8L, 10L);
   }
+
+  @Test
+  void aLargeHookKeepsItsTurnWhenSmallOnesHaveFilledTheSinksShare() throws StoreException {
+    rig.limits(DispatchRig.limits(64, 32, 4096, DataSize.ofMegabytes(1)));
+    FakeSink rival = rig.sink("loud", "shop", "main");
+    FakeSink mixed = rig.sink("quiet", "shop", "main");
+    rival.hang();
+    mixed.hang();
+    rig.start();
+    rig.accept("loud", "shop", 3, 700_000);
+    eventually().until(() -> rival.running() == 1);
+    rig.accept("quiet", "shop", 1, 700_000);
+    rig.accept("quiet", "shop", 40, 100);
+    eventually().until(() -> mixed.running() == 24);
+
+    rival.release();
+
+    eventually().untilAsserted(() -> assertThat(mixed.seqs()).contains(4L));
+    assertThat(rival.attempts()).isEqualTo(1);
+    mixed.release();
+  }
 }

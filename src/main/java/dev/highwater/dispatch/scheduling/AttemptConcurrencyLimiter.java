@@ -45,7 +45,9 @@ final class AttemptConcurrencyLimiter {
     this.members = members;
     this.limits = limits;
     this.slots = limits.totalSlots();
-    this.memory = new AttemptMemoryBudget(limits.maxBytes().toBytes(), this::hasSlotFor);
+    this.memory =
+        new AttemptMemoryBudget(
+            limits.maxBytes().toBytes(), lane -> hasSlotFor(lane) || mayExceedShare(lane));
   }
 
   boolean hasSlot() {
@@ -54,7 +56,14 @@ final class AttemptConcurrencyLimiter {
 
   /** Whether the lane's next row may start. */
   boolean admits(DeliveryLane lane) {
-    return hasSlotFor(lane) && memory.admits(lane);
+    return hasSlotFor(lane) ? memory.admits(lane) : mayExceedShare(lane) && memory.hasTurn(lane);
+  }
+
+  /**
+   * The small bodies that overtook a large one may fill the sink's share, and must not starve it.
+   */
+  private boolean mayExceedShare(DeliveryLane lane) {
+    return lane.isOvertaken(lane.firstReady()) && hasSlot() && lane.usage().running() < capOf(lane);
   }
 
   private boolean hasSlotFor(DeliveryLane lane) {

@@ -54,12 +54,17 @@ final class AttemptMemoryBudget {
     return admits;
   }
 
+  /** Whether the lane's next row may start now as the overflow. */
+  boolean hasTurn(DeliveryLane lane) {
+    return overflow == null && lane == nextForOverflow();
+  }
+
   private boolean hasRoom(DeliveryLane lane) {
     if (!needsOverflow(lane)) {
       return fits(lane, lane.firstReady().heapBytes());
     }
     waiting.computeIfAbsent(lane.tenant(), _ -> new LinkedHashSet<>()).add(lane);
-    return (overflow == null && lane == nextForOverflow())
+    return hasTurn(lane)
         || lane.overtake(maxBytes / LARGE_DIVISOR, row -> fits(lane, row.heapBytes()));
   }
 
