@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -55,20 +57,26 @@ final class DeletedLogDetector {
       List<Path> files = RocksLogSalvageReader.logs(directory);
       files.forEach(
           file -> needed.putIfAbsent(RocksLogSalvageReader.number(file), new Seen(null, false)));
-      long newestLost = -1;
+      SortedSet<Long> lost = new TreeSet<>();
       for (var log : new TreeMap<>(needed).entrySet()) {
-        newestLost = isLost(log.getKey(), log.getValue()) ? log.getKey() : newestLost;
+        if (isLost(log.getKey(), log.getValue())) {
+          lost.add(log.getKey());
+        }
       }
       // Read last, so that it covers every file that RocksDB itself has deleted.
       long firstNeeded = database.getLongProperty(FIRST_NEEDED);
       needed.headMap(firstNeeded).clear();
-      if (newestLost >= firstNeeded && hasUnflushedRows()) {
-        // The flush that saves them may fail halfway.
-        oldest.record(newestLost);
-      } else {
-        oldest.record(needed.size() > 1 ? needed.firstKey() : OldestLogFile.NONE);
+      lost.headSet(firstNeeded).clear();
+      SortedSet<Long> required = new TreeSet<>();
+      if (needed.size() > 1) {
+        required.add(needed.firstKey());
       }
-      return files.isEmpty() || newestLost >= firstNeeded;
+      if (!lost.isEmpty() && hasUnflushedRows()) {
+        // The flush that saves them may fail halfway.
+        required.addAll(lost);
+      }
+      oldest.record(required);
+      return files.isEmpty() || !lost.isEmpty();
     } catch (IOException | UncheckedIOException _) {
       return false;
     }

@@ -5,6 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -13,9 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names the oldest file of the write-ahead log while there are several, or one whose rows are being
- * saved. Without that file the rest has no gap and ends at the newest seq, so nothing else would
- * show the loss. RocksDB's own tracking would add writes of the manifest to the fsync of hooks.
+ * Names the oldest file of the write-ahead log while there are several, and any whose rows are
+ * being saved. Without that file the rest has no gap and ends at the newest seq, so nothing else
+ * would show the loss. RocksDB's own tracking would add writes of the manifest to the fsync of
+ * hooks.
  *
  * <p>The name may be stale or missing, since RocksDB is asked whether it still needs the file. Not
  * thread-safe.
@@ -23,54 +28,57 @@ import org.slf4j.LoggerFactory;
 final class OldestLogFile {
   private static final Logger log = LoggerFactory.getLogger(OldestLogFile.class);
 
-  static final long NONE = 0;
-
   private final Path database;
   private final Path file;
-  private long recorded = -1;
+  private @Nullable String recorded;
 
   OldestLogFile(Path database) {
     this.database = database;
     this.file = database.resolve("oldest-wal");
   }
 
-  void record(long number) {
-    if (number == recorded) {
+  void record(SortedSet<Long> numbers) {
+    String text = numbers.stream().map(number -> number + "\n").collect(Collectors.joining());
+    if (text.equals(recorded)) {
       return;
     }
     try {
-      if (number == NONE) {
+      if (numbers.isEmpty()) {
         Files.deleteIfExists(file);
       } else {
-        Files.writeString(file, number + "\n");
+        Files.writeString(file, text);
       }
-      recorded = number;
+      recorded = text;
     } catch (IOException e) {
       // As on a full disk. The next call tries again.
       log.debug("Cannot write {}: {}", file, e.toString());
     }
   }
 
-  /** The named log if it is gone or empty, and otherwise null. */
-  @Nullable Path missing() throws IOException {
+  /** The named logs that are gone or empty. */
+  List<Path> missing() throws IOException {
     String text = Files.exists(file) ? Files.readString(file, ISO_8859_1) : "";
-    if (!text.matches("\\d{1,18}\n")) {
-      return null;
+    if (!text.matches("(\\d{1,18}\n)++")) {
+      return List.of();
     }
-    Path named = RocksLogSalvageReader.log(database, Long.parseLong(text.strip()));
-    return Files.exists(named)
-            && Files.size(named) > 0
-            && !RocksLogSalvageReader.startsWithZeros(named)
-        ? null
-        : named;
+    List<Path> missing = new ArrayList<>();
+    for (String number : text.lines().toList()) {
+      Path named = RocksLogSalvageReader.log(database, Long.parseLong(number));
+      if (!Files.exists(named)
+          || Files.size(named) == 0
+          || RocksLogSalvageReader.startsWithZeros(named)) {
+        missing.add(named);
+      }
+    }
+    return missing;
   }
 
-  /** Whether the closed database has rows in that log alone. Changes no file. */
-  boolean isNeeded(Path named) throws RocksDBException {
+  /** Those of the logs that have rows which the closed database lacks. Changes no file. */
+  List<Path> neededOf(List<Path> logs) throws RocksDBException {
     try (var options = new Options().setMaxOpenFiles(32);
         var opened = RocksDB.openReadOnly(options, database.toString())) {
-      return RocksLogSalvageReader.number(named)
-          >= opened.getLongProperty(DeletedLogDetector.FIRST_NEEDED);
+      long first = opened.getLongProperty(DeletedLogDetector.FIRST_NEEDED);
+      return logs.stream().filter(named -> RocksLogSalvageReader.number(named) >= first).toList();
     }
   }
 }

@@ -12,6 +12,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WALRecoveryMode;
 import org.slf4j.Logger;
@@ -70,14 +72,15 @@ final class WalDataLossCheck {
   /** Rejects a log that has lost its first file, which RocksDB would not report either. */
   void checkOldestLogExists() throws StoreException {
     var oldest = new OldestLogFile(settings.database());
-    Path missing;
+    List<Path> missing;
     try {
       missing = oldest.missing();
-      if (missing == null) {
+      if (missing.isEmpty()) {
         return;
       }
       RocksEngineFactory.checkNoRecycledRecords(settings.database(), true);
-      if (!oldest.isNeeded(missing)) {
+      missing = oldest.neededOf(missing);
+      if (missing.isEmpty()) {
         return;
       }
     } catch (IOException | RocksDBException | StoreException _) {
@@ -87,7 +90,7 @@ final class WalDataLossCheck {
     requireAccepted(
         new StoreException(
             "the write-ahead log "
-                + missing
+                + missing.stream().map(Path::toString).collect(Collectors.joining(" and "))
                 + " was deleted or emptied: its acknowledged hooks or their deliveries are missing; put it back, restore a backup, or set "
                 + StoreSettings.ACCEPT_LOSS_KEY
                 + ": true to continue without them"));

@@ -102,6 +102,23 @@ class DeletedLogTest {
   }
 
   @Test
+  void aStartNeedsEveryLostFileBack() throws Exception {
+    for (Path log : logs) {
+      Files.move(log, directory.resolve(log.getFileName()));
+    }
+    poll();
+    engine.close();
+
+    assertThatThrownBy(this::open)
+        .hasMessageContainingAll(logs.getFirst().toString(), logs.getLast().toString());
+    Files.move(directory.resolve(logs.getLast().getFileName()), logs.getLast());
+    assertThatThrownBy(this::open).hasMessageContaining(logs.getFirst().toString());
+    Files.move(directory.resolve(logs.getFirst().getFileName()), logs.getFirst());
+    engine = open();
+    assertThat(TestStores.hooks(engine)).isEqualTo(2);
+  }
+
+  @Test
   void aFileThatRocksDbHasDeletedIsNoLoss() throws Exception {
     engine.close();
     open().close();
