@@ -68,6 +68,14 @@ public final class HostRotation<H> {
     throw Objects.requireNonNull(failure);
   }
 
+  /** Begins behind a host that connected but turned out to be of no use, if it is one of these. */
+  public void passOver(H host) {
+    int index = hosts.indexOf(host);
+    if (index >= 0) {
+      first = (index + 1) % hosts.size();
+    }
+  }
+
   private static int weight(Exception failure, Predicate<Exception> saysLittle) {
     return saysLittle.test(failure) ? 0 : isUnreachable(failure) ? 1 : 2;
   }

@@ -113,7 +113,8 @@ public final class EgressDialer {
       HostRotation.Opener<InetAddress, C> opener,
       Predicate<Exception> saysLittle)
       throws Exception {
-    return openFirst(addressesOf(host, port, egress), port, opener, saysLittle);
+    return addressesOf(host, port, egress)
+        .connect(opener, saysLittle.or(ConnectionErrors::lacksRoute));
   }
 
   /**
@@ -131,24 +132,19 @@ public final class EgressDialer {
     // Split the time, so an unresponsive address cannot use it all.
     int millis =
         (int) Math.max(MIN_CONNECT_MILLIS, CONNECT_TIMEOUT.toMillis() / addresses.all().size());
-    return openFirst(
-        addresses,
-        port,
+    return addresses.connect(
         address -> opener.open(connect(new InetSocketAddress(address, port), millis)),
-        saysLittle);
+        saysLittle.or(ConnectionErrors::lacksRoute));
   }
 
-  private <C> C openFirst(
-      HostRotation<InetAddress> addresses,
-      int port,
-      HostRotation.Opener<InetAddress, C> opener,
-      Predicate<Exception> saysLittle)
-      throws Exception {
-    C connection = addresses.connect(opener, saysLittle.or(ConnectionErrors::lacksRoute));
-    // The name's own order applies again, since this server may yet refuse writes, as a replica
-    // does.
-    rotations.remove(new Addresses(Set.copyOf(addresses.all()), port));
-    return connection;
+  /** Makes the names that have this address begin behind it. */
+  public void passOver(InetSocketAddress server) {
+    rotations.forEach(
+        (addresses, rotation) -> {
+          if (addresses.port() == server.getPort()) {
+            rotation.passOver(server.getAddress());
+          }
+        });
   }
 
   private HostRotation<InetAddress> addressesOf(String host, int port, EgressPolicy egress)

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -49,6 +50,7 @@ final class RedisConnection implements AutoCloseable {
   private final RedisReplyGuard guard;
   private final @Nullable SslHandler tls;
   private final Duration timeout;
+  private @Nullable InetSocketAddress server;
   private @Nullable StatefulRedisConnection<byte[], byte[]> connection;
 
   /**
@@ -88,6 +90,7 @@ final class RedisConnection implements AutoCloseable {
   }
 
   void connect(InetSocketAddress address) throws IOException, InterruptedException {
+    server = address;
     RedisURI uri = RedisURI.create(address.getAddress().getHostAddress(), address.getPort());
     // Otherwise Lettuce sends commands before the login.
     uri.setLibraryName("");
@@ -96,6 +99,11 @@ final class RedisConnection implements AutoCloseable {
     if (tls != null) {
       await(tls.handshakeFuture());
     }
+  }
+
+  /** Call after {@link #connect}. */
+  InetSocketAddress server() {
+    return Objects.requireNonNull(server);
   }
 
   /**

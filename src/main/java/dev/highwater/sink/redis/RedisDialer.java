@@ -52,6 +52,11 @@ final class RedisDialer {
     }
   }
 
+  /** Lets the next connection begin at another address of the name, which may be the primary. */
+  void passOver(RedisConnection replica) {
+    dialer.passOver(replica.server());
+  }
+
   private RedisConnection open(RedisNode node, InetAddress address, @Nullable Login login)
       throws IOException, InterruptedException {
     RedisConnection connection = connect(node, address);

@@ -25,6 +25,7 @@ final class RedisPrimary {
 
   private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
+  private final RedisDialer dialer;
   private final RedisConnection connection;
   private final RedisSizeLimit sizeLimit;
 
@@ -40,7 +41,8 @@ final class RedisPrimary {
     }
   }
 
-  private RedisPrimary(RedisConnection connection, RedisSizeLimit sizeLimit) {
+  private RedisPrimary(RedisDialer dialer, RedisConnection connection, RedisSizeLimit sizeLimit) {
+    this.dialer = dialer;
     this.connection = connection;
     this.sizeLimit = sizeLimit;
   }
@@ -94,7 +96,7 @@ final class RedisPrimary {
     RedisSizeLimit.Opener opener = () -> connect(endpoint, dialer, node);
     RedisConnection connection = opener.open();
     try {
-      return new RedisPrimary(connection, RedisSizeLimit.of(connection, opener));
+      return new RedisPrimary(dialer, connection, RedisSizeLimit.of(connection, opener));
     } catch (IOException | InterruptedException | RuntimeException e) {
       connection.close();
       throw e;
@@ -109,6 +111,7 @@ final class RedisPrimary {
       // An ACL may forbid ROLE; XADD then has the last word.
       if (endpoint.hasFailover()
           && connection.execute(CommandType.ROLE).at(0).equals(new RedisReply.Text("slave"))) {
+        dialer.passOver(connection);
         throw new RedisRefusedException(RedisRefusedException.READ_ONLY);
       }
       if (endpoint.database() > 0
@@ -167,6 +170,11 @@ final class RedisPrimary {
   /** See {@link RedisConnection#send}. */
   CompletableFuture<RedisReply> append(CommandArgs<byte[], byte[]> arguments) {
     return connection.send(CommandType.XADD, arguments);
+  }
+
+  /** Call when the server turns out to take no writes. */
+  void passOver() {
+    dialer.passOver(connection);
   }
 
   boolean isOpen() {

@@ -112,6 +112,7 @@ final class RedisSink implements Sink {
         throw e;
       } catch (RedisRefusedException e) {
         if (isFailover(e)) {
+          loan.connection().passOver();
           loan.discard();
         }
         throw e;

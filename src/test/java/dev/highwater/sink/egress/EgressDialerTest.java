@@ -169,11 +169,7 @@ class EgressDialerTest {
     String otherPort =
         dialer.open("two.test", 2, EgressPolicy.ANY, InetAddress::getHostAddress, _ -> false);
 
-    String afterASuccess =
-        dialer.open("two.test", 1, EgressPolicy.ANY, InetAddress::getHostAddress, _ -> false);
-
     assertThat(samePort).isEqualTo("127.0.0.1");
     assertThat(otherPort).isEqualTo("127.0.0.9");
-    assertThat(afterASuccess).isEqualTo("127.0.0.9");
   }
 }

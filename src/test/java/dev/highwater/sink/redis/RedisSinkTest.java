@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.ServerProcess;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.SinkFactoryInput;
@@ -16,9 +17,13 @@ import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.TestTls;
 import dev.highwater.sink.egress.EgressDialer;
 import dev.highwater.sink.egress.EgressPolicy;
+import dev.highwater.sink.egress.EgressResolver;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +33,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -184,6 +190,45 @@ class RedisSinkTest {
                     .isEqualTo(transientBecause("the server is a replica"));
                 assertThat(server.accepted()).isGreaterThan(before + 1);
               });
+    }
+  }
+
+  @Test
+  void goesOnFromAReplicaToTheNextAddressOfItsName(@TempDir Path first, @TempDir Path second)
+      throws Exception {
+    InetAddress[] addresses = {
+      InetAddress.ofLiteral("127.0.0.2"), InetAddress.ofLiteral("127.0.0.1")
+    };
+    var dialer =
+        new EgressDialer(new EgressResolver(_ -> addresses, "redis"), EgressDialer::defaultContext);
+    try (var primary =
+            new ServerProcess(first, "redis-server", "--bind", "127.0.0.1", "--port", "PORT");
+        var replica =
+            new ServerProcess(
+                primary.port(),
+                second,
+                "redis-server",
+                "--bind",
+                "127.0.0.2",
+                "--port",
+                "PORT",
+                "--replicaof",
+                "127.0.0.1",
+                "PORT");
+        Sink sink =
+            new RedisSinkFactory(_ -> EgressPolicy.ANY, TestTls.BUNDLES, dialer, IDLE_TIMEOUT)
+                .create(
+                    new SinkFactoryInput(
+                        SourceRef.of("s"),
+                        "none",
+                        "main",
+                        Map.of("url", "redis://two.test:" + primary.port(), "stream", "hooks")))) {
+      await()
+          .ignoreExceptions()
+          .untilAsserted(() -> new Socket(addresses[0], replica.port()).close());
+
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[1])))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
     }
   }
 
