@@ -227,7 +227,12 @@ public abstract class BrokerConformance extends SinkConformance {
       root.setLevel(before);
       root.detachAppender(lines);
     }
-    assertThat(List.copyOf(lines.list))
+    List<ILoggingEvent> logged;
+    // A client's own thread may still be appending.
+    synchronized (lines) {
+      logged = List.copyOf(lines.list);
+    }
+    assertThat(logged)
         .extracting(BrokerConformance::fullText)
         .noneMatch(line -> line.toLowerCase(Locale.ROOT).contains("canary"));
   }

@@ -266,8 +266,10 @@ class RabbitSinkTest {
   @Test
   void attemptInFlightReportsBlockedBroker() throws Exception {
     String queue = server.newQueue(Map.of());
-    try (Sink sink = sink("routing-key", queue, "timeout", "1s")) {
-      assertThat(deliver(sink, 1)).isInstanceOf(DeliveryOutcome.Delivered.class);
+    try (Sink patient = sink("routing-key", queue);
+        Sink sink = sink("routing-key", queue, "timeout", "1s")) {
+      // They share the connection, which may take over a second to open.
+      assertThat(deliver(patient, 1)).isInstanceOf(DeliveryOutcome.Delivered.class);
       proxy.reading(false);
       proxy.inject(CONNECTION_BLOCKED);
       assertThat(deliver(sink, 2)).isEqualTo(BLOCKED);
