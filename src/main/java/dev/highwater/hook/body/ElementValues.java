@@ -87,7 +87,8 @@ public record ElementValues(
     for (List<String> element :
         Stream.concat(lists.stream().map(ElementValues::firstOf), objects.stream()).toList()) {
       BodyPathResult own = lookup.apply(Stream.concat(element.stream(), path.stream()).toList());
-      if (own.isPresent()) {
+      // A null list or element has no field of its own.
+      if (own.isPresent() || (own.isNull() && !lookup.apply(element).isNull())) {
         return own;
       }
     }

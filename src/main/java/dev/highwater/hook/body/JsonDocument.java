@@ -85,6 +85,8 @@ final class JsonDocument implements BatchItem {
                 .maxNestingDepth(maxDepth)
                 .maxStringLength(maxStringLength)
                 .build())
+        // It starts each record of application/json-seq (RFC 7464).
+        .enable(JsonReadFeature.ALLOW_RS_CONTROL_CHAR)
         .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
         .build();
   }

@@ -62,7 +62,8 @@ final class LoneObjectFilter {
         .allMatch(
             rule -> {
               BodyPathResult own = body.select(join(object, rule.path().steps()));
-              BodyPathResult value = own.isAbsent() ? rule.path().select(body) : own;
+              BodyPathResult value =
+                  own.isAbsent() && !own.isNull() ? rule.path().select(body) : own;
               return value.isUnreadable()
                   || rule.condition().holds(value)
                   || hasLaterItems(object, rule.path().steps(), body);

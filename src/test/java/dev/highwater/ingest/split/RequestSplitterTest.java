@@ -1139,4 +1139,21 @@ class RequestSplitterTest {
         .map(key -> ByteBuffer.wrap(Objects.requireNonNull(key).bytes()))
         .doesNotHaveDuplicates();
   }
+
+  @Test
+  void aNullInALoneObjectIsNotReplacedByAnEnclosingField() {
+    var filter = Map.of("filter[0].body", "error", "filter[0].exists", "false");
+    Predicate<String> passes = body -> passes(source("events"), filter, "application/json", body);
+
+    assertThat(passes)
+        .accepts("{'error':'x','events':{'error':null}}")
+        .rejects("{'error':'x','events':{'n':1}}");
+  }
+
+  @Test
+  void theRecordsOfAJsonSequenceAreAList() {
+    assertThat(parts(source("$"), json("\036{'id':1}\n\036{'id':2}\n")))
+        .map(part -> part.body())
+        .containsExactly(json("{'id':1}"), json("{'id':2}"));
+  }
 }
