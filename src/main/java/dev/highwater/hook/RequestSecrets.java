@@ -190,9 +190,9 @@ public final class RequestSecrets {
     text.addInBase64(value);
   }
 
-  /** Adds secrets that are not the request's, as far as the bound on values allows. */
-  public void addAll(ConfiguredSecrets others) {
-    others.values().forEach(text::add);
+  /** Also masks these secrets, which are not the request's. */
+  public void include(SecretIndex others) {
+    text.include(others);
   }
 
   private boolean isSecretName(String normalized) {

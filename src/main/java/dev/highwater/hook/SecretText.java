@@ -31,6 +31,7 @@ final class SecretText {
   private final Predicate<String> isSecretParameter;
   private final List<String> values = new ArrayList<>();
   private final List<String> encoded = new ArrayList<>();
+  private SecretIndex others = SecretIndex.NONE;
   private boolean findsEveryValue = true;
 
   /** The predicate takes a decoded name. */
@@ -40,13 +41,23 @@ final class SecretText {
 
   /** Adds a secret's value, as it was sent. */
   void add(String sent) {
-    String value = decode(sent.strip()).replace('+', ' ');
+    String value = normalize(sent);
     findsEveryValue &= value.length() >= MIN_CONTAINED_LENGTH && values.size() < MAX_VALUES;
     if (value.length() >= MIN_WHOLE_LENGTH
         && values.size() < MAX_VALUES
         && !values.contains(value)) {
       values.add(value);
     }
+  }
+
+  /** The form in which a value is compared. */
+  static String normalize(String sent) {
+    return decode(sent.strip()).replace('+', ' ');
+  }
+
+  /** Sets the secrets that are not the request's. They displace no value. */
+  void include(SecretIndex secrets) {
+    others = secrets;
   }
 
   /** Adds a secret's forms within Base64. They have their own bound, and so displace no value. */
@@ -112,7 +123,7 @@ final class SecretText {
       }
     }
     findParameters(plain, secret);
-    if (!values.isEmpty()) {
+    if (!values.isEmpty() || others != SecretIndex.NONE) {
       // Encoders differ on whether a plus sign is a space.
       findValues(plain.replace('+', ' '), secret);
     }
@@ -141,6 +152,7 @@ final class SecretText {
   private void findValues(String plain, BitSet secret) {
     findAll(values, plain, secret);
     findAll(encoded, plain, secret);
+    others.find(plain, secret);
   }
 
   private static void findAll(List<String> sought, String plain, BitSet secret) {

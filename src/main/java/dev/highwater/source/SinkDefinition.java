@@ -3,12 +3,14 @@ package dev.highwater.source;
 import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.config.Setting;
+import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.filter.FilterRuleSettings;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.sink.CommonSinkSettings;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,7 @@ public record SinkDefinition(
     HookFilter filter,
     CommonSinkSettings common,
     Map<String, String> settings) {
+  private static final Pattern URL_PASSWORD = Pattern.compile("://[^/:@]*+:([^/]+)@");
 
   /** The settings without which the others mean nothing. */
   public record Identity(
@@ -66,17 +69,32 @@ public record SinkDefinition(
         .anyMatch(key -> uniform(setting).equals(uniform(key.split("[.\\[]", 2)[0])));
   }
 
-  /**
-   * The values of the settings whose names suggest a credential, without a scheme such as Bearer.
-   */
+  /** The credentials among its settings, without a scheme such as Bearer. */
   Stream<String> credentials() {
-    return settings.entrySet().stream()
-        .filter(
-            setting ->
-                SecretLocations.suggestsSecret(
-                    setting.getKey().substring(setting.getKey().lastIndexOf('.') + 1)))
-        .map(setting -> setting.getValue().replaceFirst("(?i)^(bearer|basic|token) +", ""))
-        .filter(value -> !value.contains("://"));
+    String login =
+        settings.getOrDefault("basic.username", "")
+            + ":"
+            + settings.getOrDefault("basic.password", "");
+    return Stream.concat(
+        Stream.of(login),
+        settings.entrySet().stream()
+            .flatMap(setting -> credentialsIn(setting.getKey(), setting.getValue())));
+  }
+
+  private static Stream<String> credentialsIn(String key, String value) {
+    String name = key.substring(key.lastIndexOf('.') + 1);
+    if (value.contains("://")) {
+      return Stream.concat(
+          URL_PASSWORD.matcher(value).results().map(password -> password.group(1)),
+          ConfiguredSecrets.tokensIn(value));
+    }
+    if (name.equalsIgnoreCase("cookie")) {
+      return Stream.of(value.split(";", -1))
+          .map(cookie -> cookie.substring(cookie.indexOf('=') + 1));
+    }
+    return SecretLocations.suggestsSecret(name)
+        ? Stream.of(value.replaceFirst("(?i)^(bearer|basic|token) +", ""))
+        : Stream.empty();
   }
 
   /** Omits the settings, which may hold secrets. */

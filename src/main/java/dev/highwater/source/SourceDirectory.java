@@ -4,12 +4,14 @@ import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.RequestSecrets;
 import dev.highwater.hook.RequestTokens;
+import dev.highwater.hook.SecretIndex;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.MaskedBody;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up sources. Thread-safe; looking up an unknown name retains no memory. */
@@ -80,18 +82,27 @@ public interface SourceDirectory {
   }
 
   /**
-   * The same for a consumer's response. An application may serve several sinks, and list all their
-   * credentials on an error page.
+   * The same for a consumer's response. An application may serve several sources and sinks, and
+   * list all their secrets on an error page.
    */
   default RequestSecrets quotableSecretsOf(Hook.Content hook) {
     RequestSecrets secrets = secretsOf(hook);
-    Source source = find(hook.source());
-    if (source != null) {
-      secrets.addAll(
-          new ConfiguredSecrets(
-              source.sinks().stream().flatMap(SinkDefinition::credentials).toList()));
-    }
+    secrets.include(allSecrets());
     return secrets;
+  }
+
+  /** The secrets of all sources and their sinks. */
+  default SecretIndex allSecrets() {
+    return new SecretIndex(
+        all().stream()
+            .flatMap(
+                source ->
+                    Stream.of(
+                        source.secrets(),
+                        new ConfiguredSecrets(
+                            source.sinks().stream()
+                                .flatMap(SinkDefinition::credentials)
+                                .toList()))));
   }
 
   /** Whether the hook's body may hold a secret. Needs no body. */

@@ -218,6 +218,27 @@ public abstract class FailureGroupConformance extends OperatorConformance {
   }
 
   @Test
+  protected void theSecretsOfASourceThatIsCreatedLaterAreHiddenToo() {
+    define(UNSIGNED, "out");
+    consumer.respondWith(source, 410);
+    consumer.explainErrors(
+        source, _ -> "env: signing-value-1 query-value-22 user-value-333 cookie-value-4444.");
+    String attempts = "/api/v1/hooks/" + send(0, "{}") + "/attempts";
+    await().untilAsserted(() -> assertThat(a.get(attempts).body()).contains("signing-value-1"));
+
+    store(
+        SourceRef.of(source + "-other"),
+        "'type':'github','secrets':['signing-value-1']",
+        "{'name':'out','type':'http','url':'%s?token=query-value-22','basic':{'username':'user-value-333','password':'x'},'headers':{'Cookie':'id=cookie-value-4444'}}"
+            .formatted(consumer.url(source)));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(a.get(attempts).body()).contains("env:" + " (hidden)".repeat(4) + "."));
+  }
+
+  @Test
   protected void mistakesAreNamed() {
     define(UNSIGNED, "out");
     String unknown = failures + "/dead-00000000000000000/retry";

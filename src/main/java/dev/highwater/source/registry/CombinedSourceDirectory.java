@@ -1,5 +1,6 @@
 package dev.highwater.source.registry;
 
+import dev.highwater.hook.SecretIndex;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -17,8 +18,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Looks up configured and durable stored sources; the configuration wins on a name clash. Any
@@ -41,6 +44,9 @@ public final class CombinedSourceDirectory implements SourceDirectory {
 
   /** Warnings about entries of {@link #stored}, at most one each. */
   private final ConcurrentMap<SourceRef, String> damage = new ConcurrentHashMap<>();
+
+  /** Built on demand, and replaced after each change. */
+  private volatile Supplier<SecretIndex> secrets = unbuiltSecrets();
 
   private long bytes;
 
@@ -149,6 +155,15 @@ public final class CombinedSourceDirectory implements SourceDirectory {
         .toList();
   }
 
+  @Override
+  public SecretIndex allSecrets() {
+    return secrets.get();
+  }
+
+  private Supplier<SecretIndex> unbuiltSecrets() {
+    return SingletonSupplier.of(SourceDirectory.super::allSecrets)::obtain;
+  }
+
   public boolean isConfigured(SourceRef ref) {
     return configured.find(ref) != null;
   }
@@ -196,6 +211,7 @@ public final class CombinedSourceDirectory implements SourceDirectory {
     footprints.put(ref, footprint);
     identities.putIfAbsent(ref, new Object());
     Entry former = stored.put(ref, entry);
+    secrets = unbuiltSecrets();
     bytes += entry.document().length;
     if (former == null) {
       byTenant.merge(ref.tenant(), 1, Integer::sum);
@@ -210,6 +226,7 @@ public final class CombinedSourceDirectory implements SourceDirectory {
     identities.remove(ref);
     damage.remove(ref);
     Entry former = stored.remove(ref);
+    secrets = unbuiltSecrets();
     if (former != null) {
       bytes -= former.document().length;
       byTenant.computeIfPresent(ref.tenant(), (tenant, count) -> count == 1 ? null : count - 1);
@@ -218,6 +235,7 @@ public final class CombinedSourceDirectory implements SourceDirectory {
 
   void replaceConfigured(ConfiguredSources next) {
     configured.replaceWith(next);
+    secrets = unbuiltSecrets();
     countConfigured();
   }
 
