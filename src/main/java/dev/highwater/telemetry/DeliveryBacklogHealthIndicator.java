@@ -24,7 +24,7 @@ final class DeliveryBacklogHealthIndicator implements HealthIndicator {
   public Health health() {
     OptionalLong oldest =
         dispatcher.stats().sinks().stream()
-            .map(SinkStats::oldestDue)
+            .map(SinkStats::oldestDueOrParked)
             .flatMapToLong(OptionalLong::stream)
             .min();
     long late = oldest.isEmpty() ? 0 : Math.max(0, queue.stamp() - oldest.getAsLong());

@@ -50,7 +50,8 @@ final class SinkMeters {
             gauge(Metric.DISPATCH_BACKLOG_SIZE, sink, SinkStats::pendingBytes),
             gauge(Metric.DISPATCH_INFLIGHT, sink, SinkStats::inFlight),
             gauge(Metric.DISPATCH_CONCURRENCY_LIMIT, sink, SinkStats::concurrencyLimit),
-            gauge(Metric.DISPATCH_OLDEST_DUE, sink, s -> secondsSince(s.oldestDue(), stamp)),
+            gauge(
+                Metric.DISPATCH_OLDEST_DUE, sink, s -> secondsSince(s.oldestDueOrParked(), stamp)),
             gauge(Metric.DISPATCH_BREAKER, sink, SinkMeters::breaker),
             gauge(Metric.DISPATCH_DEAD_LETTERS, sink, SinkStats::deadLetters),
             Metric.DISPATCH_SUPERSEDED

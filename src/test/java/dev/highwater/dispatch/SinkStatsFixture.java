@@ -17,4 +17,8 @@ public final class SinkStatsFixture {
     stats.addDeadLetters(rows, bytes);
     return stats;
   }
+
+  public static void park(SinkStats sink, long stamp) {
+    sink.oldestParked(stamp);
+  }
 }

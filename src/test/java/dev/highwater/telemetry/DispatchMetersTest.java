@@ -109,4 +109,13 @@ class DispatchMetersTest {
     assertThat(timer.getId().getTag("result")).isEqualTo("transient");
     assertThat(timer.count()).isEqualTo(2);
   }
+
+  @Test
+  void deliveriesBehindARetryCountAsDue() {
+    meters.sinkAdded(orders);
+    orders.oldestDue(5_000);
+    SinkStatsFixture.park(orders, -60_000);
+
+    assertThat(registry.get("highwater.dispatch.oldest.due").gauge().value()).isEqualTo(60);
+  }
 }
