@@ -9,6 +9,7 @@ import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.MissingKeyException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,12 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
     if (names.isEmpty()) {
       output.accept("There is no archive segment in " + objects + ". Check highwater.archive.to.");
       return false;
+    }
+    SegmentName oldest = names.getFirst();
+    if (oldest.first() > 1) {
+      output.accept(
+          "The archive begins at seq %d (%s). Any earlier segments have expired or were deleted."
+              .formatted(oldest.first(), Instant.ofEpochMilli(oldest.from())));
     }
     long faults = 0;
     for (SegmentGap gap : SegmentGap.among(names)) {

@@ -324,9 +324,9 @@ class SegmentWriterTest {
     upload();
     assertThat(verified())
         .as("the oldest segments may be deleted")
-        .singleElement()
-        .asString()
-        .contains("intact");
+        .satisfiesExactly(
+            note -> assertThat(note).startsWith("The archive begins at seq 6 "),
+            sum -> assertThat(sum).endsWith("intact"));
   }
 
   @Test
