@@ -18,6 +18,7 @@ const {shopifyApi, ApiVersion} = require("@shopify/shopify-api");
 require("@shopify/shopify-api/adapters/node");
 const {isValidSlackRequest} = require("@slack/bolt");
 const {WorkOS} = require("@workos-inc/node");
+const polar = require("@polar-sh/sdk/2026-04");
 const braintree = require("braintree");
 const {verifyKey} = require("discord-interactions");
 const {WebhooksHelper} = require("square");
@@ -291,6 +292,25 @@ for (const algorithm of ["HMAC_SHA1", "HMAC_SHA256"]) {
       const form = new URLSearchParams(body);
       return gateway.webhookNotification.parse(form.get("bt_signature"), form.get("bt_payload"));
     }));
+  }
+}
+
+{
+  const key = Buffer.from("thirty-two bytes of a Polar key.");
+  const secret = `whsec_${key.toString("base64").replace("=", "")}`;
+  const event = JSON.stringify({type: "order.paid", data: {name: "é"}});
+  for (const [name, shown, signing] of [
+    ["polar", secret, key],
+    ["polar-text-key", secret, secret],
+    ["polar-old-prefix", "polar_whs_oraclesSecret", "polar_whs_oraclesSecret"],
+  ]) {
+    const headers = {
+      "webhook-id": "event_1", "webhook-timestamp": `${NOW}`,
+      "webhook-signature": `v1,${hmac("sha256", signing, `event_1.${NOW}.${event}`, "base64")}`,
+    };
+    await keep("@polar-sh/sdk", "accepted", {
+      name, preset: "polar", secret: shown, now: NOW, body: event, tampered: event.replace("é", "e"), headers,
+    }, body => passes(() => polar.webhooks.validateEvent(body, headers, shown)));
   }
 }
 

@@ -30,7 +30,7 @@ public final class ConfiguredSecrets {
             // A sender may use the secret half of a Basic login alone.
             .flatMap(secret -> Stream.of(secret, secretHalfOf(secret)).distinct())
             // The key is what follows this prefix, and senders may use it alone.
-            .map(secret -> secret.replaceFirst("^whsec_(?=.{" + MIN_LENGTH + "})", ""))
+            .map(secret -> secret.replaceFirst("^(v1,)?whsec_(?=.{" + MIN_LENGTH + "})", ""))
             .filter(secret -> SecretText.decode(secret.strip()).length() >= MIN_LENGTH)
             .map(secret -> new String(secret.getBytes(UTF_8), ISO_8859_1))
             .toList();

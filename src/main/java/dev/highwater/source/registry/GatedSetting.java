@@ -10,6 +10,7 @@ import dev.highwater.sink.SinkTypes;
 import dev.highwater.source.config.SourceProperties;
 import dev.highwater.source.registry.document.DocumentSettings;
 import dev.highwater.source.signature.CertificateSubjectPattern;
+import dev.highwater.source.signature.scheme.SecretFormat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,10 @@ public record GatedSetting(
                               && settings.values("secrets").stream()
                                   .anyMatch(login -> login.strip().endsWith(":"))),
                   when(
+                      "a secret that starts with " + SecretFormat.VERSIONED_WHSEC,
+                      DELIVERY_REQUESTS,
+                      GatedSetting::hasVersionedSecret),
+                  when(
                       "an empty basic.password",
                       DELIVERY_REQUESTS,
                       settings -> settings.values("sinks.basic.password").contains("")),
@@ -87,6 +92,14 @@ public record GatedSetting(
           sendgrid sentry shopify slack square standard-webhooks stripe svix telegram trello twilio
           twitch woocommerce x zendesk zoom"""
               .split("\\s"));
+
+  private static boolean hasVersionedSecret(DocumentSettings settings) {
+    return (settings.has("scheme.secret-form", "whsec")
+            || Stream.of("standard-webhooks", "svix", "clerk", "resend", "openai")
+                .anyMatch(type -> settings.has("type", type)))
+        && settings.values("secrets").stream()
+            .anyMatch(secret -> secret.startsWith(SecretFormat.VERSIONED_WHSEC));
+  }
 
   private static boolean hasPublishedKey(DocumentSettings settings) {
     return settings.keywords("scheme.algorithm").stream()

@@ -43,6 +43,7 @@ paddle: {title: Paddle}
 pagerduty: {title: PagerDuty, setup: "Create a v3 webhook subscription with the URL, and enter its secret here."}
 paypal: {title: PayPal}
 plaid: {title: Plaid, setup: "Pass a catch URL as `webhook` when you create a Link token. Plaid signs for all its customers, so keep that URL private."}
+polar: {title: Polar}
 quickbooks: {title: QuickBooks Online, setup: "Enter the URL on your app's Webhooks page, which then shows the verifier token."}
 resend: {title: Resend}
 sendgrid: {title: SendGrid}

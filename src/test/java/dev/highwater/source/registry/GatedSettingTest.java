@@ -38,6 +38,7 @@ class GatedSettingTest {
           {'sinks':[{'type':'postgres','table':'inbox'}]}   | the sink setting table
           {'methods.0':'GET'}                               | the value GET of methods
           {'type':'Basic','secrets':['a:b','key:']}         | a Basic login that ends in a colon
+          {'type':'svix','secrets':['v1,whsec_YWJj']}       | a secret that starts with v1,whsec_
           {'type':'basic','secrets':'a:b: '}                | a Basic login that ends in a colon
           {'sinks':[{'basic':{'Password':''}}]}             | an empty basic.password
           {'sinks':[{'basic.password':''}]}                 | an empty basic.password

@@ -71,6 +71,7 @@ class ProviderLibrariesTest {
             "slack",
             "shopify",
             "workos",
+            "polar",
             "braintree");
   }
 

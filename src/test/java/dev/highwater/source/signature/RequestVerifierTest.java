@@ -1,5 +1,6 @@
 package dev.highwater.source.signature;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -493,6 +494,35 @@ class RequestVerifierTest {
       return mac.doFinal(signed);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  @Test
+  void theVersionBeforeASecretIsNoKeyEvenIfYamlHasSplitItOff() throws Exception {
+    Mac withLabel = Mac.getInstance("HmacSHA256");
+    withLabel.init(new SecretKeySpec(Base64.getDecoder().decode("v1"), "HmacSHA256"));
+    String forged =
+        "v1,"
+            + Base64.getEncoder()
+                .encodeToString(withLabel.doFinal(("msg_1." + NOW + "." + BODY).getBytes(UTF_8)));
+
+    for (RequestVerifier verifier :
+        List.of(
+            verifier("standard-webhooks", "v1," + WHSEC),
+            verifier("standard-webhooks", "v1", WHSEC))) {
+      assertThat(List.of(standardSignature(NOW), forged))
+          .map(
+              signature ->
+                  request(
+                      BODY,
+                      "webhook-id",
+                      "msg_1",
+                      "webhook-timestamp",
+                      "" + NOW,
+                      "webhook-signature",
+                      signature))
+          .map(request -> verifier.verify(request) instanceof RequestVerifier.Verified)
+          .containsExactly(true, false);
     }
   }
 }

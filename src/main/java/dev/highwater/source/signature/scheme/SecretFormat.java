@@ -34,11 +34,11 @@ public enum SecretFormat {
    * Base64 with an optional {@code whsec_} prefix. The standard alphabet has no {@code _}, so a
    * misspelt prefix is an error rather than a different key.
    */
-  WHSEC(
-      "base64, with or without whsec_ in front (remove Supabase's \"v1,\"; encode all of Polar's polar_whs_ secret in base64)") {
+  WHSEC("base64, with or without whsec_ in front (Polar's secrets need the type polar)") {
     @Override
     byte @Nullable [] read(String secret) {
-      return SignatureEncoding.decodeBase64(withoutPrefix(secret, "whsec_"));
+      return SignatureEncoding.decodeBase64(
+          withoutPrefix(secret, secret.startsWith(VERSIONED_WHSEC) ? VERSIONED_WHSEC : "whsec_"));
     }
   },
 
@@ -78,6 +78,9 @@ public enum SecretFormat {
       }
     }
   };
+
+  /** How Supabase shows its secrets. */
+  public static final String VERSIONED_WHSEC = "v1,whsec_";
 
   private final String expected;
 

@@ -39,6 +39,10 @@ public record VerificationKeys(
       List<VerificationKey> keys = new ArrayList<>();
       boolean padded = false;
       for (int i = 0; i < secrets.size(); i++) {
+        if (isVersionLabel(secrets, i)) {
+          usable[i] = true;
+          continue;
+        }
         byte[] bytes = check.secret().decode(secrets.get(i));
         VerificationKey key =
             bytes == null || !isSendable(scheme, check, bytes)
@@ -59,6 +63,13 @@ public record VerificationKeys(
       all.add(new VerificationKeys(check, List.copyOf(keys), padded));
     }
     return List.copyOf(all);
+  }
+
+  /** YAML splits an unquoted {@code [v1,whsec_…]}, and anyone could sign with the first piece. */
+  private static boolean isVersionLabel(List<String> secrets, int i) {
+    return secrets.get(i).equals("v1")
+        && i + 1 < secrets.size()
+        && secrets.get(i + 1).startsWith("whsec_");
   }
 
   /** A public key is never raw text, so that format takes it as senders publish it. */
