@@ -118,7 +118,9 @@ final class LaneRegistry {
     DeliveryLane lane = known == null ? new DeliveryLane(id, source, sinkInstance.name()) : known;
     sinkInstance
         .unmetNeeds()
-        .forEach(need -> log.error("Sink {} fails hooks on this node: {}", sinkInstance, need));
+        .forEach(
+            need ->
+                log.error("Sink {} may not deliver hooks on this node: {}", sinkInstance, need));
     lane.stats().unmetNeeds(sinkInstance.unmetNeeds());
     // Post the change before publishing the lane, or an early wakeup would treat it as removed.
     postChange(lane, new PendingLaneUpdate.Open(sinkInstance));

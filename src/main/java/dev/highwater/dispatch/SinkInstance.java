@@ -136,7 +136,7 @@ public final class SinkInstance {
     return expressions == null ? List.of() : expressions.credentials();
   }
 
-  /** What its settings need and this node lacks. */
+  /** What its settings need and its node or source lacks. */
   List<String> unmetNeeds() {
     return unmetNeeds;
   }

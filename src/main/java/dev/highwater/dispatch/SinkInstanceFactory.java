@@ -123,7 +123,7 @@ final class SinkInstanceFactory {
           TransformCompiler.compile(
               definition.common().transform(), definition.settings().keySet());
       var policies = SinkPolicies.of(definition.common());
-      List<String> unmetNeeds = new ArrayList<>();
+      List<String> unmetNeeds = new ArrayList<>(eventFieldsLackedBy(source, definition));
       var input =
           new SinkFactoryInput(
               source.ref(),
@@ -151,6 +151,21 @@ final class SinkInstanceFactory {
       throw new IllegalArgumentException(
           "sink " + definition.name() + " of source " + source.ref() + ": " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Such a filter drops hooks without an error. Release 1.0.0 accepted it, so it is not refused.
+   */
+  private static List<String> eventFieldsLackedBy(Source source, SinkDefinition sink) {
+    return source
+        .events()
+        .undefinedFields()
+        .filter(sink.filter()::namesEventField)
+        .map(
+            field ->
+                "its filter tests event.%1$s, which is empty until the source has the setting event-%1$s; replay the hooks that it has filtered out"
+                    .formatted(field))
+        .toList();
   }
 
   private static Sink createOrStandIn(SinkFactory factory, SinkFactoryInput input) {

@@ -295,7 +295,7 @@ public final class SinkStats {
     keyed = value;
   }
 
-  /** What its settings need and this node lacks. */
+  /** What its settings need and its node or source lacks. */
   public List<String> unmetNeeds() {
     return unmetNeeds;
   }

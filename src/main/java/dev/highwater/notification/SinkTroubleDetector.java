@@ -138,19 +138,19 @@ public final class SinkTroubleDetector implements TroubleDetector {
   }
 
   private static Trouble unusable(SinkStats sink) {
-    String summary = "Sink " + nameOf(sink) + " needs something that the node lacks";
+    String summary = "Sink " + nameOf(sink) + " needs something that its node or source lacks";
     String cause = String.join("; ", sink.unmetNeeds());
     return new Trouble(
             TroubleKind.UNUSABLE_SINK,
             sink.source(),
             sink.sink(),
             summary + ": " + cause,
-            "Sink " + nameOf(sink) + " no longer needs anything that the node lacks.")
+            "Sink " + nameOf(sink) + " no longer lacks anything.")
         .listed(
             Diagnosis.of(
                     summary,
                     cause,
-                    "Edit the sink, or correct the node's settings and restart it. Until then, the deliveries that need it fail, whatever the consumer does.")
+                    "Edit the sink or its source, or correct the node's settings and restart it. Until then, the hooks that need it are not delivered, whatever the consumer does.")
                 .withLink(pageOf(sink)));
   }
 

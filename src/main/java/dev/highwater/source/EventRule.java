@@ -231,6 +231,12 @@ public final class EventRule {
         || new Batch(body.orQuery(), values -> typeOf(headers, values)).readsRepeatedField();
   }
 
+  /** Those of "id" and "type" that it reads nowhere. */
+  public Stream<String> undefinedFields() {
+    return Stream.of("id", "type")
+        .filter(field -> (field.equals("id") ? id : type) == EventField.NONE);
+  }
+
   public Events eventsOf(Headers headers, LazyDecodedBody body) {
     Events events = eventsOf(headers, body, lists);
     // A body that cannot be decompressed shows no list, but may have one.

@@ -239,6 +239,25 @@ public abstract class FailureGroupConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aFilterOnAnEventFieldThatTheSourceLacksIsAProblem() {
+    String sink =
+        "{'name':'out','type':'http','url':'%s','filter':[{'when':'event.type == event.id'}]}"
+            .formatted(consumer.url(source));
+    String problems = "/api/v1/problems?source=" + source;
+
+    store(SourceRef.of(source), UNSIGNED, sink);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(a.get(problems).body())
+                    .contains("sink_unusable", "event-type", "event-id"));
+
+    store(
+        SourceRef.of(source), UNSIGNED + ",'event-type':{'body':'t'},'dedupe':{'body':'id'}", sink);
+    await().untilAsserted(() -> assertThat(a.get(problems).body()).doesNotContain("sink_unusable"));
+  }
+
+  @Test
   protected void mistakesAreNamed() {
     define(UNSIGNED, "out");
     String unknown = failures + "/dead-00000000000000000/retry";

@@ -134,6 +134,12 @@ public final class Expression {
     return !eventFields.isEmpty();
   }
 
+  /** Whether it names {@code event.id} or {@code event.type}, given as "id" or "type". */
+  public boolean namesEventField(String field) {
+    return tree.nodes().stream()
+        .anyMatch(node -> node.isVariable("event") && field.equals(node.fieldTaken()));
+  }
+
   /** What the expression reads of the input's event. Events with equal values give one result. */
   public List<Object> eventValuesIn(ExpressionInput input) {
     return eventFields.stream().map(input.variables().event()::get).toList();

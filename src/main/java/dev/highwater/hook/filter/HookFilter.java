@@ -144,6 +144,12 @@ public record HookFilter(List<Rule> rules) {
     return false;
   }
 
+  /** See {@link Expression#namesEventField}. */
+  public boolean namesEventField(String field) {
+    return rules.stream()
+        .anyMatch(rule -> rule instanceof WhenRule(var when) && when.namesEventField(field));
+  }
+
   /** The sum of {@link Expression#averageSteps}. */
   public int averageSteps() {
     int steps = 0;
