@@ -58,6 +58,11 @@ final class KafkaOutcomeMapper {
     return failed("no broker responded in time; check bootstrap-servers, tls and sasl");
   }
 
+  DeliveryOutcome loginFailedAtOneBroker() {
+    return failed(
+        "authentication failed at one of the brokers; check the certificates and the login");
+  }
+
   DeliveryOutcome bufferFull() {
     return failed("the sink's share of the producer buffer is full");
   }

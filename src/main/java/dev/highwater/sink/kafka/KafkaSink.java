@@ -173,6 +173,12 @@ final class KafkaSink implements Sink {
   private DeliveryOutcome failed(
       @Nullable Throwable cause,
       SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>.Loan loan) {
+    if (cause instanceof org.apache.kafka.common.errors.TimeoutException
+        && hasFailedLogin(loan.connection())) {
+      // A new producer also reads a renewed certificate.
+      loan.discard();
+      return outcomes.loginFailedAtOneBroker();
+    }
     if (KafkaOutcomeMapper.isFatal(cause)) {
       loan.discard();
     }
@@ -181,6 +187,16 @@ final class KafkaSink implements Sink {
       lastLoginFailure = new LoginFailure(outcome, System.nanoTime());
     }
     return outcome;
+  }
+
+  /** While another broker gives it metadata, the client only counts a leader's refusals. */
+  private static boolean hasFailedLogin(KafkaProducer<byte[], byte[]> producer) {
+    return producer.metrics().values().stream()
+        .anyMatch(
+            metric ->
+                metric.metricName().name().equals("failed-authentication-total")
+                    && metric.metricValue() instanceof Double count
+                    && count > 0);
   }
 
   /** Clears the interrupt flag, which the client sets in addition to throwing. */

@@ -60,11 +60,12 @@ final class EmbeddedKafkaCluster implements AutoCloseable {
    * @param more additional broker properties
    */
   EmbeddedKafkaCluster(String protocol, Map<String, String> more) throws Exception {
-    this(protocol, more, false);
+    this(protocol, more, Map.of());
   }
 
   private EmbeddedKafkaCluster(
-      String protocol, Map<String, String> more, boolean withUnreachableBroker) throws Exception {
+      String protocol, Map<String, String> more, Map<String, String> ofSecondBroker)
+      throws Exception {
     silenceBrokerLogs();
     Map<String, String> properties = new HashMap<>(more);
     properties.put("listeners", "EXTERNAL://localhost:0," + LISTENER + "://127.0.0.1:0");
@@ -88,14 +89,17 @@ final class EmbeddedKafkaCluster implements AutoCloseable {
     properties.put("auto.create.topics.enable", "false");
     properties.put("offsets.topic.replication.factor", "1");
     properties.put("message.max.bytes", Integer.toString(10 * 1024 * 1024));
+    Map<String, String> second = new HashMap<>(properties);
+    second.putAll(ofSecondBroker);
+    boolean hasSecond = !ofSecondBroker.isEmpty();
     kit =
         new KafkaClusterTestKit.Builder(
                 new TestKitNodes.Builder()
-                    .setNumBrokerNodes(withUnreachableBroker ? 2 : 1)
+                    .setNumBrokerNodes(hasSecond ? 2 : 1)
                     .setNumControllerNodes(1)
                     .setPerServerProperties(
-                        withUnreachableBroker
-                            ? Map.of(REACHABLE, properties, UNREACHABLE, unreachable(properties))
+                        hasSecond
+                            ? Map.of(REACHABLE, properties, UNREACHABLE, second)
                             : Map.of(REACHABLE, properties))
                     .build())
             .build();
@@ -110,14 +114,22 @@ final class EmbeddedKafkaCluster implements AutoCloseable {
 
   /** Adds a second broker whose advertised address is unreachable. */
   static EmbeddedKafkaCluster withUnreachableBroker() throws Exception {
-    return new EmbeddedKafkaCluster("SASL_PLAINTEXT", Map.of(), true);
+    return new EmbeddedKafkaCluster(
+        "SASL_PLAINTEXT",
+        Map.of(),
+        Map.of("advertised.listeners", "EXTERNAL://localhost:0," + LISTENER + "://127.0.0.1:1"));
   }
 
-  private static Map<String, String> unreachable(Map<String, String> properties) {
-    Map<String, String> unreachable = new HashMap<>(properties);
-    unreachable.put(
-        "advertised.listeners", "EXTERNAL://localhost:0," + LISTENER + "://127.0.0.1:1");
-    return unreachable;
+  /** Adds a second broker that sinks cannot reach because it does not know their user. */
+  static EmbeddedKafkaCluster withRefusingBroker() throws Exception {
+    return new EmbeddedKafkaCluster(
+        "SASL_PLAINTEXT",
+        Map.of(),
+        Map.of(
+            "advertised.listeners",
+            "EXTERNAL://localhost:0," + LISTENER + "://127.0.0.1:0",
+            "listener.name.sinks.plain.sasl.jaas.config",
+            new SaslCredentials(SaslMechanism.PLAIN, "unused", "unused").jaas()));
   }
 
   private static void silenceBrokerLogs() {

@@ -77,6 +77,16 @@ class SharedProducerTest {
     }
   }
 
+  @Test
+  void aLoginThatOnlyTheLeaderRefusesIsNamed() throws Exception {
+    try (var cluster = EmbeddedKafkaCluster.withRefusingBroker();
+        Sink refused = sink(cluster, "refused")) {
+      cluster.createUnreachableTopic("refused");
+
+      assertThat(deliver(refused, 1).detail()).startsWith("authentication failed");
+    }
+  }
+
   private Sink sink(EmbeddedKafkaCluster cluster, String topic) {
     return sink(cluster, topic, Map.of());
   }
