@@ -180,6 +180,7 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
 
     lose(sent.subList(4, 12));
     reconnect(peerOf(holder));
+    sent.add(peerOf(holder).send("ordered", "partly lost"));
     reconnect(holder);
 
     awaitOneHolder(sent);

@@ -1,5 +1,6 @@
 package dev.highwater.cluster.ownership;
 
+import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.Membership;
 import dev.highwater.cluster.rows.InstalledSinks;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -28,8 +28,8 @@ import java.util.TreeMap;
  *
  * <p>Uploaded hooks get their seqs in the order in which members reconnect, and only a sink's
  * former lease holder knows better. So it renumbers the hooks that are out of order. If the
- * database had lost even the first delivery, it also takes the lease back, which puts its backlog
- * ahead of hooks accepted since.
+ * database had lost any of its imports, it also takes the lease back, which puts its backlog ahead
+ * of hooks accepted since.
  *
  * <p>Hooks that the database has kept are never renumbered, which would put them behind newer ones.
  * Their seqs may differ from the local order, but only for hooks that arrived at the same time. Nor
@@ -39,10 +39,15 @@ import java.util.TreeMap;
  */
 final class OrderRestorer {
   private record Pending(
-      HookId id, long seq, boolean wasMissing, boolean wasKept, boolean isRedelivery) {
+      HookId id, long seq, boolean wasMissing, boolean wasKept, boolean isRedelivery, int owner) {
     /** A peer may have uploaded it already, from its standby copy. */
     boolean wasLost() {
       return wasMissing || !wasKept;
+    }
+
+    /** A redelivery of a hook that the database kept says nothing about the backlog behind it. */
+    boolean importWasLost() {
+      return !isRedelivery && (wasLost() || owner == SqlConstants.NO_OWNER);
     }
   }
 
@@ -55,8 +60,8 @@ final class OrderRestorer {
   /** The seq of the latest delivery put in order, for each sink. */
   private final Map<String, Long> lastSeqs = new HashMap<>();
 
-  /** The sinks of which a delivery has been seen that is no redelivery. */
-  private final Set<String> pastRedeliveries = new HashSet<>();
+  /** The sinks whose lease it has taken, or may not take because a peer has an earlier delivery. */
+  private final Set<String> decided = new HashSet<>();
 
   /**
    * Creates a restorer.
@@ -97,15 +102,15 @@ final class OrderRestorer {
   /** Returns the seq that the last of them now has. */
   private long restore(Transaction transaction, long position, String sink, List<Pending> pending)
       throws SQLException {
-    // A redelivery of a hook that the database kept says nothing about the backlog behind it.
-    Optional<Pending> firstNew = pending.stream().filter(one -> !one.isRedelivery()).findFirst();
-    boolean firstWasLost =
+    boolean heldLeaseLast =
         (!lastSeqs.containsKey(sink) && pending.getFirst().wasLost())
-            || (!pastRedeliveries.contains(sink) && firstNew.filter(Pending::wasLost).isPresent());
-    if (firstNew.isPresent()) {
-      transaction.afterCommit(() -> pastRedeliveries.add(sink));
+            || (!decided.contains(sink) && pending.stream().anyMatch(Pending::importWasLost));
+    if (heldLeaseLast
+        || pending.stream()
+            .anyMatch(one -> !one.isRedelivery() && one.owner() != member.number())) {
+      transaction.afterCommit(() -> decided.add(sink));
     }
-    if (!isResumed && firstWasLost) {
+    if (!isResumed && heldLeaseLast) {
       transaction.defer(
           "INSERT INTO hw_lease VALUES (?, ?) ON CONFLICT (sink) DO UPDATE SET member = excluded.member",
           sink,
@@ -185,7 +190,7 @@ final class OrderRestorer {
     return transaction.query(
         """
         SELECT hook_id, seq, owner = ? AND position = ?, seq <= (SELECT kept_seq FROM hw_cluster),
-          redelivered_at <> 0
+          redelivered_at <> 0, owner
         FROM unnest(?::uuid[]) WITH ORDINALITY u (hook_id, ordinal) JOIN hw_delivery USING (hook_id)
         WHERE sink = ? AND state = {PENDING} ORDER BY ordinal""",
         row ->
@@ -194,7 +199,8 @@ final class OrderRestorer {
                 row.getLong(2),
                 row.getBoolean(3),
                 row.getBoolean(4),
-                row.getBoolean(5)),
+                row.getBoolean(5),
+                row.getInt(6)),
         member.number(),
         position,
         ids.toArray(HookId[]::new),
