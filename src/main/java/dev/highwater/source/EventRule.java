@@ -234,7 +234,7 @@ public final class EventRule {
   /** Those of "id" and "type" that it reads nowhere. */
   public Stream<String> undefinedFields() {
     return Stream.of("id", "type")
-        .filter(field -> (field.equals("id") ? id : type) == EventField.NONE);
+        .filter(field -> EventField.NONE.equals(field.equals("id") ? id : type));
   }
 
   public Events eventsOf(Headers headers, LazyDecodedBody body) {
