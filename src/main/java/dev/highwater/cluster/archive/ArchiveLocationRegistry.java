@@ -5,7 +5,6 @@ import dev.highwater.cluster.database.Transaction;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.retention.archive.ArchiveLocations;
-import dev.highwater.retention.archive.ArchiveStats;
 import dev.highwater.retention.objectstore.StorageLocation;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records archive locations in the database for good. Every node keeps a copy of the list, so that
@@ -54,13 +54,16 @@ final class ArchiveLocationRegistry implements ArchiveLocations {
         row -> Map.entry(row.getInt(1), row.getString(2)));
   }
 
-  /** Uploads the locations that the database lacks, and stores its list. */
-  void synchronize(ArchiveStats own) throws StoreException {
+  /**
+   * Uploads the locations that the database lacks, and stores and returns its list.
+   *
+   * @param inUse where this node has archived and still does, or null
+   */
+  List<String> synchronize(@Nullable String inUse) throws StoreException {
     List<String> stored = stored();
     Set<String> known = new LinkedHashSet<>(stored);
-    // Not before the first segment: a mistyped location would fail every later replay.
-    if (own.location() != null && own.upTo() > 0) {
-      known.add(own.location());
+    if (inUse != null) {
+      known.add(inUse);
     }
     List<String> registered =
         database.transaction(
@@ -71,6 +74,12 @@ final class ArchiveLocationRegistry implements ArchiveLocations {
                   INSERT INTO hw_archive_location (location) SELECT l FROM unnest(?::text[]) l
                   WHERE NOT EXISTS (SELECT FROM hw_archive_location WHERE location = l) ON CONFLICT DO NOTHING""",
                   (Object) known.toArray(String[]::new));
+              if (inUse != null && !stored.contains(inUse)) {
+                // A pod that comes back under its name writes to its retired location.
+                transaction.update(
+                    "UPDATE hw_archive_location SET retired = false WHERE location = ? AND retired",
+                    inUse);
+              }
               return read(transaction).stream().map(Map.Entry::getValue).toList();
             });
     if (!registered.equals(stored)) {
@@ -79,6 +88,7 @@ final class ArchiveLocationRegistry implements ArchiveLocations {
       // If the write is refused, the next call repeats it.
       writer.execute(WriteCommand.of(List.of(row)));
     }
+    return registered;
   }
 
   private List<String> stored() throws StoreException {

@@ -58,9 +58,15 @@ final class ArchivedHookReporter implements BackgroundTask.Step {
   @Override
   public boolean run() throws StoreException {
     Membership member = session.require();
+    boolean isWriting = archiver.isWriting();
     ArchiveStats archive = archiver.stats();
-    // First, so that a replay finds whatever counts as archived.
-    locations.synchronize(archive);
+    // A mistyped location would fail every later replay, and upTo may be that of a former one.
+    List<String> listed =
+        locations.synchronize(isWriting && archive.upTo() > 0 ? archive.location() : null);
+    if (archive.upTo() > 0 && !listed.contains(archive.location())) {
+      // A replay must find whatever counts as archived.
+      return false;
+    }
     return database.transaction(
         transaction ->
             archive.location() == null

@@ -104,6 +104,11 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
     return statsAt(System.nanoTime());
   }
 
+  /** Whether this process has claimed its location, and can write there. */
+  public boolean isWriting() {
+    return worker != null && worker.ownGeneration != null && stats().lastError() == null;
+  }
+
   ArchiveStats statsAt(long nanoTime) {
     return isSilent(nanoTime)
         ? stats
@@ -175,7 +180,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
     /** The durable seq at startup. A segment beyond it means the store was rolled back. */
     private final long lastSeq;
 
-    private @Nullable OwnerGeneration ownGeneration;
+    private volatile @Nullable OwnerGeneration ownGeneration;
     private long nextHeartbeat = System.nanoTime();
 
     Worker(
@@ -237,6 +242,8 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
             archived(uploaded);
             // Otherwise the lag would read 0 for as long as every read fills a segment.
             segmentWriter.collect();
+            // A catch-up can keep this loop going for hours.
+            clearFailure();
           }
           publishBacklog();
         } while (uploaded != null && !Thread.currentThread().isInterrupted());

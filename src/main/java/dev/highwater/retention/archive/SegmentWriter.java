@@ -27,6 +27,7 @@ import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.encryption.RowCipher;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,9 @@ final class SegmentWriter {
 
   /** Roughly bounds the restored hooks per segment, whose ids are held in memory. */
   static final int MAX_SKIPPED = 5_000;
+
+  /** A low disk can last for days, and every segment takes heap in a listing. */
+  static final Duration LOW_SPACE_AGE = Duration.ofMinutes(1);
 
   private final ArchiveProperties settings;
   private final Store store;
@@ -162,11 +166,13 @@ final class SegmentWriter {
    * Due early on a nearly full disk, to free space, and during a drain, as the node is going away.
    */
   private boolean isDue() {
+    long age = queue.stamp() - builder.from();
     return !builder.isEmpty()
         && (isFull()
-            || store.isLowOnSpace()
+            || !store.hasFreeSpace()
+            || (store.isLowOnSpace() && age >= LOW_SPACE_AGE.toMillis())
             || queue.status().drain() != null
-            || queue.stamp() - builder.from() >= settings.segmentAge().toMillis());
+            || age >= settings.segmentAge().toMillis());
   }
 
   private byte @Nullable [] keyHistory() throws StoreException {

@@ -66,6 +66,21 @@ class ClusterArchiveTest {
           .execute(
               "UPDATE hw_archive_location SET retired = true WHERE location = ?", first.toString());
       assertThat(read(b, arrival)).containsExactly(owed);
+
+      cluster.database().execute("UPDATE hw_archive_location SET retired = true");
+      await()
+          .untilAsserted(
+              () -> assertThat(read(b, arrival)).as("a location in use").containsExactly(owed));
+
+      b.stop();
+      // The node lists it again from its own copy, which shows that it has synchronized.
+      cluster.database().execute("DELETE FROM hw_archive_location");
+      b.set("highwater.archive.to=" + first.resolve("mistyped")).start();
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(cluster.database().strings("SELECT location FROM hw_archive_location"))
+                      .containsExactly(second.toString()));
     }
   }
 

@@ -359,6 +359,39 @@ class ArchiverTest {
     assertThat(archived()).containsExactly("a", "b");
   }
 
+  @Test
+  void aFailureEndsWithTheFirstUploadOfACatchUp() throws Exception {
+    var started = new CompletableFuture<Archiver>();
+    List<Boolean> failing = new CopyOnWriteArrayList<>();
+    ObjectStore real = objects();
+    InvocationHandler calls =
+        (_, method, arguments) -> {
+          if (method.getName().equals("putIfAbsent")
+              && arguments[0].toString().startsWith("segments/")) {
+            failing.add(started.join().stats().lastError() != null);
+            if (failing.size() == 1) {
+              get(path.submit("b"));
+              path.advance(Duration.ofSeconds(2));
+              throw new IOException("injected");
+            }
+          }
+          return method.invoke(real, arguments);
+        };
+    var objects =
+        (ObjectStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, calls);
+    get(path.submit("a"));
+    path.advance(Duration.ofSeconds(2));
+    started.complete(started(path, TAKEOVER_TIMEOUT, objects));
+    await().until(() -> started.join().stats().lastError() != null);
+
+    started.join().task().wake();
+
+    await().until(() -> started.join().stats().hooks() == 2);
+    assertThat(failing).containsExactly(false, true, false);
+  }
+
   private List<String> archived() throws IOException {
     return ArchiveRig.bodies(
         ArchiveRig.reader(new StorageLocation.Directory(location), ArchiveRig.NO_S3, directory),

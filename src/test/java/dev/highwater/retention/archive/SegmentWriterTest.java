@@ -15,12 +15,15 @@ import dev.highwater.retention.objectstore.CrashingObjectStore;
 import dev.highwater.retention.objectstore.CrashingObjectStore.Killed;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.retention.objectstore.TransferBandwidthLimiter;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.Store;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.unit.DataSize;
 
 /** Tests what is archived, when, and what a crash leaves behind. */
 @Tag("fast")
@@ -143,6 +147,41 @@ class SegmentWriterTest {
     path.advance(OLD);
 
     assertThat(Objects.requireNonNull(segmentWriter.uploadIfDue(() -> {})).hooks()).isZero();
+  }
+
+  @Test
+  void aLowDiskShortensASegmentsAgeToAMinute() throws Exception {
+    var low =
+        (Store)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Store.class},
+                (_, method, arguments) ->
+                    method.getName().equals("isLowOnSpace")
+                        ? true
+                        : method.invoke(path.store, arguments));
+    var settings =
+        new ArchiveProperties(
+            directory.toString(),
+            DataSize.ofMegabytes(8),
+            Duration.ofMinutes(15),
+            true,
+            ArchiveRig.NO_S3);
+    var writer =
+        new SegmentWriter(
+            settings,
+            low,
+            path.inspector,
+            path.writer,
+            objects,
+            new TransferBandwidthLimiter(1L << 30, () -> {}),
+            ArchiveConfiguration.position(path.store));
+    writer.setGeneration(1);
+    submit("a");
+
+    assertThat(writer.uploadIfDue(() -> {})).isNull();
+    path.advance(SegmentWriter.LOW_SPACE_AGE);
+    assertThat(writer.uploadIfDue(() -> {})).isNotNull();
   }
 
   @Test
