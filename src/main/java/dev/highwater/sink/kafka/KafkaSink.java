@@ -189,12 +189,15 @@ final class KafkaSink implements Sink {
     return outcome;
   }
 
-  /** While another broker gives it metadata, the client only counts a leader's refusals. */
+  /**
+   * While another broker gives it metadata, the client only counts a leader's refusals. TLS 1.3
+   * refuses a certificate after the handshake, which counts as a reauthentication.
+   */
   private static boolean hasFailedLogin(KafkaProducer<byte[], byte[]> producer) {
     return producer.metrics().values().stream()
         .anyMatch(
             metric ->
-                metric.metricName().name().equals("failed-authentication-total")
+                metric.metricName().name().matches("failed-(re)?authentication-total")
                     && metric.metricValue() instanceof Double count
                     && count > 0);
   }
