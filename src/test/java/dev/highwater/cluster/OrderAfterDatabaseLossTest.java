@@ -172,6 +172,40 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
   }
 
   @Test
+  void deadLettersAreReplayedInOrderAfterTheClockSteppedBack() {
+    consumer.respondWith("ordered", 410);
+    String first = a.send("ordered", "stepped");
+    awaitCount(1, "hw_delivery WHERE state = " + SqlConstants.DEAD);
+    database.execute("UPDATE hw_delivery SET due = due + 600000 WHERE hook_id = ?::uuid", first);
+    String second = a.send("ordered", "stepped");
+    awaitCount(2, "hw_delivery WHERE state = " + SqlConstants.DEAD);
+    consumer.respondWith("ordered", 204);
+
+    a.api().post("/api/v1/replays", "{\"kind\":\"dead-letters\",\"source\":\"ordered\"}").is(201);
+
+    assertDeliveredInOrder("stepped", List.of(first, second));
+    awaitCount(0, "hw_delivery WHERE state = 0");
+  }
+
+  @Test
+  void theQuarantineKeepsItsOrder() {
+    List<String> sent = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      sent.add((i % 2 == 0 ? a : b).send("guarded", "{}"));
+    }
+    awaitCount(2, "hw_quarantine_mirror WHERE copied_seq = (SELECT max(seq) FROM hw_quarantine)");
+    disconnect(a);
+    disconnect(b);
+
+    database.empty();
+    reconnect(a);
+    reconnect(b);
+
+    awaitCount(sent.size(), "hw_quarantine");
+    assertThat(database.strings("SELECT received_at FROM hw_quarantine ORDER BY seq")).isSorted();
+  }
+
+  @Test
   void aDatabaseThatLostOnlyTheEndOfTheBacklogGetsItInOrder() {
     List<String> sent = sendBacklog("partly lost", 12);
     TestNode holder = leaseHolder();

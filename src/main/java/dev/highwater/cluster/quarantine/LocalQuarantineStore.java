@@ -135,7 +135,7 @@ final class LocalQuarantineStore {
     }
   }
 
-  /** The next batch of entries, by source and age. */
+  /** The next page of entries, by source and seq. */
   List<Copy> after(@Nullable QuarantineRow previous) throws StoreException {
     byte[] from =
         previous == null
@@ -143,17 +143,15 @@ final class LocalQuarantineStore {
             : HookKeyCodec.justAfter(QuarantineKeyCodec.indexRow(previous));
     var detector = new StaleReadDetector(queue);
     List<Copy> copies = new ArrayList<>();
-    long bytes = 0;
+
     try (StoreHandle handle = store.acquire();
         var rows = handle.rows(RowKind.QUARANTINE_BY_SOURCE).from(from).open()) {
-      while (copies.size() < QuarantineTable.PAGE_SIZE
-          && bytes < QuarantineTable.BATCH_BYTES
-          && rows.next()) {
+      while (copies.size() < QuarantineTable.PAGE_SIZE && rows.next()) {
+
         QuarantineRow row = QuarantineKeyCodec.indexRowOf(rows.key());
         if (row.seq() <= detector.durableSeq()) {
           boolean released = hasWholeHook(handle, row.id(), detector.durableSeq());
           copies.add(new Copy(row, isReplicated(handle, row.id()), released));
-          bytes += row.bytes();
         }
       }
     }

@@ -46,7 +46,7 @@ final class QuarantineUploader {
   private volatile long served;
 
   private long serving;
-  private @Nullable QuarantineRow cursor;
+  private @Nullable ArrivalOrderReader pass;
 
   QuarantineUploader(
       Database database,
@@ -82,12 +82,13 @@ final class QuarantineUploader {
    * @param stale whether the tombstone of a missing entry may have expired
    */
   void step(Membership member, boolean stale) throws StoreException {
-    if (cursor == null) {
+    if (pass == null) {
+      pass = new ArrivalOrderReader(local);
       serving = demand();
     }
-    List<LocalQuarantineStore.Copy> copies = local.after(cursor);
+    List<LocalQuarantineStore.Copy> copies = pass.peek();
     if (copies.isEmpty()) {
-      cursor = null;
+      pass = null;
       served = serving;
       return;
     }
@@ -108,7 +109,7 @@ final class QuarantineUploader {
           forgotten.size());
     }
     eraser.removeEntries(forgotten);
-    cursor = copies.getLast().row();
+    pass.remove(copies);
   }
 
   private void stageIfMissing(QuarantineRow row, StagedHooks staged) throws StoreException {

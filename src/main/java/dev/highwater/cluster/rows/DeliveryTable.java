@@ -21,11 +21,22 @@ public final class DeliveryTable {
 
   private static final String UPDATE =
       """
-      UPDATE hw_delivery d SET owner = n.owner, state = n.state, attempts = n.attempts, due = n.due,
+      UPDATE hw_delivery d SET owner = n.owner, state = n.state, attempts = n.attempts, due = %s,
         redelivered_at = n.redelivered_at, replay = n.replay, detail = n.detail,
         position = CASE WHEN d.owner = n.owner THEN d.position ELSE n.position END
       FROM n WHERE d.hook_id = n.hook_id AND d.sink = n.sink
       """;
+
+  /**
+   * A replay sends dead letters by time and seq. After the clock has stepped back, one of an
+   * ordered sink therefore takes the time of the one before, if that is less than a day ahead.
+   */
+  private static final String DUE_IN_ORDER =
+      """
+      CASE WHEN n.state = {DEAD} AND EXISTS (SELECT FROM hw_lease WHERE sink = n.sink)
+        THEN greatest(n.due, (SELECT max(due) FROM hw_delivery WHERE state + 0 = {DEAD} AND sink = n.sink
+          AND due > (SELECT hw_now()) AND due < n.due + 86400000))
+        ELSE n.due END""";
 
   /**
    * A probe changes a pending delivery but not its version, so the owner's later report wins a tie.
@@ -33,7 +44,7 @@ public final class DeliveryTable {
    * not make it the owner again, because it may have dropped its copy since.
    */
   private static final String MERGE_OUTCOMES =
-      UPDATE
+      UPDATE.formatted(DUE_IN_ORDER)
           + """
           AND CASE WHEN (n.redelivered_at, n.state, n.attempts) = (d.redelivered_at, d.state, d.attempts)
             THEN d.owner = n.owner AND n.state = {PENDING} AND n.detail IS DISTINCT FROM d.detail
@@ -41,7 +52,7 @@ public final class DeliveryTable {
               AND (d.owner = n.owner OR n.state = {DELIVERED}) END""";
 
   private static final String MERGE_NEWER =
-      UPDATE
+      UPDATE.formatted("n.due")
           + "AND (n.redelivered_at, n.state, n.attempts) > (d.redelivered_at, d.state, d.attempts)";
 
   /** An upload also restores a discard or a redelivery that the database has lost. */
