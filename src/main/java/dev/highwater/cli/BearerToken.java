@@ -23,7 +23,13 @@ final class BearerToken {
       throw new ApiClientException(
           "The token file " + file + " " + SecretFileDecoder.NOT_TEXT + ".", e);
     } catch (IOException e) {
-      throw new ApiClientException("The token file " + file + " cannot be read.", e);
+      boolean mayBeToken =
+          !Files.exists(file) && file.toString().matches("[\\w+-][\\w+/=-]{15,}|eyJ.*");
+      throw new ApiClientException(
+          mayBeToken
+              ? "The token file does not exist. Give its path, not the token."
+              : "The token file " + file + " cannot be read.",
+          e);
     }
     // The HTTP client would reject the header, and the error would be blamed on the URL.
     if (token != null && !token.chars().allMatch(c -> c > ' ' && c < 127)) {

@@ -164,6 +164,13 @@ public final class CliRunner {
                 "There is no option --token, because other users can see arguments. Use --token-file, or the variable that --help names.");
             return 2;
           }
+          if (failure instanceof UnmatchedArgumentException unmatched
+              && !unmatched.isUnknownOption()
+              && all.stream().anyMatch(argument -> argument.matches("(?s)-H.*|--header(=.*)?"))) {
+            // The rest of an unquoted header is often a token too.
+            err.println("There are too many arguments. If a header has a space, put it in quotes.");
+            return 2;
+          }
           int status = standard.handleParseException(failure, given);
           // Last, because the usage may have pushed the error off the screen.
           valueTakenForOption(failure, all)

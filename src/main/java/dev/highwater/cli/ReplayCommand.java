@@ -108,7 +108,12 @@ final class ReplayCommand implements Callable<Integer> {
         "sinks",
         "--sink",
         sinks.stream().map(sink -> sink.replaceFirst("^" + prefix, "")).toList());
-    putList(request, "was", "--was", was);
+    // A search calls that state pending.
+    putList(
+        request,
+        "was",
+        "--was",
+        was.stream().map(state -> state.equals("pending") ? "waiting" : state).toList());
     if (since != null) {
       request.put("since", timeOf(since, times::convert));
     }

@@ -49,6 +49,8 @@ class CliRunnerTest extends FakeNodeFixture {
   void aTokenThatIsGivenAsAnArgumentIsNotRepeated() {
     assertThat(run("status", "--token", "canary")).isEqualTo(2);
     assertThat(run("status", "--token=canary")).isEqualTo(2);
+    assertThat(run("status", "--token-file", "canary-0123456789")).isEqualTo(1);
+    assertThat(run("search", "--header", "Authorization:", "Bearer", "canary")).isEqualTo(2);
     assertThat(err.toString()).contains("--token-file").doesNotContain("canary");
   }
 

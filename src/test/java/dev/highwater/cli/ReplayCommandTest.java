@@ -64,7 +64,7 @@ class ReplayCommandTest extends FakeNodeFixture {
   void replayTakesListsWithCommas() {
     responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
 
-    assertThat(run("replay", "shop", "--sink", "a,default/shop/b", "--was", "dead, waiting"))
+    assertThat(run("replay", "shop", "--sink", "a,default/shop/b", "--was", "dead, pending"))
         .isZero();
     assertThat(requests.getFirst()).contains("[\"a\",\"b\"]", "[\"dead\",\"waiting\"]");
   }
