@@ -504,7 +504,9 @@ class RequestVerifierTest {
     String forged =
         "v1,"
             + Base64.getEncoder()
-                .encodeToString(withLabel.doFinal(("msg_1." + NOW + "." + BODY).getBytes(UTF_8)));
+                .encodeToString(
+                    withLabel.doFinal(
+                        ("msg_1." + NOW + "." + new String(BODY, UTF_8)).getBytes(UTF_8)));
 
     for (RequestVerifier verifier :
         List.of(
