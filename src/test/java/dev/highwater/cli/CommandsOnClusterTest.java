@@ -433,7 +433,7 @@ class CommandsOnClusterTest {
     assertThat(outputOf("replay " + source + " --kind stored" + range)).contains("1 delivered");
     assertThat(run(b.operatorPort(), "replay " + source + " --since 1h --until 2h")).isOne();
     assertThat(run(b.operatorPort(), "replay " + source + " --until 20260302")).isOne();
-    assertThat(run(b.operatorPort(), "replay " + source + " --kind stored --was pending")).isOne();
+    assertThat(run(b.operatorPort(), "replay " + source + " --kind stored --was unsent")).isOne();
     outputOf(search + " --since 2999-01-01");
     assertThat(err.toString())
         .contains(
