@@ -206,6 +206,25 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
   }
 
   @Test
+  void aHolderThatWasTakenOverDoesNotTakeTheLeaseBack() {
+    List<String> sent = sendBacklog("taken over", 6);
+    TestNode former = leaseHolder();
+    TestNode taker = peerOf(former);
+    disconnect(former);
+    revoke(former.equals(a) ? "a" : "b");
+    awaitOwner(sent.getLast(), taker.equals(a) ? "a" : "b");
+    disconnect(taker);
+
+    lose(sent.subList(3, 6));
+    reconnect(taker);
+    reconnect(former);
+
+    awaitOneHolder(sent);
+    assertThat(leaseHolder()).isSameAs(taker);
+    assertDeliveredInOrder("taken over", sent);
+  }
+
+  @Test
   void aDatabaseThatLostOnlyTheEndOfTheBacklogGetsItInOrder() {
     List<String> sent = sendBacklog("partly lost", 12);
     TestNode holder = leaseHolder();

@@ -45,9 +45,12 @@ final class OrderRestorer {
       return wasMissing || !wasKept;
     }
 
-    /** A redelivery of a hook that the database kept says nothing about the backlog behind it. */
+    /**
+     * One that a peer owns may have been taken over, and a redelivery says nothing about the
+     * backlog behind it.
+     */
     boolean importWasLost() {
-      return !isRedelivery && (wasLost() || owner == SqlConstants.NO_OWNER);
+      return !isRedelivery && (wasMissing || owner == SqlConstants.NO_OWNER);
     }
   }
 

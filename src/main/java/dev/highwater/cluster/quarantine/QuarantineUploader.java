@@ -46,6 +46,7 @@ final class QuarantineUploader {
   private volatile long served;
 
   private long serving;
+  private long lossesAtStart;
   private @Nullable ArrivalOrderReader pass;
 
   QuarantineUploader(
@@ -82,7 +83,9 @@ final class QuarantineUploader {
    * @param stale whether the tombstone of a missing entry may have expired
    */
   void step(Membership member, boolean stale) throws StoreException {
-    if (pass == null) {
+    // After another loss, the rest of the pass would be uploaded ahead of its start.
+    if (pass == null || lossesAtStart != commits.losses()) {
+      lossesAtStart = commits.losses();
       pass = new ArrivalOrderReader(local);
       serving = demand();
     }

@@ -68,6 +68,7 @@ final class ClusterReplayScanner {
               """
               SELECT hook_id, due, seq FROM hw_delivery
               WHERE state + 0 = {DEAD} AND sink = ? AND (due, seq) >= (?, ?) AND due <= ?
+                AND replay IS DISTINCT FROM ?
               ORDER BY due, seq LIMIT ?""",
               row ->
                   new Letter(
@@ -76,6 +77,7 @@ final class ClusterReplayScanner {
               at,
               seq,
               job.to(),
+              job.id(),
               limit + 1 - found.size());
       for (Letter letter : letters) {
         if (found.size() == limit) {

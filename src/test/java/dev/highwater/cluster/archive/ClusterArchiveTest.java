@@ -68,6 +68,8 @@ class ClusterArchiveTest {
       assertThat(read(b, arrival)).containsExactly(owed);
 
       cluster.database().execute("UPDATE hw_archive_location SET retired = true");
+      // An idle node would look only twice a minute.
+      b.send("shop", "{}");
       await()
           .untilAsserted(
               () -> assertThat(read(b, arrival)).as("a location in use").containsExactly(owed));
