@@ -30,6 +30,7 @@ import tools.jackson.core.json.JsonFactory;
 /** A body or form value with its detected charset. {@code start} skips a byte-order mark. */
 record BytesWithCharset(byte[] bytes, int start, Charset charset) {
   private static final int ANY = -1;
+  private static final byte RECORD_SEPARATOR = 0x1E;
 
   /** Below this, the buffers of a stream would outweigh the copies. */
   private static final int MAX_TRANSCODED_AS_STRING = 16 << 10;
@@ -198,7 +199,8 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
 
   boolean hasLineThatStartsLikeJson() {
     for (int i = start + 1; i < bytes.length; i++) {
-      if (bytes[i - 1] == '\n' && (bytes[i] == '{' || bytes[i] == '[')) {
+      if ((bytes[i - 1] == '\n' || bytes[i - 1] == RECORD_SEPARATOR)
+          && (bytes[i] == '{' || bytes[i] == '[')) {
         return true;
       }
     }
@@ -215,6 +217,10 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
     boolean hasOtherLine = false;
     boolean mayBeJoined = false;
     for (int i = start; i < bytes.length; i++) {
+      // In a JSON sequence, it also ends a record that was cut off.
+      if (bytes[i] == RECORD_SEPARATOR && i > start && bytes[start] == RECORD_SEPARATOR) {
+        return looksLikeJson();
+      }
       if (hasOtherLine && (bytes[i] == '{' || bytes[i] == '[')) {
         return looksLikeJson() && continuesAfterFirstValue(true);
       }

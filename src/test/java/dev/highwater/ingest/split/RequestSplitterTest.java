@@ -1156,4 +1156,12 @@ class RequestSplitterTest {
         .map(part -> part.body())
         .containsExactly(json("{'id':1}"), json("{'id':2}"));
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{'id':'a'}", "{'id':'a','cut':", "'text'", "junk"})
+  void aFilterPassesAJsonSequenceWhateverItsFirstRecordIs(String first) {
+    String body = "\036" + first + "\n\036{'id':'b'}\n";
+
+    assertThat(passes(source("false"), "id", "b", "application/json-seq", body)).isTrue();
+  }
 }
