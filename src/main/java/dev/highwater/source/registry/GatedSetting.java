@@ -95,7 +95,7 @@ public record GatedSetting(
 
   private static boolean hasVersionedSecret(DocumentSettings settings) {
     return (settings.has("scheme.secret-form", "whsec")
-            || Stream.of("standard-webhooks", "svix", "clerk", "resend", "openai")
+            || Stream.of("standard-webhooks", "svix", "clerk", "resend", "openai", "gitlab")
                 .anyMatch(type -> settings.has("type", type)))
         && settings.values("secrets").stream()
             .anyMatch(secret -> secret.startsWith(SecretFormat.VERSIONED_WHSEC));

@@ -511,7 +511,8 @@ class RequestVerifierTest {
     for (RequestVerifier verifier :
         List.of(
             verifier("standard-webhooks", "v1," + WHSEC),
-            verifier("standard-webhooks", "v1", WHSEC))) {
+            verifier("standard-webhooks", "v1", WHSEC),
+            verifier("standard-webhooks", "v1", WHSEC.replace("whsec_", "")))) {
       assertThat(List.of(standardSignature(NOW), forged))
           .map(
               signature ->

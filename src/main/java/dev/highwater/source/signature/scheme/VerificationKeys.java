@@ -39,7 +39,7 @@ public record VerificationKeys(
       List<VerificationKey> keys = new ArrayList<>();
       boolean padded = false;
       for (int i = 0; i < secrets.size(); i++) {
-        if (isVersionLabel(secrets, i)) {
+        if (isVersionLabel(check, secrets, i)) {
           usable[i] = true;
           continue;
         }
@@ -66,10 +66,10 @@ public record VerificationKeys(
   }
 
   /** YAML splits an unquoted {@code [v1,whsec_…]}, and anyone could sign with the first piece. */
-  private static boolean isVersionLabel(List<String> secrets, int i) {
+  private static boolean isVersionLabel(AcceptedSignatureType check, List<String> secrets, int i) {
     return secrets.get(i).equals("v1")
         && i + 1 < secrets.size()
-        && secrets.get(i + 1).startsWith("whsec_");
+        && (check.secret() == SecretFormat.WHSEC || secrets.get(i + 1).startsWith("whsec_"));
   }
 
   /** A public key is never raw text, so that format takes it as senders publish it. */
