@@ -154,7 +154,7 @@ final class SinkInstanceFactory {
   }
 
   /**
-   * Such a filter drops hooks without an error. Release 1.0.0 accepted it, so it is not refused.
+   * Such a filter can drop hooks without an error. Release 1.0.0 accepted it, so it is not refused.
    */
   private static List<String> eventFieldsLackedBy(Source source, SinkDefinition sink) {
     return source
@@ -163,7 +163,7 @@ final class SinkInstanceFactory {
         .filter(sink.filter()::namesEventField)
         .map(
             field ->
-                "its filter tests event.%1$s, which is empty until the source has the setting event-%1$s; replay the hooks that it has filtered out"
+                "its filter tests event.%1$s, which is empty until the source has the setting event-%1$s, so it may select the wrong hooks"
                     .formatted(field))
         .toList();
   }

@@ -150,7 +150,7 @@ public final class SinkTroubleDetector implements TroubleDetector {
             Diagnosis.of(
                     summary,
                     cause,
-                    "Edit the sink or its source, or correct the node's settings and restart it. Until then, the hooks that need it are not delivered, whatever the consumer does.")
+                    "Edit the sink or its source, or correct the node's settings and restart it. Until then, the hooks that need it may not be delivered, whatever the consumer does.")
                 .withLink(pageOf(sink)));
   }
 
