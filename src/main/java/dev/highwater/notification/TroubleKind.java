@@ -64,6 +64,7 @@ public enum TroubleKind {
   DRAIN("draining", WARNING, null, null),
   RESTART_REQUIRED("restart_required", WARNING, null, null),
   FAILING_TARGET("notification_target", WARNING, null, null),
+  TRACES("traces", WARNING, null, null),
   CLOCK_SKEW("clock_skew", WARNING, "clock.skewed", "clock.recovered"),
   CLOCK_SET_BACK("clock_set_back", WARNING, null, null),
   STANDBY("standby", CRITICAL, null, null),
@@ -125,7 +126,7 @@ public enum TroubleKind {
   /** Whether each node's is a problem of its own, even if one node announces it for all. */
   boolean isListedPerNode() {
     return switch (this) {
-      case RELOAD, HELD_RELOAD, RESTART_REQUIRED, DRAIN, FAILING_TARGET -> true;
+      case RELOAD, HELD_RELOAD, RESTART_REQUIRED, DRAIN, FAILING_TARGET, TRACES -> true;
       case UNUSABLE_SOURCE, UNUSABLE_SINK -> true;
       default -> isPerNode();
     };

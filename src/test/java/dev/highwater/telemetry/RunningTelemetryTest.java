@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -84,6 +85,7 @@ class RunningTelemetryTest {
   private static final List<String> delivered = new CopyOnWriteArrayList<>();
 
   private static final List<String> collected = new CopyOnWriteArrayList<>();
+  private static final AtomicInteger collectorStatus = new AtomicInteger(200);
   private static final HttpServer consumerAndCollector = consumerAndCollector();
 
   @LocalServerPort int port;
@@ -97,12 +99,13 @@ class RunningTelemetryTest {
           "/",
           exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), ISO_8859_1);
-            if (exchange.getRequestURI().getPath().equals("/v1/traces")) {
+            boolean isExport = exchange.getRequestURI().getPath().equals("/v1/traces");
+            if (isExport) {
               collected.add(body);
             } else {
               delivered.add(String.valueOf(exchange.getRequestHeaders().getFirst("traceparent")));
             }
-            exchange.sendResponseHeaders(200, -1);
+            exchange.sendResponseHeaders(isExport ? collectorStatus.get() : 200, -1);
             exchange.close();
           });
       server.start();
@@ -149,6 +152,20 @@ class RunningTelemetryTest {
             () ->
                 assertThat(String.join("", collected))
                     .contains(id, "receive", "commit", "deliver", "highwater.hook.id"));
+  }
+
+  @Test
+  void aCollectorThatRefusesSpansIsAProblemUntilItTakesSome() throws Exception {
+    collectorStatus.set(401);
+    try {
+      assertThat(post("batches", "x-any", "1")).isEqualTo(201);
+      await().until(() -> scrape().contains("highwater_problems{problem=\"traces\"} 1"));
+    } finally {
+      collectorStatus.set(200);
+    }
+
+    assertThat(post("batches", "x-any", "1")).isEqualTo(201);
+    await().until(() -> scrape().contains("highwater_problems{problem=\"traces\"} 0"));
   }
 
   @Test

@@ -24,19 +24,22 @@ class TraceConfiguration {
     /** Each takes a few hundred bytes. Further spans are dropped. */
     private static final int MAX_QUEUED_SPANS = 4_096;
 
+    /** The tracer shuts it down, after the last export. */
+    @Bean(destroyMethod = "")
+    OutageReportingSpanExporter traceExporter(TraceProperties properties) {
+      String authority = URI.create(Objects.requireNonNull(properties.endpoint())).getAuthority();
+      return new OutageReportingSpanExporter(new CollectorSpanExporter(properties), authority);
+    }
+
     @Bean
-    OpenTelemetryIntakeTracer traces(TraceProperties properties) {
-      String endpoint = Objects.requireNonNull(properties.endpoint());
-      var exporter = new CollectorSpanExporter(properties);
-      String collector = URI.create(endpoint).getAuthority();
+    OpenTelemetryIntakeTracer traces(
+        TraceProperties properties, OutageReportingSpanExporter exporter) {
       var provider =
           SdkTracerProvider.builder()
               .setSampler(Sampler.alwaysOn()) // hooks are sampled before a span is created
               .setResource(resource())
               .addSpanProcessor(
-                  BatchSpanProcessor.builder(new OutageLoggingSpanExporter(exporter, collector))
-                      .setMaxQueueSize(MAX_QUEUED_SPANS)
-                      .build())
+                  BatchSpanProcessor.builder(exporter).setMaxQueueSize(MAX_QUEUED_SPANS).build())
               .build();
       return new OpenTelemetryIntakeTracer(
           provider, properties.share(), () -> ThreadLocalRandom.current().nextDouble());
