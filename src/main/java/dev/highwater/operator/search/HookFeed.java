@@ -3,6 +3,7 @@ package dev.highwater.operator.search;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.DecodingBounds;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import java.util.List;
 public final class HookFeed {
   private static final int MAX_PAGE_HOOKS = 50;
 
-  /** A page ends with the hook that reaches this size. */
+  /** A page ends with the hook that reaches this size, or may once it is decompressed. */
   private static final long MAX_PAGE_BYTES = 4L * 1024 * 1024;
 
   /** Covers slow uploads and clock skew, by which arrival order differs from seq order. */
@@ -76,6 +77,12 @@ public final class HookFeed {
 
   private static boolean isFull(List<HookHead> hooks) {
     return hooks.size() == MAX_PAGE_HOOKS
-        || hooks.stream().mapToLong(HookHead::bodyBytes).sum() >= MAX_PAGE_BYTES;
+        || hooks.stream().mapToLong(HookFeed::bytesToRead).sum() >= MAX_PAGE_BYTES;
+  }
+
+  private static long bytesToRead(HookHead hook) {
+    return Math.max(
+        hook.bodyBytes(),
+        DecodingBounds.maxInflatedBytes(hook.content().headers(), hook.bodyStart()));
   }
 }

@@ -2,6 +2,7 @@ package dev.highwater.operator.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
@@ -92,5 +93,16 @@ class HookFeedTest {
     HookId intact = accept(SHOP);
 
     assertThat(readAll(feed.from(SHOP, 0))).containsExactly(intact);
+  }
+
+  @Test
+  void aPageCountsWhatCompressedHooksMayInflateTo() throws StoreException {
+    for (int i = 0; i < 5; i++) {
+      var hook = rig.content(SHOP, "x".repeat(30_000), null, "POST");
+      WritePathRig.get(rig.submit(hook.with(Headers.of("content-encoding", "gzip")), 1));
+    }
+
+    assertThat(feed.read(SHOP, feed.from(SHOP, 0)).hooks()).hasSizeBetween(1, 3);
+    assertThat(readAll(feed.from(SHOP, 0))).hasSize(5);
   }
 }
