@@ -305,6 +305,7 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
 
     JsonNode problem = awaitProblem("keyed", "stalled");
     assertThat(problem.path("cause").asString()).contains(head, "HTTP 500");
+    assertThat(api.get("/api/v1/sinks?troubled=true&source=keyed").json().path("items")).hasSize(1);
     assertThat(problem.path("count").asLong()).isEqualTo(1);
 
     assertThat(api.get("/actuator/prometheus").body())

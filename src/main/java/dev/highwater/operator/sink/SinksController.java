@@ -8,11 +8,13 @@ import dev.highwater.dispatch.SinkPauseService;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.notification.ProblemMonitor;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.peers.PeerSettings;
 import dev.highwater.operator.peers.ProbeBroadcaster;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
@@ -24,7 +26,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -49,6 +53,8 @@ final class SinksController {
   private final WriteQueueStatusReader queue;
   private final RemoteSinkBacklogs remoteBacklogs;
   private final ProbeBroadcaster probes;
+  private final ProblemMonitor problems;
+  private final PeerSettings peers;
 
   SinksController(
       Dispatcher dispatcher,
@@ -56,7 +62,11 @@ final class SinksController {
       WriteQueueStatusReader queue,
       ClusterClock clock,
       RemoteSinkBacklogs remoteBacklogs,
-      ProbeBroadcaster probes) {
+      ProbeBroadcaster probes,
+      ProblemMonitor problems,
+      PeerSettings peers) {
+    this.problems = problems;
+    this.peers = peers;
     this.remoteBacklogs = remoteBacklogs;
     this.probes = probes;
     this.clock = clock.source();
@@ -160,9 +170,18 @@ final class SinksController {
     return SinkBacklog.of(stats).earlierBy(queue.leadMillis()).plus(remoteBacklogs.of(stats));
   }
 
-  private boolean needsAttention(SinkStats stats) {
+  private Set<String> sinksWithProblems() {
+    return peers.problemsWith(problems.uncutReport()).problems().stream()
+        .filter(problem -> problem.sink() != null)
+        .map(problem -> problem.tenant() + "/" + problem.source() + "/" + problem.sink())
+        .collect(Collectors.toSet());
+  }
+
+  /** The list of problems lags a little, so what the statistics show counts too. */
+  private boolean needsAttention(SinkStats stats, Set<String> withProblems) {
     SinkBacklog backlog = backlogOf(stats);
-    return stats.isPaused()
+    return withProblems.contains(stats.source() + "/" + stats.sink())
+        || stats.isPaused()
         || backlog.breaker().state() != BreakerStatus.State.CLOSED
         || backlog.deadLetters() > 0
         || (backlog.oldestDue().isPresent()
@@ -172,7 +191,8 @@ final class SinksController {
 
   /**
    * Lists sinks by tenant and source. With {@code troubled=true}, lists only sinks that are paused,
-   * have an open or half-open breaker, are over a minute behind, or have dead letters.
+   * have an open or half-open breaker, are over a minute behind, or have dead letters or another
+   * problem.
    */
   @OpenApiName("listSinks")
   @GetMapping
@@ -185,11 +205,12 @@ final class SinksController {
       @RequestParam(required = false) @Nullable String cursor) {
     long first = ApiPage.parseCursor(cursor, 0);
     int pageSize = ApiPage.limit(limit);
+    Set<String> withProblems = troubled ? sinksWithProblems() : Set.of();
     List<SinkView> rows =
         dispatcher.stats().sinks().stream()
             .filter(stats -> tenant == null || tenant.equals(stats.source().tenant()))
             .filter(stats -> source == null || source.equals(stats.source().name()))
-            .filter(stats -> !troubled || needsAttention(stats))
+            .filter(stats -> !troubled || needsAttention(stats, withProblems))
             .skip(first)
             .limit(pageSize + 1L)
             .map(stats -> SinkView.of(stats, this::backlogOf, queue.clockHistory()))
