@@ -22,9 +22,17 @@ public final class RequestTokens {
   /** Bounds the searches of a body, because the sender chooses the parameters. */
   private static final int MAX_TOKENS = 4;
 
+  /** Of one header. They come on top, so that they displace no other header's token. */
+  private static final int MAX_PARAMETERS = 2;
+
   private static final Pattern HEX = Pattern.compile("(?:\\p{XDigit}{2})++");
   private static final Pattern BASE64 =
       Pattern.compile("(?:[\\w+/-]{4})++(?:[\\w+/-]{3}=?|[\\w+/-]{2}(?:==)?)?");
+
+  /** As in {@code Token token="…"}. A nonce or a key's id is no secret, and may name the event. */
+  private static final Pattern CREDENTIAL_PARAMETER =
+      Pattern.compile(
+          "(?i)(?:token|api[_-]?key|secret|password) ?= ?(?:\"([^\"]++)\"|([^\\s\",;=][^\\s\",;]*+))");
 
   private RequestTokens() {}
 
@@ -67,7 +75,7 @@ public final class RequestTokens {
             .flatMap(value -> secretsWithin(hook, value))
             .filter(secret -> secret.length() >= ConfiguredSecrets.MIN_LENGTH)
             .distinct()
-            .limit(MAX_TOKENS);
+            .limit(MAX_TOKENS * (1L + MAX_PARAMETERS));
     Stream<String> inCookies =
         hook.headers().all("cookie").stream()
             .flatMap(value -> afterPrefixes(hook, value))
@@ -104,6 +112,11 @@ public final class RequestTokens {
             SecretLocations.afterPrefixes(hook.headers(), value),
             // Relays repeat a Basic password in clear text, as PHP does in php-auth-pw.
             basicPasswordIn(value).stream(),
+            CREDENTIAL_PARAMETER
+                .matcher(value)
+                .results()
+                .limit(MAX_PARAMETERS)
+                .map(found -> found.group(found.start(1) < 0 ? 2 : 1)),
             // The part after a scheme such as Bearer.
             Stream.of(value.substring(value.indexOf(' ') + 1)))
         .flatMap(secrets -> secrets);

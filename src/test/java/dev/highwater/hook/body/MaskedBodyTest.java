@@ -350,4 +350,20 @@ class MaskedBodyTest {
         .asString(UTF_8)
         .isEqualTo("t=(hidden)");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Token token=\"%s\"",
+        "Token token=%s, nonce=nonce-of-the-event",
+        "Custom nonce=\"nonce-of-the-event\", api_key=\"%s\""
+      })
+  void masksATokenThatIsAParameterOfItsHeader(String header) {
+    byte[] sent = "[\"a-token-of-some-length\",\"nonce-of-the-event\"]".getBytes(UTF_8);
+    var hook = hook(VERIFIED, sent, "authorization", header.formatted("a-token-of-some-length"));
+
+    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+        .asString(UTF_8)
+        .isEqualTo("[\"(hidden)\",\"nonce-of-the-event\"]");
+  }
 }
