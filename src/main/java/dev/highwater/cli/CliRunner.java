@@ -80,6 +80,7 @@ public final class CliRunner {
         .setExpandAtFiles(false)
         .registerConverter(Instant.class, new TimeParser(clock))
         .registerConverter(SourceName.class, SourceName::parse)
+        .registerConverter(SourceOrSink.class, SourceOrSink::parse)
         .registerConverter(SinkName.class, SinkName::parse)
         .registerConverter(URI.class, HookForwarder::parseUrl)
         .registerConverter(Header.class, HookForwarder::parseHeader)

@@ -19,18 +19,20 @@ final class DeadLettersCommand implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "SOURCE",
-      description = "The source, as SOURCE or TENANT/SOURCE. Default: all.")
-  private @Nullable SourceName source;
+      description = "The source or sink, as " + SourceOrSink.FORMS + ". Default: all.")
+  private @Nullable SourceOrSink scope;
 
   @Override
   public void run() {
-    JsonNode causes = node.get(new ApiQuery("/api/v1/dead-letters/causes").with(source));
+    var all = new ApiQuery("/api/v1/dead-letters/causes");
+    JsonNode causes =
+        node.get(scope == null ? all : all.with(scope.source()).with("sink", scope.sink()));
     JsonNode items = causes.path("items");
     items.forEach(out::json);
     if (items.isEmpty()) {
       out.println("No dead letters.");
-      if (source != null) {
-        source.noteIfUnknown(node, out);
+      if (scope != null) {
+        scope.noteIfUnknown(node, out);
       }
     } else {
       TextTable.print(out, COLUMNS, items.valueStream().map(DeadLettersCommand::row).toList());

@@ -41,7 +41,7 @@ final class ProblemsCommand implements Runnable {
       paramLabel = "SOURCE|mute|unmute",
       completionCandidates = Actions.class,
       description =
-          "List only this source, as SOURCE or TENANT/SOURCE; or mute or unmute the problem ID.")
+          "List only those of " + SourceOrSink.FORMS + "; or mute or unmute the problem ID.")
   private @Nullable String sourceOrAction;
 
   @Parameters(
@@ -74,9 +74,17 @@ final class ProblemsCommand implements Runnable {
     if (id != null && !id.matches("\\w[\\w.-]*")) {
       throw usage("ID must be an id from the list, such as rejections.default.stripe.");
     }
-    SourceName source = id == null && sourceOrAction != null ? sourceOf(sourceOrAction) : null;
+    SourceOrSink scope = id == null && sourceOrAction != null ? scopeOf(sourceOrAction) : null;
     // Also tells an older node from an unknown id, which both give 404.
-    JsonNode list = list(source);
+    JsonNode list = list(scope == null ? null : scope.source());
+    String sink = scope == null ? null : scope.sink();
+    if (sink != null) {
+      // Its source's problems keep hooks from the sink too, so they stay.
+      list.withArrayProperty("items")
+          .removeIf(
+              problem ->
+                  problem.hasNonNull("sink") && !sink.equals(problem.path("sink").asString()));
+    }
     if (mute) {
       JsonNode muted =
           node.put(PATH + "/" + id + "/mute", Map.of("for", duration == null ? "1h" : duration));
@@ -88,15 +96,15 @@ final class ProblemsCommand implements Runnable {
     } else {
       list.path("items").forEach(out::json);
       new ProblemPrinter(out, now()).print(list);
-      if (source != null && list.path("items").isEmpty()) {
-        source.noteIfUnknown(node, out);
+      if (scope != null && list.path("items").isEmpty()) {
+        scope.noteIfUnknown(node, out);
       }
     }
   }
 
-  private SourceName sourceOf(String text) {
+  private SourceOrSink scopeOf(String text) {
     try {
-      return SourceName.parse(text);
+      return SourceOrSink.parse(text);
     } catch (TypeConversionException e) {
       throw usage("Invalid source: " + e.getMessage() + ".");
     }

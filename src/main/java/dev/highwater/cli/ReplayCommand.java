@@ -42,7 +42,7 @@ final class ReplayCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "SOURCE",
-      description = "The source to replay, as SOURCE or TENANT/SOURCE.")
+      description = "What to replay, as " + SourceOrSink.FORMS + ".")
   private String source = "";
 
   @Option(
@@ -95,6 +95,7 @@ final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     TimeParser.checkNotEmpty(since, until, spec);
+    takeSinkFromSource();
     Map<String, Object> request = new LinkedHashMap<>();
     int slash = source.indexOf('/');
     request.put("tenant", slash < 0 ? "default" : source.substring(0, slash));
@@ -175,6 +176,18 @@ final class ReplayCommand implements Callable<Integer> {
       tellOfRemovedSinks(replay);
     }
     return state(replay).equals("done") && replay.path("dead").asLong() == 0 ? 0 : 1;
+  }
+
+  private void takeSinkFromSource() {
+    if (!SourceOrSink.namesSink(source)) {
+      return;
+    }
+    if (spec.commandLine().getParseResult().hasMatchedOption("--sink")) {
+      throw new ParameterException(
+          spec.commandLine(), "Use TENANT/SOURCE/SINK or --sink, not both.");
+    }
+    sinks = List.of(source.substring(source.lastIndexOf('/') + 1));
+    source = source.substring(0, source.lastIndexOf('/'));
   }
 
   /** Unset shell variables between commas leave no values, which would select the default. */

@@ -466,6 +466,35 @@ class CommandsOnClusterTest {
   }
 
   @Test
+  void aSinkAsStatusPrintsItNarrowsDeadLettersProblemsAndAReplay() {
+    String sink =
+        "{\"name\":\"%s\",\"type\":\"http\",\"url\":\"" + cluster.consumer().url(name) + "\"}";
+    a.api()
+        .post(
+            SOURCES + name,
+            "{\"type\":\"none\",\"sinks\":[%s,%s]}"
+                .formatted(sink.formatted("left"), sink.formatted("right")))
+        .is(201);
+    cluster.consumer().respondWith(name, 410);
+    a.send(source, "one");
+    for (String command : List.of("dead-letters ", "problems ")) {
+      await()
+          .untilAsserted(() -> assertThat(outputOf(command + source)).contains("/left", "/right"));
+      assertThat(outputOf(command + source + "/left")).contains("/left").doesNotContain("/right");
+      err.getBuffer().setLength(0);
+      outputOf(command + source + "/lefty");
+      assertThat(err.toString()).contains("There is no sink " + source + "/lefty");
+    }
+
+    cluster.consumer().respondWith(name, 204);
+    assertThat(run(a.operatorPort(), "replay " + source + "/left --sink right")).isEqualTo(2);
+    assertThat(outputOf("replay " + source + "/left")).contains("1 delivered");
+    assertThat(outputOf("dead-letters " + source)).contains("/right").doesNotContain("/left");
+    a.api().delete("/api/v1/dead-letters?tenant=cli&source=" + name + "&sink=right").is(200);
+    a.api().call("DELETE", SOURCES + name, null, "If-Match", a.api().get(SOURCES + name).tag());
+  }
+
+  @Test
   void replayTellsOfTheDeadLettersOfARemovedSink() {
     String sink =
         "{\"name\":\"%s\",\"type\":\"http\",\"url\":\"" + cluster.consumer().url(name) + "\"}";
