@@ -43,14 +43,14 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
   /**
    * The offset at a start, if steps back were undone while the node was down, whatever followed
    * them. That cannot be told from a longer downtime, so it is assumed whenever the clock's {@code
-   * time} allows it.
+   * time} has made up over half of them: the clock need not have been exact before.
    *
    * @param reached the last timestamp that was used
    */
   long offsetIfCorrected(long time, long reached) {
     long corrected = offset();
     for (int step = 0; step < steps.size(); step++) {
-      if (time + offsetBefore(step) >= reached - TOLERANCE_MILLIS) {
+      if (time + (offsetBefore(step) + offset()) / 2 >= reached) {
         corrected = Math.min(corrected, offsetBefore(step));
       }
     }

@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -124,6 +126,18 @@ class SteadyClockTest {
     var restarted = new SteadyClock(this::read, () -> nanos, clock.history(), lastAt);
 
     assertThat(restarted.millis()).isEqualTo(lastAt + 60_000).isEqualTo(wall);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {120_000, HOUR, 100 * HOUR})
+  void aCorrectionAddsNoDowntimeIfTheClockWasFastBeforeItsStep(long fastBy) {
+    long lastAt = stampAfter(10, -240 * HOUR);
+    wall += 240 * HOUR - fastBy;
+
+    var restarted = new SteadyClock(this::read, () -> nanos, clock.history(), lastAt);
+
+    assertThat(restarted.millis()).isEqualTo(lastAt + 1);
+    assertThat(restarted.history().timeOf(restarted.millis())).isEqualTo(wall);
   }
 
   @Test
