@@ -102,9 +102,13 @@ final class CelEnvironment {
           .setStandardFunctions(
               CelStandardFunctions.newBuilder()
                   .filterFunctions(
-                      (_, overload) -> !StringOverload.DOUBLE_TO_STRING.equals(overload))
+                      (_, overload) ->
+                          !StringOverload.DOUBLE_TO_STRING.equals(overload)
+                              && !MixedComparisons.replaces(overload))
                   .build())
           .addFunctionBindings(OptionalOverloads.bindings(OPTIONS))
+          .addFunctionBindings(StringOverloads.bindings())
+          .addFunctionBindings(MixedComparisons.bindings())
           .addFunctionBindings(
               CelFunctionBinding.from(
                   "double_to_string",

@@ -48,7 +48,8 @@ public final class CompiledExpression {
     if (isCondition) {
       SyntaxRules.checkCondition(tree, tree.nodes().getFirst());
     }
-    this.program = CelEnvironment.program(OptionalOverloads.applyTo(ast, tree));
+    this.program =
+        CelEnvironment.program(VariableRenamer.applyTo(OptionalOverloads.applyTo(ast, tree), tree));
   }
 
   /**

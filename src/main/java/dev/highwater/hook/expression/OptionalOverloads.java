@@ -1,9 +1,11 @@
 package dev.highwater.hook.expression;
 
 import static dev.highwater.hook.expression.JsonValueWriter.unwrap;
+import static dev.highwater.hook.expression.MixedComparisons.withoutNegativeZero;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
+import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.values.NullValue;
@@ -70,7 +72,9 @@ final class OptionalOverloads {
     boolean hasOptionals = tree.nodes().stream().anyMatch(node -> isOptional(node, ast));
     for (SyntaxNode node : tree.nodes()) {
       String overload = COMPARISONS.get(node.function());
-      if (overload != null && hasOptionals) {
+      // These also take -0.0 for 0. CEL's own "in" has the better error for what is no list.
+      if (overload != null
+          && (hasOptionals || !overload.equals(IN) || node.children.getLast().is(Kind.LIST))) {
         calls.computeIfPresent(
             node.expr.id(), (_, call) -> replace(call, call.overloadIds(), overload));
       }
@@ -95,7 +99,8 @@ final class OptionalOverloads {
   private static boolean areEqual(Object one, Object other, RuntimeEquality equality) {
     return (one instanceof Optional && other instanceof Optional)
         ? equality.objectEquals(one, other)
-        : equality.objectEquals(unwrap(one), unwrap(other));
+        : equality.objectEquals(
+            withoutNegativeZero(unwrap(one)), withoutNegativeZero(unwrap(other)));
   }
 
   private static boolean isIn(Object value, Object container, RuntimeEquality equality) {

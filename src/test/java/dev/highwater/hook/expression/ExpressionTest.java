@@ -63,6 +63,17 @@ class ExpressionTest {
       {"t":"a","s":["a"]} | [body.?t in [optional.of("a"), "x"], body.t in [body.?s[0]], cel.bind(x, body.?s[0], x == "a"), cel.bind(x, body.?s[5], x == null)] | [true,true,true,true]
       {} | event.verified && !has(headers.a) && !has(query.a) | true
       `` | has(body.a) | false
+      {"n":-0.0} | [body.n == 0, body.n >= 0, 0 <= body.n, body.n in [0], double("-0.00") >= 0, body.n < 0, 0 > body.n, body.n != 0] | [true,true,true,true,true,false,false,false]
+      {"n":0.5} | [body.n < 1, body.n <= 1, 1 > body.n, 1 >= body.n, body.n > 1, body.n >= 1, 1 < body.n, 1 <= body.n] | [true,true,true,true,false,false,false,false]
+      [{"id":"o","l":[1,2]}] | body.map(x, cel.bind(o, x.id, x.l.map(x, [o, x]))) | [[["o",1],["o",2]]]
+      [{"id":"o","l":[1,2]}] | body.transformList(i, x, cel.bind(o, i, x.l.transformList(x, i, [o, i]))) | [[[0,1],[0,2]]]
+      {"d":{"id":1},"id":2} | cel.bind(body, body.d, [body.id, .body.id]) | [1,2]
+      {"t":" a "} | cel.bind(t, body.t, cel.bind(t, t.trim(), t + t)) | aa
+      [{"a":1}] | body.map(x, x.?a.optMap(x, x + 1)) | [2]
+      {} | cel.bind(x, body.missing, 1) | 1
+      {"t":""} | [body.t.indexOf("a"), body.t.indexOf("a", 0), body.t.lastIndexOf("a", 0), body.t.split(",", -1)] | [-1,-1,-1,[""]]
+      {"t":"😀a😀a"} | [body.t.indexOf("a"), body.t.indexOf("a", 2), body.t.indexOf("a", 4), body.t.lastIndexOf("a", 4), body.t.lastIndexOf("a", 2)] | [1,3,-1,3,1]
+      {} | [",".split(",", -1), "a,b,c".split(",", 2), "a".split(",", 0), "😀bc".split("", 2).map(p, size(p))] | [["",""],["a","b,c"],[],[1,2]]
       {} | [event.id, event.source, event.receivedAt, event.verified] | ["","code","1970-01-01T00:00:00Z",true]
       {} | [b"a", duration("90s"), body.?a, math.greatest(1, 2)] | ["YQ==","90s",null,2]
       {"a":"ᲀ"} | body.a.matches("(?i)я") | false
