@@ -1,5 +1,6 @@
 package dev.highwater;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +17,7 @@ import java.io.StringWriter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -313,5 +315,22 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
 
     api.post("/api/v1/hooks/" + head + "/give-up", null);
     await().until(() -> !problemsOf("keyed").toString().contains("stalled"));
+  }
+
+  @Test
+  void answeredBasicChallengesAreNoRejectionsAndDoNotHideAWrongPassword() throws IOException {
+    apply(source("polite", "type: basic, secrets: ['ada:right']", ""));
+    for (int i = 0; i < 25; i++) {
+      String login =
+          Base64.getEncoder().encodeToString((i < 15 ? "ada:right" : "ada:wrong").getBytes(UTF_8));
+      provider.call("POST", "/webhooks/polite", "[" + i + "]").is(401);
+      provider
+          .call("POST", "/webhooks/polite", "[" + i + "]", "Authorization", "Basic " + login)
+          .is(i < 15 ? 201 : 401);
+    }
+
+    JsonNode problem = awaitProblem("polite", "rejections");
+    assertThat(problem.path("count").asLong()).isEqualTo(10);
+    assertThat(problem.path("action").asString()).contains("Copy the current secret");
   }
 }

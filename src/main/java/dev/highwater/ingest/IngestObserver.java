@@ -50,6 +50,15 @@ public interface IngestObserver {
    */
   default void hookHadWrongMethod(SourceRef source) {}
 
+  /** A request without credentials is asked for Basic ones. {@link #responded} follows. */
+  default void challenged(SourceRef source, String target, byte[] body) {}
+
+  /**
+   * A request to a source with Basic authentication is not challenged, so it may be the answer to a
+   * challenge.
+   */
+  default void credentialsSent(SourceRef source, String target, byte[] body) {}
+
   /** A test hook has verified. It has the node's own secret, so it says nothing of the provider. */
   default void testHookVerified(SourceRef source) {}
 

@@ -82,6 +82,7 @@ final class VerdictHandler {
     if (incoming.mayBeHandshake() && !reservation.grow(body.length)) {
       return new Result(ProblemResponse.of(IngestErrorCode.OVERLOAD), body.length);
     }
+    observeChallenge(source, verdict, received);
     return switch (verdict) {
       case RequestVerifier.Unavailable(var after, var hint) -> {
         // Read by RejectionRecorder.
@@ -123,6 +124,20 @@ final class VerdictHandler {
       case RequestVerifier.Verified(var verified) ->
           accept(incoming, verified, limiter, reservation);
     };
+  }
+
+  private void observeChallenge(
+      Source source, RequestVerifier.Verdict verdict, UnverifiedRequest received) {
+    String challenge = source.challenge();
+    if (challenge == null || !challenge.regionMatches(true, 0, "Basic ", 0, 6)) {
+      return;
+    }
+    if (verdict instanceof RequestVerifier.Failed(var reason)
+        && reason == VerificationFailure.MISSING_SIGNATURE) {
+      observer.challenged(source.ref(), received.target(), received.body());
+    } else {
+      observer.credentialsSent(source.ref(), received.target(), received.body());
+    }
   }
 
   private IngestProgress accept(

@@ -58,8 +58,7 @@ final class RejectionAdvice {
         recent.stream()
             .filter(entry -> entry.details().code().equals(outcome))
             .max(
-                Comparator.comparing(
-                        (Rejection entry) -> entry.lastAt() >= since.toEpochMilli() - NOTICE_MILLIS)
+                Comparator.comparing((Rejection entry) -> isInRun(entry, since))
                     .thenComparingLong(Rejection::count))
             .map(Rejection::details)
             .orElse(null);
@@ -76,6 +75,28 @@ final class RejectionAdvice {
                 + (isSinkLimit && isDiskLow ? LOW_DISK : "")
                 + NOT_KEPT)
         .withStatus(code.status());
+  }
+
+  private static boolean isInRun(Rejection entry, Instant since) {
+    return entry.lastAt() >= since.toEpochMilli() - NOTICE_MILLIS;
+  }
+
+  /**
+   * Challenges outnumber the wrong passwords that follow them, so they explain a run only if
+   * nothing else does.
+   */
+  static List<Rejection> withoutChallenges(List<Rejection> recent, Instant since) {
+    List<Rejection> others =
+        recent.stream()
+            .filter(entry -> !entry.details().reason().equals("missing_signature"))
+            .toList();
+    return others.stream()
+            .anyMatch(
+                entry ->
+                    entry.details().code().equals(IngestErrorCode.VERIFICATION_FAILED.code())
+                        && isInRun(entry, since))
+        ? others
+        : recent;
   }
 
   /** The rejection log does not have these, so it goes by their usual failure, if that is known. */

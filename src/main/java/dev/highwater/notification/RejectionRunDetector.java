@@ -80,6 +80,11 @@ public final class RejectionRunDetector implements TroubleDetector {
      */
     long failuresBeforeSuccess(SourceRef source);
 
+    /** Whether a sender has sent its Basic credentials only after a 401. */
+    default boolean awaitsChallenges(SourceRef source) {
+      return false;
+    }
+
     /** Why most of the requests that were quarantined last failed; null if none was. */
     default @Nullable UsualFailure usualFailure(SourceRef source) {
       return null;
@@ -164,7 +169,9 @@ public final class RejectionRunDetector implements TroubleDetector {
               source,
               reason,
               listed.first.shown(),
-              log.entriesOf(source),
+              counts.awaitsChallenges(source)
+                  ? RejectionAdvice.withoutChallenges(log.entriesOf(source), listed.first.shown())
+                  : log.entriesOf(source),
               sinks.apply(source),
               state.fullSink(source),
               isDiskLow.getAsBoolean()));

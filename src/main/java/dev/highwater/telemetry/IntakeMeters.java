@@ -1,5 +1,6 @@
 package dev.highwater.telemetry;
 
+import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.ingest.IngestObserver;
@@ -78,6 +79,7 @@ final class IntakeMeters
   private final ConcurrentMap<Series, Counter> splits = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Long> wrongMethods = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Long> testHooks = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SourceRef, BasicChallenges> challenges = new ConcurrentHashMap<>();
   private final Traffic all;
   private final Map<String, Traffic> byTenant;
 
@@ -182,7 +184,38 @@ final class IntakeMeters
                 .put(series.outcome(), (long) counter.count());
           }
         });
+    challenges.forEach(
+        (source, sent) -> {
+          Map<String, Long> outcomes = counts.get(source);
+          if (outcomes != null) {
+            outcomes.computeIfPresent(
+                IngestErrorCode.VERIFICATION_FAILED.code(),
+                (_, refused) -> sent.rejectionsAmong(refused));
+          }
+        });
     return counts;
+  }
+
+  @Override
+  public void challenged(SourceRef source, String target, byte[] body) {
+    challenges
+        .computeIfAbsent(source, _ -> new BasicChallenges(System::nanoTime))
+        .sent(target, body);
+    removeIfDeleted(source);
+  }
+
+  @Override
+  public void credentialsSent(SourceRef source, String target, byte[] body) {
+    BasicChallenges sent = challenges.get(source);
+    if (sent != null) {
+      sent.answer(target, body);
+    }
+  }
+
+  @Override
+  public boolean awaitsChallenges(SourceRef source) {
+    BasicChallenges sent = challenges.get(source);
+    return sent != null && sent.isAnyAnswered();
   }
 
   @Override
@@ -340,6 +373,7 @@ final class IntakeMeters
     streaks.remove(source);
     wrongMethods.remove(source);
     testHooks.remove(source);
+    challenges.remove(source);
     usualFailures.remove(source);
     flagged.keySet().removeIf(failure -> failure.source().equals(source));
   }
