@@ -11,6 +11,7 @@ import dev.highwater.ingest.rejection.RejectionLog;
 import dev.highwater.net.OpenFileLimit;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.notification.BackgroundTroubleDetector;
+import dev.highwater.notification.BackupCleanupDetector;
 import dev.highwater.notification.DeadLetterExpiryDetector;
 import dev.highwater.notification.FailingTargetDetector;
 import dev.highwater.notification.HeldSinkDetector;
@@ -145,6 +146,11 @@ class NotificationConfiguration {
         cleanup::status,
         tasks::causes,
         () -> queue.marks().fenced() || cluster.find().map(ClusterStatus::trouble).isPresent());
+  }
+
+  @Bean
+  TroubleDetector backupCleanupDetector(BackupScheduler backups) {
+    return new BackupCleanupDetector(backups::cleanupError);
   }
 
   @Bean

@@ -23,6 +23,7 @@ public enum TroubleKind {
   SECOND_PRIMARY("two_primaries", CRITICAL, "database.two_primaries", "database.one_primary"),
   TAKEOVER("takeover", WARNING, "members.taken_over", null),
   BACKUP("backup", WARNING, "backup.failed", "backup.recovered"),
+  BACKUP_CLEANUP("backup_cleanup", WARNING, "backup.cleanup_failed", "backup.cleanup_recovered"),
   ARCHIVE("archive", WARNING, "archive.failed", "archive.recovered"),
   ERASURE("erasure", WARNING, "erasure.overdue", "erasure.finished"),
   MAINTENANCE("task", WARNING, "maintenance.failed", "maintenance.recovered"),
@@ -117,7 +118,7 @@ public enum TroubleKind {
   boolean isPerNode() {
     return switch (this) {
       case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS, SECOND_PRIMARY -> true;
-      case BACKUP, ARCHIVE, ERASURE, MAINTENANCE, OPEN_FILES -> true;
+      case BACKUP, BACKUP_CLEANUP, ARCHIVE, ERASURE, MAINTENANCE, OPEN_FILES -> true;
       case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE, UNUSABLE_CERTIFICATE -> true;
       default -> false;
     };

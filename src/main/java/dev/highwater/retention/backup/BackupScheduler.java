@@ -133,6 +133,11 @@ public final class BackupScheduler implements AutoCloseable {
             hasStopped);
   }
 
+  /** Why old backups are not deleted although new ones are made, or null. Never blocks. */
+  public @Nullable String cleanupError() {
+    return worker == null ? null : worker.backupWriter.cleanupError();
+  }
+
   /** A stop aborts the upload; the next start reuses the files already sent. */
   BackgroundTask task() {
     return task;

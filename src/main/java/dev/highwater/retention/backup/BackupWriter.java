@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Creates backups one at a time. Not thread-safe.
+ * Creates backups one at a time. Not thread-safe, except for {@link #cleanupError}.
  *
  * <p>It takes a checkpoint and waits until everything in it is durable. If a fence intervenes, the
  * checkpoint may hold rejected hooks and is discarded. Otherwise it uploads the missing files, then
@@ -61,6 +61,7 @@ final class BackupWriter {
   private boolean mayHaveLeftovers;
 
   private long sentBytes;
+  private volatile @Nullable String cleanupError;
 
   /** Creates a checkpoint in a directory that does not exist yet. */
   @FunctionalInterface
@@ -116,7 +117,7 @@ final class BackupWriter {
       if (mayHaveLeftovers) {
         // They could fill a limited location, so that no backup would succeed and remove them.
         stillOwner.orThrow();
-        removeOld(files.values());
+        var _ = tryToRemoveOld(files.values());
       }
       mayHaveLeftovers = true;
       upload(files);
@@ -134,7 +135,11 @@ final class BackupWriter {
       if (!objects.putOrMatch(manifest.name(), UploadContent.of(manifest.encode()))) {
         throw new IOException("the backup " + manifest.name() + " was written by another node");
       }
-      removeOld(List.of());
+      String error = tryToRemoveOld(List.of());
+      if (error != null && cleanupError == null) {
+        log.warn("Old backups cannot be deleted from {}: {}", objects, error);
+      }
+      cleanupError = error;
       mayHaveLeftovers = false;
       return manifest;
     } finally {
@@ -146,6 +151,24 @@ final class BackupWriter {
   @FunctionalInterface
   interface OwnershipCheck {
     void orThrow() throws IOException;
+  }
+
+  /** Why the last backup could not delete the old ones, or null. */
+  @Nullable String cleanupError() {
+    return cleanupError;
+  }
+
+  /** Returns the error, which is no reason to go without a new backup. */
+  private @Nullable String tryToRemoveOld(Collection<FileEntry> next) throws IOException {
+    try {
+      removeOld(next);
+      return null;
+    } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      return String.valueOf(e.getMessage());
+    }
   }
 
   /** Bytes uploaded since startup. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.queue.WatermarkSnapshot;
@@ -198,6 +199,29 @@ class BackupRestoreTest {
 
       assertThat(node.backUpOrFail().durableSeq()).isEqualTo(1);
       assertThat(home.resolve("node/backing-up")).doesNotExist();
+    }
+  }
+
+  @Test
+  void backupsGoOnWhileOldOnesCannotBeDeleted() throws Exception {
+    try (BackupTestNode node = start("node")) {
+      objects.refusesDeletes = true;
+      for (int i = 0; i < 6; i++) {
+        node.writeHooks(1);
+        node.backUpOrFail();
+      }
+      objects.isFull = true;
+      assertThatThrownBy(node::backUp).hasMessageContaining("quota");
+      objects.isFull = false;
+      node.writeHooks(1);
+      node.backUpOrFail();
+      assertThat(latest().durableSeq()).isEqualTo(7);
+      assertThat(node.backupWriter.cleanupError()).isEqualTo("access denied");
+
+      objects.refusesDeletes = false;
+      node.backUpOrFail();
+      assertThat(node.backupWriter.cleanupError()).isNull();
+      assertThat(objects.list("manifests/")).hasSizeLessThan(6);
     }
   }
 

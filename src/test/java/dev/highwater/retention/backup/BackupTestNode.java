@@ -32,7 +32,7 @@ final class BackupTestNode implements AutoCloseable {
   final StoreSettings settings;
   final StoreService store;
   private final StoreGeneration generation;
-  private final BackupWriter backupWriter;
+  final BackupWriter backupWriter;
 
   /** Everything that is written is durable at once, unless a test says otherwise. */
   Supplier<WatermarkSnapshot> marks = () -> durable(last());

@@ -17,6 +17,9 @@ public final class CrashingObjectStore implements ObjectStore {
   /** While set, every put fails. */
   public boolean isFull;
 
+  /** While set, every delete fails. */
+  public boolean refusesDeletes;
+
   public CrashingObjectStore(ObjectStore objects) {
     this.objects = objects;
   }
@@ -81,6 +84,9 @@ public final class CrashingObjectStore implements ObjectStore {
   public void delete(String name) throws IOException {
     call(
         () -> {
+          if (refusesDeletes) {
+            throw new IOException("access denied");
+          }
           objects.delete(name);
           return true;
         });
