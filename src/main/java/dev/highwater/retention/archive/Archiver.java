@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
@@ -299,13 +300,16 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
                 + "; give the archive of each node a highwater.archive.to of its own");
       }
       long newest = last == null ? lastGeneration() : last.generation();
-      if (newest == 0 && position.upTo() > 0) {
+      boolean hasRemnant = last == null && hasOnlyLastSegment(position.upTo());
+      if ((newest == 0 && position.upTo() > 0) || hasRemnant) {
         startOver();
       }
+      // Within one generation, readers keep the order and skip the second copy of a hook.
+      long next = hasRemnant ? newest : newest + 1;
       OwnerGeneration mine =
           last != null && last.id().equals(position.archive()) && !isAhead(last, position.upTo())
               ? last
-              : claim(position, newest + 1);
+              : claim(position, next);
       segmentWriter.setGeneration(mine.generation());
       ownGeneration = mine;
       return mine;
@@ -317,6 +321,19 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
       if (upTo < stats.getAndUpdate(now -> now.rewound(upTo)).upTo()) {
         log.warn("{} is empty, so all hooks in the store are archived again", location);
       }
+    }
+
+    /** Whether the location was emptied while this store's last segment was on its way. */
+    private boolean hasOnlyLastSegment(long upTo) throws IOException {
+      var segments = new AtomicLong();
+      var isLast = new AtomicBoolean();
+      SegmentName.forEach(
+          location,
+          name -> {
+            segments.incrementAndGet();
+            isLast.set(name.first() > 1 && name.last() == upTo);
+          });
+      return segments.get() == 1 && isLast.get();
     }
 
     /** The last generation that has segments; its number must not be reused. */

@@ -231,6 +231,23 @@ class ArchiverTest {
     assertThat(archived()).containsExactly("a", "b");
   }
 
+  @Test
+  void aLocationThatWasEmptiedDuringAnUploadGetsTheEarlierHooksInOrder() throws Exception {
+    Archiver first = started(path, TAKEOVER_TIMEOUT);
+    submitAndAwaitUpload(path, first, "a");
+    String earlier = objects().list("segments/").getFirst();
+    submitAndAwaitUpload(path, first, "b");
+    first.task().stop();
+    objects().delete(earlier);
+    removeOwners();
+
+    Archiver second = started(path, TAKEOVER_TIMEOUT);
+    await().until(() -> second.stats().segments() == 1);
+    submitAndAwaitUpload(path, second, "c");
+
+    assertThat(archived()).containsExactly("a", "b", "c");
+  }
+
   /** Files written there would be hidden once the volume is mounted again. */
   @Test
   void writesNothingUnderAnUnmountedVolume() throws Exception {
