@@ -97,6 +97,9 @@ final class KafkaOutcomeMapper {
               "the topic refuses the record; a compacted topic needs a key");
       case KafkaException other when sharedABatchWithAnInvalidRecord(other) ->
           DeliveryOutcome.Transient.refusal("the topic refuses another record of the same batch");
+      case UnsupportedVersionException port ->
+          failed(
+              "the server takes no records from this client; it may be a controller, or older than Kafka 2.1");
       case InvalidTimestampException time ->
           failed("the broker refuses the record's timestamp; check its clock and this node's");
       case TopicAuthorizationException topic -> failed("not authorized to write to the topic");

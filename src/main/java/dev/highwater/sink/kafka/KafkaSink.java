@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -54,7 +55,8 @@ final class KafkaSink implements Sink {
       KafkaSinkSettings settings,
       ProducerSpec producer,
       KafkaRecordBuilder writer,
-      SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>> producers) {
+      Function<MessageClass, SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>>
+          producers) {
     this.topic = settings.topic();
     this.timeout = settings.timeout();
     this.prepareTimeout = producer.prepareTimeout();
@@ -66,7 +68,7 @@ final class KafkaSink implements Sink {
         var buffer = new ProducerBufferShare(spec.buffer().toBytes(), spec.batchBytes());
         routes.put(
             new RecordKind(records, hasKey),
-            new Route(producers.join(spec), buffer, spec.attemptTimeout()));
+            new Route(producers.apply(records).join(spec), buffer, spec.attemptTimeout()));
       }
     }
   }

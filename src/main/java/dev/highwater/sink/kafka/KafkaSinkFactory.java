@@ -1,6 +1,7 @@
 package dev.highwater.sink.kafka;
 
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
@@ -26,6 +27,9 @@ final class KafkaSinkFactory implements SinkFactory {
   private final InstantSource clock;
   private final SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>> producers;
 
+  /** Apart, so that what they keep closes no producer of small records. */
+  private final SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>> largeProducers;
+
   KafkaSinkFactory(EgressPolicySelector egress, OutboundProxy proxy, InstantSource clock) {
     this(egress, proxy, clock, IDLE_TIMEOUT);
   }
@@ -36,6 +40,7 @@ final class KafkaSinkFactory implements SinkFactory {
     this.proxy = proxy;
     this.egress = egress;
     this.producers = new SharedConnections<>("kafka", idle, new ProducerConnector());
+    this.largeProducers = new SharedConnections<>("kafka-large", idle, new ProducerConnector());
   }
 
   @Override
@@ -62,6 +67,9 @@ final class KafkaSinkFactory implements SinkFactory {
     ProducerSpec cluster = settings.producerSpec(proxy);
     ProducerPropertyAllowList.check(cluster.properties());
     return new KafkaSink(
-        settings, cluster, new KafkaRecordBuilder(spec, settings, clock), producers);
+        settings,
+        cluster,
+        new KafkaRecordBuilder(spec, settings, clock),
+        size -> size == MessageClass.SMALL ? producers : largeProducers);
   }
 }

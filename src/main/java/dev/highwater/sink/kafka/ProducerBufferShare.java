@@ -1,5 +1,6 @@
 package dev.highwater.sink.kafka;
 
+import dev.highwater.sink.MessageClass;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,11 +59,12 @@ final class ProducerBufferShare {
 
   /**
    * What the producer keeps for reuse after the record that was just reserved. Each partition's
-   * first record takes a whole batch, and one that is larger than a batch leaves nothing.
+   * first record takes a whole batch, and one that is larger than a batch leaves none. But the JDK
+   * writes it through a direct buffer of its size, which the producer's thread keeps.
    */
   long pooledBytes(long recordBytes, int partitions) {
     if (recordBytes > pooledBatchBytes) {
-      return 0;
+      return MessageClass.ofSize(recordBytes) == MessageClass.SMALL ? 0 : recordBytes;
     }
     return records.get() <= partitions
         ? pooledBatchBytes

@@ -51,6 +51,6 @@ class ProducerBufferShareTest {
     assertThat(share.pooledBytes(KIB, 1)).isEqualTo(1024 * KIB);
     assertThat(share.reserve(KIB, 1, 0)).isNotNull();
     assertThat(share.pooledBytes(KIB, 1)).isEqualTo(2 * KIB);
-    assertThat(share.pooledBytes(2048 * KIB, 1)).isZero();
+    assertThat(share.pooledBytes(2048 * KIB, 1)).isEqualTo(2048 * KIB);
   }
 }
