@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * host names and text from the peer.
  */
 public final class ConnectionErrors {
+  public static final String LOST = "connection lost";
+
   private ConnectionErrors() {}
 
   public static String timedOut(Duration timeout) {
@@ -35,8 +37,8 @@ public final class ConnectionErrors {
       case ConnectException connect -> isRefused(connect) ? "connection refused" : "cannot connect";
       case NoRouteToHostException route -> "no route to host";
       case SSLException tls -> TlsErrors.describe(tls);
-      case EOFException end -> "connection lost";
-      case SocketException reset -> "connection lost";
+      case EOFException end -> LOST;
+      case SocketException reset -> LOST;
       default -> "input or output failed (" + e.getClass().getSimpleName() + ")";
     };
   }

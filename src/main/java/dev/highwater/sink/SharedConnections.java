@@ -195,6 +195,16 @@ public final class SharedConnections<K, C> {
       }
     }
 
+    /** Whether another sink has the same endpoint. */
+    public boolean isShared() {
+      lock.lock();
+      try {
+        return Objects.requireNonNull(joined.get(MessageClass.SMALL)).members > 1;
+      } finally {
+        lock.unlock();
+      }
+    }
+
     /** Unregisters the sink; the last one retires the connections. Idempotent. */
     @Override
     public void close() {

@@ -7,6 +7,8 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,9 @@ public final class TlsErrors {
   private static final String WRONG_HOST = "the certificate is not for this host";
   private static final String PLAIN_TEXT = "nrecognized SSL message";
   private static final String UNTRUSTED = "the certificate is not trusted";
+
+  private static final String CUT_OFF =
+      "the server closed the new connection; it may refuse the client certificate, or require one";
 
   /** The JDK tells these apart only by message. */
   private static final List<Map.Entry<String, String>> BY_MESSAGE =
@@ -37,6 +42,7 @@ public final class TlsErrors {
           Map.entry(
               "alert: handshake_failure",
               "no cipher in common, or a client certificate is required"),
+          Map.entry(CUT_OFF, CUT_OFF),
           Map.entry(PLAIN_TEXT, "the server does not use TLS on this port"),
           Map.entry(
               "terminated the handshake", "the server closed the connection during the handshake"));
@@ -54,6 +60,14 @@ public final class TlsErrors {
       }
     }
     return text;
+  }
+
+  /**
+   * For a connection that ended where a server judges the client's certificate, before its alert
+   * was read.
+   */
+  public static SSLException cutOff(Throwable cause) {
+    return new SSLHandshakeException(CUT_OFF, cause);
   }
 
   /** Whether a handshake failed because the peer sent something other than TLS. */

@@ -14,6 +14,7 @@ import com.rabbitmq.client.impl.FrameHandlerFactory;
 import com.rabbitmq.client.impl.SocketFrameHandler;
 import dev.highwater.sink.BrokerUrl;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.TlsErrors;
 import dev.highwater.sink.egress.EgressDialer;
 import java.io.IOException;
 import java.net.Socket;
@@ -125,6 +126,10 @@ final class RabbitConnection {
       return new RabbitConnection(plain, connection, learnedLimit);
     } catch (IOException | TimeoutException | RuntimeException | Error e) {
       plain.close();
+      if (server.tls() && e instanceof IOException && RabbitErrorFormatter.isLost(e)) {
+        // With TLS 1.3 the refusal follows the handshake, and often loses a race with the reset.
+        throw TlsErrors.cutOff(e);
+      }
       throw e;
     }
   }
@@ -193,20 +198,21 @@ final class RabbitConnection {
    * @return null if no channel became free in time
    */
   @Nullable PendingPublish publish(
+      ChannelPermits.Holder sink,
       String exchange,
       String routingKey,
       AMQP.BasicProperties properties,
       byte[] body,
       long deadline)
       throws InterruptedException {
-    if (!freeChannels.tryAcquire(deadline - System.nanoTime())) {
+    if (!freeChannels.tryAcquire(sink, deadline - System.nanoTime())) {
       return null;
     }
     var publishing = new PendingPublish(new CompletableFuture<>(), new CompletableFuture<>());
     // By then the channel is idle again, or closed and its number free.
     var _ =
         CompletableFuture.allOf(publishing.written(), publishing.outcome())
-            .whenComplete((_, _) -> freeChannels.release());
+            .whenComplete((_, _) -> freeChannels.release(sink));
     Thread.ofVirtual()
         .name("highwater-rabbitmq-publish")
         .start(

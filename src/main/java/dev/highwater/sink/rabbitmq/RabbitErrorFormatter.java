@@ -21,7 +21,12 @@ final class RabbitErrorFormatter {
       }
     }
     String detail = ConnectionErrors.describeCause(failure);
-    return detail == null ? "connection lost" : detail;
+    return detail == null ? ConnectionErrors.LOST : detail;
+  }
+
+  /** Whether nothing says why the connection ended. */
+  static boolean isLost(Throwable failure) {
+    return describe(failure).equals(ConnectionErrors.LOST);
   }
 
   private static @Nullable String describeOne(Throwable e) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * looks the same as a dead one. A connection that the broker has blocked is kept, because a new one
  * would be blocked too.
  */
-final class RabbitSink implements Sink {
+final class RabbitSink implements Sink, ChannelPermits.Holder {
   /** The colon-free prefix of the CloudEvents AMQP binding. */
   private static final String PREFIX = "cloudEvents_";
 
@@ -85,6 +85,7 @@ final class RabbitSink implements Sink {
     RabbitConnection.PendingPublish publishing =
         loan.connection()
             .publish(
+                this,
                 settings.exchange(),
                 settings.routingKey(),
                 properties(event),
@@ -161,6 +162,11 @@ final class RabbitSink implements Sink {
 
   private static DeliveryOutcome failed(String detail) {
     return new DeliveryOutcome.Transient(detail, null);
+  }
+
+  @Override
+  public boolean sharesConnection() {
+    return endpoint.isShared();
   }
 
   @Override

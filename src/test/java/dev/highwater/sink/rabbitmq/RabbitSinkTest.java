@@ -217,6 +217,17 @@ class RabbitSinkTest {
   }
 
   @Test
+  void aBrokerThatHangsUpAfterTheHandshakeMayWantACertificate() throws Exception {
+    var trusting =
+        new RabbitSinkFactory(
+            _ -> EgressPolicy.ANY, TestTls.BUNDLES, TestTls.dialer(true), Duration.ofMinutes(1));
+    try (FakeServer tls = TestTls.handshakingServer()) {
+      var settings = settings("url", "amqps://my_service:" + tls.port(), "routing-key", "q");
+      assertThat(TestAttempts.deliverOne(trusting, settings)).contains("client certificate");
+    }
+  }
+
+  @Test
   void aHostMayHaveAnUnderscore() throws Exception {
     var settings =
         settings(
