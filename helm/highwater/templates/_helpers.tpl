@@ -113,6 +113,18 @@ For a group of settings, some text if any of them is set.
 {{- end -}}
 {{- end }}
 
+{{/* A probe that names its own handler may well pass. */}}
+{{- define "highwater.checkProbes" -}}
+{{- if and (eq (include "highwater.operatorScheme" .) "HTTPS") (eq (lower (include "highwater.setting" (list .Values.config "management.server.ssl.client-auth"))) "need") -}}
+{{- range $name := list "startupProbe" "livenessProbe" (eq (include "highwater.needsClientCertificate" .) "true" | ternary "readinessProbe" "") | compact -}}
+{{- $probe := get $.Values $name | default dict -}}
+{{- if not (or $probe.exec $probe.tcpSocket $probe.grpc $probe.httpGet) -}}
+{{- fail (printf "config.management.server.ssl.client-auth is need, but probes have no client certificate: remove it, or give %s a handler of its own, such as tcpSocket" $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* The path under which the public port serves its routes; empty by default. */}}
 {{- define "highwater.basePath" -}}
 {{- include "highwater.setting" (list .Values.config "server.servlet.context-path") | trimSuffix "/" -}}

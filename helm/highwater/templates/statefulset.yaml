@@ -1,5 +1,6 @@
 {{- include "highwater.checkUpgrade" . -}}
 {{- include "highwater.checkStorage" . -}}
+{{- include "highwater.checkProbes" . -}}
 {{- $name := include "highwater.name" . -}}
 {{- $operatorScheme := include "highwater.operatorScheme" . -}}
 {{- $operatorPath := include "highwater.operatorPath" . -}}

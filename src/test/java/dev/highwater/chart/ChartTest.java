@@ -239,6 +239,7 @@ class ChartTest {
     "gateway.enabled, true, gateway.parentRefs is empty",
     "monitoring.serviceMonitor.enabled, true, needs operator.tokensSecret",
     "config.server.ssl.client-auth, need, config.management.server.ssl",
+    "config.management.server.ssl.client-auth, need, give startupProbe a handler",
   })
   void invalidValueIsRejectedByName(String key, String value, String message) {
     assertThatThrownBy(() -> chart.render(DEFAULTS, Map.of(key, value)))
