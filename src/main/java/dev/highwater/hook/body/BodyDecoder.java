@@ -130,7 +130,7 @@ final class BodyDecoder {
     if (encoding == ContentEncoding.NONE) {
       return raw;
     }
-    int max = DecodingBounds.inflationLimit(raw);
+    int max = DecodingBounds.inflationLimit(raw.length);
     long length = encoding.inflatedLength(raw, max);
     if (length < 0 || length > max) {
       return null;

@@ -15,7 +15,7 @@ public final class DecodingBounds {
 
   /** The most heap that a body and its decoded copies take while it is searched or filtered. */
   public static long heapToParse(Headers headers, byte[] raw) {
-    long plain = Math.max(raw.length, maxInflatedBytes(headers, raw));
+    long plain = Math.max(raw.length, maxInflatedBytes(headers, raw.length));
     // Small JSON becomes a tree. Text is cut to a limit, then held as UTF-16 in a few spellings.
     return raw.length
         + Math.max(
@@ -24,12 +24,12 @@ public final class DecodingBounds {
   }
 
   /** The most that decoding inflates a body to; 0 if it is not compressed. */
-  public static int maxInflatedBytes(Headers headers, byte[] raw) {
-    return ContentEncoding.isDeclared(headers) ? inflationLimit(raw) : 0;
+  public static int maxInflatedBytes(Headers headers, int rawBytes) {
+    return ContentEncoding.isDeclared(headers) ? inflationLimit(rawBytes) : 0;
   }
 
-  static int inflationLimit(byte[] raw) {
+  static int inflationLimit(int rawBytes) {
     return Math.clamp(
-        (long) raw.length * MAX_INFLATION_RATIO, ALWAYS_INFLATED_BYTES, MAX_INFLATED_BYTES);
+        (long) rawBytes * MAX_INFLATION_RATIO, ALWAYS_INFLATED_BYTES, MAX_INFLATED_BYTES);
   }
 }

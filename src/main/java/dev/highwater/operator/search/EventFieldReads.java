@@ -10,7 +10,7 @@ import dev.highwater.store.ValuePrefix;
 /** Decides whether showing a hook's event id and type takes more than its head. */
 final class EventFieldReads {
 
-  /** The inflated body, and a value of it as UTF-16. */
+  /** The inflated body, and either a value of it as UTF-16 or the two copies that masking makes. */
   private static final int COPIES_OF_INFLATED = 3;
 
   private EventFieldReads() {}
@@ -24,14 +24,25 @@ final class EventFieldReads {
   static boolean reserve(HookHead head, EventRule rule) {
     var headers = head.content().headers();
     if (head.isWhole()) {
-      ReadBudget.require(
-          (long) COPIES_OF_INFLATED * DecodingBounds.maxInflatedBytes(headers, head.bodyStart()));
+      requireToInflate(head);
       return false;
     }
     LazyDecodedBody start = rule.shownBodyOf(head);
     var _ = rule.idOf(headers, start);
     var _ = rule.typeOf(headers, start);
     return start.neededMore()
-        && ReadBudget.tryToRead((long) head.bodyBytes() + ValuePrefix.MAX_BYTES);
+        && ReadBudget.tryToRead(
+            (long) head.bodyBytes() + maxInflatedBytes(head) + ValuePrefix.MAX_BYTES);
+  }
+
+  /** Reserves the memory for decoding a body that is loaded. The start of one is never inflated. */
+  static void requireToInflate(HookHead head) {
+    if (head.isWhole()) {
+      ReadBudget.require((long) COPIES_OF_INFLATED * maxInflatedBytes(head));
+    }
+  }
+
+  private static int maxInflatedBytes(HookHead head) {
+    return DecodingBounds.maxInflatedBytes(head.content().headers(), head.bodyBytes());
   }
 }

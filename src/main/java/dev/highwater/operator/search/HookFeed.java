@@ -83,6 +83,6 @@ public final class HookFeed {
   private static long bytesToRead(HookHead hook) {
     return Math.max(
         hook.bodyBytes(),
-        DecodingBounds.maxInflatedBytes(hook.content().headers(), hook.bodyStart()));
+        DecodingBounds.maxInflatedBytes(hook.content().headers(), hook.bodyBytes()));
   }
 }

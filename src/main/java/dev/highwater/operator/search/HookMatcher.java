@@ -111,6 +111,7 @@ public final class HookMatcher {
   }
 
   private LazyDecodedBody shownBodyOf(HookHead head) {
+    EventFieldReads.requireToInflate(head);
     return sources.eventRuleOf(head.content().source()).shownBodyOf(head);
   }
 

@@ -241,6 +241,28 @@ public abstract class SearchApiConformance {
     api().get(path + "/body").is(200);
   }
 
+  @Test
+  void aSmallBodyThatMayInflateIsReadOnlyWithinTheBudget() {
+    createSource("inflating");
+    String body = "{\"text\":\"" + "x".repeat(100_000) + "\",\"type\":\"at-the-end\"}";
+    var sent =
+        provider()
+            .call(
+                "POST",
+                "/webhooks/inflating",
+                body,
+                "Authorization",
+                "Bearer canary",
+                "Content-Encoding",
+                "gzip");
+    String path = "/api/v1/hooks/" + sent.is(201).json().path("id").asString();
+
+    try (var _ = UsedReadBudget.take()) {
+      assertThat(api().get(path).is(200).json().has("eventType")).isFalse();
+    }
+    assertThat(api().get(path).json().path("eventType").asString()).isEqualTo("at-the-end");
+  }
+
   private static String largeBody() {
     return "{\"id\":\"at-the-start\",\"text\":\""
         + "aé😀".repeat(100_000)
