@@ -49,7 +49,7 @@ public final class CompiledExpression {
       SyntaxRules.checkCondition(tree, tree.nodes().getFirst());
     }
     this.program =
-        CelEnvironment.program(VariableRenamer.applyTo(OptionalOverloads.applyTo(ast, tree), tree));
+        CelEnvironment.program(MacroVariables.applyTo(OptionalOverloads.applyTo(ast, tree), tree));
   }
 
   /**

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/** Replaces the comparisons of a double with an int, for which CEL 0.15 puts -0.0 below 0. */
+/**
+ * Replaces the comparisons of a double with an int, for which CEL 0.15 puts -0.0 below 0, and NaN
+ * above all.
+ */
 final class MixedComparisons {
 
   private static final Map<String, IntPredicate> ORDERS =
@@ -38,13 +41,13 @@ final class MixedComparisons {
                   name + "_double_int64",
                   Double.class,
                   Long.class,
-                  (left, right) -> holds.test(compare(left, right))));
+                  (left, right) -> !left.isNaN() && holds.test(compare(left, right))));
           all.add(
               CelFunctionBinding.from(
                   name + "_int64_double",
                   Long.class,
                   Double.class,
-                  (left, right) -> holds.test(-compare(right, left))));
+                  (left, right) -> !right.isNaN() && holds.test(-compare(right, left))));
         });
     return all;
   }

@@ -5,7 +5,6 @@ import static dev.highwater.hook.expression.MixedComparisons.withoutNegativeZero
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
-import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.OptionalType;
 import dev.cel.common.values.NullValue;
@@ -27,6 +26,7 @@ final class OptionalOverloads {
   private static final String EQUALS = "optional_equals_value";
   private static final String NOT_EQUALS = "optional_not_equals_value";
   private static final String IN = "optional_in";
+  private static final String IN_LIST = "value_in_list";
 
   private static final Map<String, String> COMPARISONS =
       Map.of("_==_", EQUALS, "_!=_", NOT_EQUALS, "@in", IN);
@@ -55,6 +55,8 @@ final class OptionalOverloads {
             Object.class,
             (one, other) -> !areEqual(one, other, equality)),
         CelFunctionBinding.from(
+            IN_LIST, Object.class, List.class, (value, list) -> isIn(value, list, equality)),
+        CelFunctionBinding.from(
             IN,
             Object.class,
             Object.class,
@@ -72,9 +74,11 @@ final class OptionalOverloads {
     boolean hasOptionals = tree.nodes().stream().anyMatch(node -> isOptional(node, ast));
     for (SyntaxNode node : tree.nodes()) {
       String overload = COMPARISONS.get(node.function());
-      // These also take -0.0 for 0. CEL's own "in" has the better error for what is no list.
-      if (overload != null
-          && (hasOptionals || !overload.equals(IN) || node.children.getLast().is(Kind.LIST))) {
+      // These also take -0.0 for 0, so they serve without optionals too.
+      if (IN.equals(overload) && !hasOptionals) {
+        calls.computeIfPresent(
+            node.expr.id(), (_, call) -> replace(call, List.of("in_list"), IN_LIST));
+      } else if (overload != null) {
         calls.computeIfPresent(
             node.expr.id(), (_, call) -> replace(call, call.overloadIds(), overload));
       }

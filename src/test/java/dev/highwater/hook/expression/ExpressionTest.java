@@ -63,6 +63,9 @@ class ExpressionTest {
       {"t":"a","s":["a"]} | [body.?t in [optional.of("a"), "x"], body.t in [body.?s[0]], cel.bind(x, body.?s[0], x == "a"), cel.bind(x, body.?s[5], x == null)] | [true,true,true,true]
       {} | event.verified && !has(headers.a) && !has(query.a) | true
       `` | has(body.a) | false
+      {"n":-0.0,"l":[0],"m":{"a":1}} | [body.n in body.l, "a" in body.m, "b" in {"a": 1}, double("NaN") > 1, 1 < double("NaN")] | [true,true,false,false,false]
+      {"a":5} | [cel.bind(t, type(body.a), t == int), cel.bind(t, type(body.a), t == string)] | [true,false]
+      {"a":5} | [double, int].map(t, type(body.a) == t) | [false,true]
       {"n":-0.0} | [body.n == 0, body.n >= 0, 0 <= body.n, body.n in [0], double("-0.00") >= 0, body.n < 0, 0 > body.n, body.n != 0] | [true,true,true,true,true,false,false,false]
       {"n":0.5} | [body.n < 1, body.n <= 1, 1 > body.n, 1 >= body.n, body.n > 1, body.n >= 1, 1 < body.n, 1 <= body.n] | [true,true,true,true,false,false,false,false]
       [{"id":"o","l":[1,2]}] | body.map(x, cel.bind(o, x.id, x.l.map(x, [o, x]))) | [[["o",1],["o",2]]]

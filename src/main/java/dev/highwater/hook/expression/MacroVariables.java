@@ -6,22 +6,48 @@ import dev.cel.common.ast.CelMutableExpr;
 import dev.cel.common.ast.CelMutableExprConverter;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.navigation.CelNavigableMutableExpr;
+import dev.cel.common.types.CelType;
+import dev.cel.common.types.SimpleType;
+import dev.cel.common.types.TypeType;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Gives each macro's variables names of their own. CEL 0.15 evaluates the value of {@code cel.bind}
- * and {@code optMap} where it is first used, so it would read the variables of that place.
- */
-final class VariableRenamer {
+/** Rewrites the variables of macros where CEL 0.15 would read the wrong value. */
+final class MacroVariables {
 
   /** The loop variable of the macros that only name a value. */
   private static final String UNUSED = "#unused";
 
-  private VariableRenamer() {}
+  private MacroVariables() {}
 
   /** Returns the checked expression with the same steps and ids. */
   static CelAbstractSyntaxTree applyTo(CelAbstractSyntaxTree ast, SyntaxTree tree) {
+    return withUniqueNames(withDynamicTypes(ast, tree), tree);
+  }
+
+  /** CEL takes a variable that holds a type for the name of a type, and never reads it. */
+  private static CelAbstractSyntaxTree withDynamicTypes(
+      CelAbstractSyntaxTree ast, SyntaxTree tree) {
+    Map<Long, CelType> types = new HashMap<>(ast.getTypeMap());
+    for (SyntaxNode node : tree.nodes()) {
+      if (macroOf(node) != null && types.get(node.expr.id()) instanceof TypeType) {
+        types.put(node.expr.id(), SimpleType.DYN);
+      }
+    }
+    return CelAbstractSyntaxTree.newCheckedAst(
+        ast.getExpr(), ast.getSource(), ast.getReferenceMap(), types);
+  }
+
+  private static @Nullable SyntaxNode macroOf(SyntaxNode node) {
+    return node.is(Kind.IDENT) ? node.loopThatBinds(node.expr.ident().name()) : null;
+  }
+
+  /**
+   * CEL evaluates the value of {@code cel.bind} and {@code optMap} where it is first used, so it
+   * would read the variables of that place.
+   */
+  private static CelAbstractSyntaxTree withUniqueNames(CelAbstractSyntaxTree ast, SyntaxTree tree) {
     if (tree.nodes().stream()
         .noneMatch(
             node ->
@@ -31,7 +57,7 @@ final class VariableRenamer {
     }
     Map<Long, CelReference> references = new HashMap<>(ast.getReferenceMap());
     for (SyntaxNode node : tree.nodes()) {
-      SyntaxNode loop = node.is(Kind.IDENT) ? node.loopThatBinds(node.expr.ident().name()) : null;
+      SyntaxNode loop = macroOf(node);
       if (loop != null) {
         String name = unique(node.expr.ident().name(), loop.expr.id());
         references.put(node.expr.id(), CelReference.newBuilder().setName(name).build());
