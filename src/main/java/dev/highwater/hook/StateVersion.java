@@ -22,6 +22,12 @@ public record StateVersion(boolean isTime, BigDecimal value) {
 
   private static final int MAX_SCALE = 128;
 
+  /**
+   * A hexadecimal counter, as S3's sequencer is, must not pass for a huge number: later ones would
+   * be skipped.
+   */
+  private static final Pattern HEXADECIMAL = Pattern.compile("\\d{2,}[eE]\\d+");
+
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d{1,3})?");
 
@@ -40,7 +46,7 @@ public record StateVersion(boolean isTime, BigDecimal value) {
    */
   public static @Nullable StateVersion parse(@Nullable String sent) {
     String text = sent == null ? "" : sent.strip();
-    if (text.isEmpty() || text.length() > MAX_LENGTH) {
+    if (text.isEmpty() || text.length() > MAX_LENGTH || HEXADECIMAL.matcher(text).matches()) {
       return null;
     }
     if (NUMBER.matcher(text).matches()) {
