@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KafkaSink implements Sink {
   private final String topic;
+  private final boolean tls;
   private final Duration timeout;
   private final Duration prepareTimeout;
   private final KafkaRecordBuilder writer;
@@ -58,6 +59,7 @@ final class KafkaSink implements Sink {
       Function<MessageClass, SharedConnections<ProducerSpec, KafkaProducer<byte[], byte[]>>>
           producers) {
     this.topic = settings.topic();
+    this.tls = producer.tls() != null;
     this.timeout = settings.timeout();
     this.prepareTimeout = producer.prepareTimeout();
     this.writer = writer;
@@ -132,7 +134,8 @@ final class KafkaSink implements Sink {
       release.run();
       return outcomes.notReady();
     }
-    loan.usesBuffers(route.buffer.pooledBytes(size, partitions));
+    loan.usesBuffers(
+        route.buffer.pooledBytes(size, partitions) + ProducerBufferShare.directBytes(size, tls));
     var finished = new ResponseLatch();
     Future<RecordMetadata> sent = submit(record, producer, release, finished);
     return finished.await(started + route.timeout.toNanos())

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProducerBufferShare {
   private static final int SHARES = 4;
+
+  /** A header, the records and a trailer. Each may come to hold the largest direct buffer. */
+  private static final int BUFFERS_PER_REQUEST = 3;
+
   private static final int BYTES_PER_PERMIT = 1024;
 
   /** Up to this many partitions, their partly filled batches are not counted. */
@@ -59,16 +63,25 @@ final class ProducerBufferShare {
 
   /**
    * What the producer keeps for reuse after the record that was just reserved. Each partition's
-   * first record takes a whole batch, and one that is larger than a batch leaves none. But the JDK
-   * writes it through a direct buffer of its size, which the producer's thread keeps.
+   * first record takes a whole batch, and one that is larger than a batch leaves nothing.
    */
   long pooledBytes(long recordBytes, int partitions) {
     if (recordBytes > pooledBatchBytes) {
-      return MessageClass.ofSize(recordBytes) == MessageClass.SMALL ? 0 : recordBytes;
+      return 0;
     }
     return records.get() <= partitions
         ? pooledBatchBytes
         : Math.min(2 * recordBytes, pooledBatchBytes);
+  }
+
+  /**
+   * What the producer's thread keeps outside the heap after a large record, because the JDK copies
+   * each buffer that it writes and caches the copy. TLS writes one packet at a time.
+   */
+  static long directBytes(long recordBytes, boolean tls) {
+    return tls || MessageClass.ofSize(recordBytes) == MessageClass.SMALL
+        ? 0
+        : BUFFERS_PER_REQUEST * recordBytes;
   }
 
   /** A batch may stay half empty, or hold a partition's only record. */

@@ -51,6 +51,13 @@ class ProducerBufferShareTest {
     assertThat(share.pooledBytes(KIB, 1)).isEqualTo(1024 * KIB);
     assertThat(share.reserve(KIB, 1, 0)).isNotNull();
     assertThat(share.pooledBytes(KIB, 1)).isEqualTo(2 * KIB);
-    assertThat(share.pooledBytes(2048 * KIB, 1)).isEqualTo(2048 * KIB);
+    assertThat(share.pooledBytes(2048 * KIB, 1)).isZero();
+  }
+
+  @Test
+  void onlyALargeRecordWithoutTlsLeavesDirectBuffers() {
+    assertThat(ProducerBufferShare.directBytes(2048 * KIB, false)).isGreaterThan(2048 * KIB);
+    assertThat(ProducerBufferShare.directBytes(2048 * KIB, true)).isZero();
+    assertThat(ProducerBufferShare.directBytes(KIB, false)).isZero();
   }
 }
