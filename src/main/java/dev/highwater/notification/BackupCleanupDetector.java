@@ -22,6 +22,6 @@ public record BackupCleanupDetector(Supplier<@Nullable String> error) implements
                     Diagnosis.of(
                         summary,
                         cause,
-                        "Allow deletion at the backup location; the next backup tries again. Until then the location grows, and keeps hooks that were erased since.")));
+                        "Allow deletion at the backup location, or remove a damaged manifest; the next backup tries again. Until then the location grows, and keeps hooks that were erased since.")));
   }
 }

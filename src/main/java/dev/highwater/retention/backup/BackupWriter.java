@@ -117,7 +117,7 @@ final class BackupWriter {
       if (mayHaveLeftovers) {
         // They could fill a limited location, so that no backup would succeed and remove them.
         stillOwner.orThrow();
-        var _ = tryToRemoveOld(files.values());
+        tryToRemoveOld(files.values());
       }
       mayHaveLeftovers = true;
       upload(files);
@@ -135,11 +135,7 @@ final class BackupWriter {
       if (!objects.putOrMatch(manifest.name(), UploadContent.of(manifest.encode()))) {
         throw new IOException("the backup " + manifest.name() + " was written by another node");
       }
-      String error = tryToRemoveOld(List.of());
-      if (error != null && cleanupError == null) {
-        log.warn("Old backups cannot be deleted from {}: {}", objects, error);
-      }
-      cleanupError = error;
+      tryToRemoveOld(List.of());
       mayHaveLeftovers = false;
       return manifest;
     } finally {
@@ -158,16 +154,19 @@ final class BackupWriter {
     return cleanupError;
   }
 
-  /** Returns the error, which is no reason to go without a new backup. */
-  private @Nullable String tryToRemoveOld(Collection<FileEntry> next) throws IOException {
+  /** A failure is no reason to go without a new backup. */
+  private void tryToRemoveOld(Collection<FileEntry> next) throws IOException {
     try {
       removeOld(next);
-      return null;
+      cleanupError = null;
     } catch (IOException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      return String.valueOf(e.getMessage());
+      if (cleanupError == null) {
+        log.warn("Old backups cannot be deleted from {}: {}", objects, e.getMessage());
+      }
+      cleanupError = String.valueOf(e.getMessage());
     }
   }
 
@@ -276,23 +275,21 @@ final class BackupWriter {
     int old = Math.max(0, manifests.size() - keep);
     Set<String> needed = new HashSet<>();
     next.forEach(file -> needed.add(file.object()));
-    boolean allRead = true;
+    IOException unreadable = null;
     for (String name : manifests.subList(old, manifests.size())) {
       try {
         read(objects, name).files().forEach(file -> needed.add(file.object()));
       } catch (IOException e) {
-        allRead = false;
-        log.warn(
-            "Not deleting old backup files from {} because a manifest cannot be read: {}",
-            objects,
-            e.getMessage());
+        unreadable = e;
       }
     }
     for (String name : manifests.subList(0, old)) {
       objects.delete(name);
     }
-    if (!allRead) {
-      return;
+    if (unreadable != null) {
+      throw new IOException(
+          "a manifest that may need their files cannot be read: " + unreadable.getMessage(),
+          unreadable);
     }
     int removed = 0;
     for (String name : objects.list(BackupManifest.filesFolder())) {
