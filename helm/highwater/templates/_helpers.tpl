@@ -118,7 +118,8 @@ For a group of settings, some text if any of them is set.
 {{- if and (eq (include "highwater.operatorScheme" .) "HTTPS") (eq (lower (include "highwater.setting" (list .Values.config "management.server.ssl.client-auth"))) "need") -}}
 {{- range $name := list "startupProbe" "livenessProbe" (eq (include "highwater.needsClientCertificate" .) "true" | ternary "readinessProbe" "") | compact -}}
 {{- $probe := get $.Values $name | default dict -}}
-{{- if not (or $probe.exec $probe.tcpSocket $probe.grpc $probe.httpGet) -}}
+{{- $port := ($probe.httpGet).port | default "operator" | toString -}}
+{{- if and (not (or $probe.exec $probe.tcpSocket $probe.grpc)) (has $port (list "operator" "8081")) -}}
 {{- fail (printf "config.management.server.ssl.client-auth is need, but probes have no client certificate: remove it, or give %s a handler of its own, such as tcpSocket" $name) -}}
 {{- end -}}
 {{- end -}}
