@@ -170,7 +170,11 @@ final class IntakeMeters
   @Override
   public long failuresBeforeSuccess(SourceRef source) {
     Streak streak = streaks.get(source);
-    return streak != null && verified(source) > streak.verifiedBefore() ? streak.failures() : 0;
+    if (streak == null || verified(source) <= streak.verifiedBefore()) {
+      return 0;
+    }
+    // A burst of challenges is a streak too, so its length proves nothing.
+    return awaitsChallenges(source) ? 1 : streak.failures();
   }
 
   @Override
