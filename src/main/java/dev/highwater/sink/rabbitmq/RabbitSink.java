@@ -97,7 +97,8 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
           : failed(
               ConnectionErrors.timedOut(timeout)
                   + " waiting for a channel; the broker allows "
-                  + loan.connection().maxChannels());
+                  + loan.connection().maxChannels()
+                  + (sharesConnection() ? ", of which this sink gets at most half" : ""));
     }
     try {
       return publishing.outcome().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
