@@ -4,8 +4,7 @@ import dev.cel.common.internal.ComparisonFunctions;
 import dev.cel.runtime.CelFunctionBinding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.IntPredicate;
+import java.util.Locale;
 
 /**
  * Replaces the comparisons of a double with an int, for which CEL 0.15 puts -0.0 below 0, and NaN
@@ -13,16 +12,21 @@ import java.util.function.IntPredicate;
  */
 final class MixedComparisons {
 
-  private static final Map<String, IntPredicate> ORDERS =
-      Map.of(
-          "less",
-          order -> order < 0,
-          "less_equals",
-          order -> order <= 0,
-          "greater",
-          order -> order > 0,
-          "greater_equals",
-          order -> order >= 0);
+  private enum Operator {
+    LESS,
+    LESS_EQUALS,
+    GREATER,
+    GREATER_EQUALS;
+
+    boolean holds(int order) {
+      return switch (this) {
+        case LESS -> order < 0;
+        case LESS_EQUALS -> order <= 0;
+        case GREATER -> order > 0;
+        case GREATER_EQUALS -> order >= 0;
+      };
+    }
+  }
 
   private MixedComparisons() {}
 
@@ -34,21 +38,21 @@ final class MixedComparisons {
 
   static List<CelFunctionBinding> bindings() {
     List<CelFunctionBinding> all = new ArrayList<>();
-    ORDERS.forEach(
-        (name, holds) -> {
-          all.add(
-              CelFunctionBinding.from(
-                  name + "_double_int64",
-                  Double.class,
-                  Long.class,
-                  (left, right) -> !left.isNaN() && holds.test(compare(left, right))));
-          all.add(
-              CelFunctionBinding.from(
-                  name + "_int64_double",
-                  Long.class,
-                  Double.class,
-                  (left, right) -> !right.isNaN() && holds.test(-compare(right, left))));
-        });
+    for (Operator operator : Operator.values()) {
+      String name = operator.name().toLowerCase(Locale.ROOT);
+      all.add(
+          CelFunctionBinding.from(
+              name + "_double_int64",
+              Double.class,
+              Long.class,
+              (left, right) -> !left.isNaN() && operator.holds(compare(left, right))));
+      all.add(
+          CelFunctionBinding.from(
+              name + "_int64_double",
+              Long.class,
+              Double.class,
+              (left, right) -> !right.isNaN() && operator.holds(-compare(right, left))));
+    }
     return all;
   }
 
