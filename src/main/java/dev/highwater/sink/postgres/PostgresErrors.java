@@ -148,7 +148,7 @@ final class PostgresErrors {
       case "23514" -> "it violates a check constraint or fits no partition";
       case READ_ONLY -> "the database is read-only or a standby";
       case "28000" ->
-          "the server does not admit this role; check its name, pg_hba.conf, sslmode and any client certificate";
+          "the server does not admit this role; check its name, any client certificate, pg_hba.conf and sslmode";
       case "28P01" -> "wrong user name or password";
       case "3D000" -> "the database does not exist";
       case "3F000" -> "the schema does not exist";
