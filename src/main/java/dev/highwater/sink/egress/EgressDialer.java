@@ -2,12 +2,10 @@ package dev.highwater.sink.egress;
 
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.HostRotation;
-import dev.highwater.sink.TlsErrors;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateParsingException;
@@ -201,12 +199,7 @@ public final class EgressDialer {
         configure(socket.getSSLParameters(), checksName && jdkChecksName(host)));
     int before = plain.getSoTimeout();
     plain.setSoTimeout((int) CONNECT_TIMEOUT.toMillis());
-    try {
-      socket.startHandshake();
-    } catch (SocketException e) {
-      // The server hung up between the client's last messages, which begin with its certificate.
-      throw String.valueOf(e.getMessage()).startsWith("Broken pipe") ? TlsErrors.cutOff(e) : e;
-    }
+    socket.startHandshake();
     plain.setSoTimeout(before);
     return socket;
   }
