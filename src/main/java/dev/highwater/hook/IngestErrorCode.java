@@ -35,7 +35,7 @@ public enum IngestErrorCode {
   INTERNAL("internal_error", 503, "The request could not be handled; it was not stored."),
   SOURCE_UNUSABLE(
       "source_unusable", 503, "This source cannot be used right now; the request was not stored."),
-  OVERLOAD("overload", 503, "The write queue is full; the request was not stored."),
+  OVERLOAD("overload", 503, "The node is overloaded; the request was not stored."),
   STORE_UNAVAILABLE(
       "store_unavailable", 503, "The store cannot write; the request was not stored."),
   BACKLOG_FULL(
