@@ -75,7 +75,8 @@ class OwnershipConfiguration {
         new DeliveryClaimer(session, database, hooks, sinks, gate, updates, limits, store),
         new DeliveryRequestHandler(
             session, database, store, queue, updates.names(), updates.dispatcher(), outbox),
-        new PeerUploadWait(database, settings.directory(), properties.takeoverAfter()),
+        new PeerUploadWait(
+            database, settings.directory(), properties.takeoverAfter(), System::nanoTime),
         new TransferWatcher(session, database, store, hooks, updates),
         new LeaseRelease(database, updates.dispatcher(), outbox));
   }
