@@ -2,6 +2,7 @@ package dev.highwater.sink.nats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.BrokerUrl;
 import dev.highwater.sink.egress.EgressDialer;
 import io.nats.client.Connection;
@@ -40,6 +41,7 @@ final class NatsConnection {
   private static final int MAX_THREADS = 64;
 
   private final Connection connection;
+  private final BrokerFailover failover;
   private final NatsErrorListener peer;
   private final ThreadPoolExecutor executor;
   private final NatsSendBuffers.Buffer sendBuffer;
@@ -48,7 +50,9 @@ final class NatsConnection {
       Connection connection,
       NatsErrorListener peer,
       ThreadPoolExecutor executor,
-      NatsSendBuffers.Buffer sendBuffer) {
+      NatsSendBuffers.Buffer sendBuffer,
+      BrokerFailover failover) {
+    this.failover = failover;
     this.sendBuffer = sendBuffer;
     this.connection = connection;
     this.peer = peer;
@@ -86,10 +90,23 @@ final class NatsConnection {
       EgressDialer dialer,
       NatsSendBuffers buffers)
       throws IOException, InterruptedException {
+    var failover = new BrokerFailover(endpoint.servers(), server, dialer, address);
     try {
-      return open(endpoint, server, address, new NatsErrorListener(dialer, server, false), buffers);
+      return open(
+          endpoint,
+          server,
+          address,
+          new NatsErrorListener(dialer, server, false),
+          buffers,
+          failover);
     } catch (NatsErrorListener.LateGreetingException e) {
-      return open(endpoint, server, address, new NatsErrorListener(dialer, server, true), buffers);
+      return open(
+          endpoint,
+          server,
+          address,
+          new NatsErrorListener(dialer, server, true),
+          buffers,
+          failover);
     }
   }
 
@@ -98,7 +115,8 @@ final class NatsConnection {
       BrokerUrl server,
       InetAddress address,
       NatsErrorListener peer,
-      NatsSendBuffers buffers)
+      NatsSendBuffers buffers,
+      BrokerFailover failover)
       throws IOException, InterruptedException {
     ThreadFactory threads = Thread.ofVirtual().name("highwater-nats").factory();
     var executor =
@@ -108,7 +126,7 @@ final class NatsConnection {
       Options options = options(endpoint, server, address, peer, executor);
       Connection connection = Nats.connect(options);
       peer.connected();
-      return new NatsConnection(connection, peer, executor, buffers.open());
+      return new NatsConnection(connection, peer, executor, buffers.open(), failover);
     } catch (IOException e) {
       executor.shutdownNow();
       // The cause reaches the peer in a callback, which may still be running.
@@ -224,5 +242,9 @@ final class NatsConnection {
       sendBuffer.release();
       executor.shutdownNow();
     }
+  }
+
+  BrokerFailover failover() {
+    return failover;
   }
 }

@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class NatsSink implements Sink {
   private static final String FULL = "the stream is full, or cannot write";
+  private static final String NO_STREAM = "no stream matches the subject";
+
+  /** "JetStream system temporarily unavailable". */
+  private static final DeliveryOutcome UNAVAILABLE = refused(10008);
 
   private final FullBrokerClassifier room = new FullBrokerClassifier(FULL, System::nanoTime);
   private final SinkFactoryInput spec;
@@ -69,7 +73,10 @@ final class NatsSink implements Sink {
       if (!loan.connection().tryKeepBuffer(bytes)) {
         loan.discard();
       }
-      return room.classify(publish(loan, headers, event.body(), deadline), event.body().length);
+      DeliveryOutcome outcome = publish(loan, headers, event.body(), deadline);
+      boolean mayBeCutOff = outcome.detail().equals(NO_STREAM) || outcome.equals(UNAVAILABLE);
+      loan.connection().failover().observe(outcome, mayBeCutOff, loan);
+      return room.classify(outcome, event.body().length);
     } catch (TimeoutException e) {
       return failed(ConnectionErrors.timedOut(timeout));
     } catch (ExecutionException e) {
@@ -82,14 +89,16 @@ final class NatsSink implements Sink {
       Headers headers,
       byte[] body,
       long deadline)
-      throws InterruptedException, TimeoutException, ExecutionException {
+      throws InterruptedException, TimeoutException {
     CompletableFuture<Message> reply = loan.connection().request(settings.subject(), headers, body);
     try {
       return outcomeOf(reply.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
     } catch (CancellationException e) {
       return failed("connection lost");
+    } catch (ExecutionException e) {
+      return failed(e.getCause());
     } catch (TimeoutException e) {
-      loan.discard();
+      loan.connection().failover().leave(loan);
       throw e;
     } finally {
       reply.cancel(false);
@@ -118,6 +127,7 @@ final class NatsSink implements Sink {
     return switch (code) {
       case 10054 ->
           DeliveryOutcome.Permanent.tooLarge("larger than the stream's maximum message size");
+
       case 10060 -> failed("the subject belongs to another stream");
       // The limit of the account, the server or the stream.
       case 10002, 10023, 10077 -> failed(FULL);
@@ -130,7 +140,7 @@ final class NatsSink implements Sink {
   private static DeliveryOutcome failed(@Nullable Throwable cause) {
     return switch (cause) {
       case Error error -> throw error;
-      case JetStreamStatusException noResponders -> failed("no stream matches the subject");
+      case JetStreamStatusException noResponders -> failed(NO_STREAM);
       case AuthenticationException refused -> failed("the server refuses the credentials");
       case NatsErrorListener.ForbiddenException forbidden ->
           failed("the user may not " + forbidden.action());

@@ -12,6 +12,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import com.rabbitmq.client.impl.FrameHandlerFactory;
 import com.rabbitmq.client.impl.SocketFrameHandler;
+import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.BrokerUrl;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.TlsErrors;
@@ -57,6 +58,7 @@ final class RabbitConnection {
   private final Socket socket;
   private final ObservedFrameHandler frames;
   private final Connection connection;
+  private final BrokerFailover failover;
 
   /** Last in, first out, to keep few channels in use. */
   private final Deque<ConfirmingChannel> idleChannels = new ConcurrentLinkedDeque<>();
@@ -69,7 +71,9 @@ final class RabbitConnection {
       Socket socket,
       ObservedFrameHandler frames,
       Connection connection,
+      BrokerFailover failover,
       AtomicInteger learnedLimit) {
+    this.failover = failover;
     this.socket = socket;
     this.frames = frames;
     this.connection = connection;
@@ -130,7 +134,8 @@ final class RabbitConnection {
       // The address is unused, since the socket is already connected.
       AddressResolver resolver = () -> List.of(new Address(server.host(), server.port()));
       Connection connection = factory.newConnection(null, resolver, "highwater");
-      return new RabbitConnection(plain, frames, connection, learnedLimit);
+      var failover = new BrokerFailover(endpoint.servers(), server, dialer, plain.getInetAddress());
+      return new RabbitConnection(plain, frames, connection, failover, learnedLimit);
     } catch (IOException | TimeoutException | RuntimeException | Error e) {
       plain.close();
       if (server.tls() && e instanceof IOException && RabbitErrorFormatter.isLost(e)) {
@@ -174,6 +179,10 @@ final class RabbitConnection {
     protected void log(String message, Throwable e) {
       log.debug("RabbitMQ connection error: {}", e.getClass().getName());
     }
+  }
+
+  BrokerFailover failover() {
+    return failover;
   }
 
   boolean isOpen() {

@@ -65,9 +65,15 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
     long deadline = System.nanoTime() + timeout.toNanos();
     try (SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan =
         endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
-      return loan.connection().isBlocked()
-          ? blocked()
-          : room.classify(publish(loan, event, timeout, deadline), event.body().length);
+      if (loan.connection().isBlocked()) {
+        return blocked();
+      }
+      DeliveryOutcome outcome =
+          room.classify(publish(loan, event, timeout, deadline), event.body().length);
+      loan.connection()
+          .failover()
+          .observe(outcome, outcome.detail().equals(ConfirmingChannel.NACKED), loan);
+      return outcome;
     } catch (TimeoutException e) {
       return failed(ConnectionErrors.timedOut(timeout));
     } catch (ExecutionException e) {
@@ -106,7 +112,7 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
       boolean isBlocked = loan.connection().isBlocked();
       // An unfinished write would hold its thread and body until the connection closes.
       if (!isBlocked || !publishing.written().isDone()) {
-        loan.discard();
+        loan.connection().failover().leave(loan);
       }
       if (isBlocked) {
         return blocked();

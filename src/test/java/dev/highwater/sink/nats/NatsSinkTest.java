@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.sink.BrokerProxy;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
 import dev.highwater.sink.Sink;
@@ -78,6 +79,23 @@ class NatsSinkTest {
     settings.put("username", NatsTestClient.USER);
     settings.put("password", NatsTestClient.USER);
     return settings;
+  }
+
+  @Test
+  void aServerThatFindsNoStreamIsLeftForTheNext() throws Exception {
+    String stream = NatsTestClient.newName();
+    try (var server = new NatsTestClient();
+        var second = new BrokerProxy(server.address())) {
+      Map<String, String> settings = settings(server, "subject", stream);
+      settings.put("url.0", settings.remove("url"));
+      settings.put("url.1", "nats://127.0.0.1:" + second.port());
+      try (Sink sink = sink(settings)) {
+        assertThat(deliver(sink).detail()).isEqualTo("no stream matches the subject");
+        server.addStream(stream, stream);
+        assertThat(deliver(sink)).isInstanceOf(DeliveryOutcome.Delivered.class);
+        assertThat(second.accepted()).isOne();
+      }
+    }
   }
 
   @Test

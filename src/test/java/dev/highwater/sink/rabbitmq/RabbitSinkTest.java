@@ -90,6 +90,33 @@ class RabbitSinkTest {
   }
 
   @Test
+  void aServerThatOnlyNacksIsLeftButNotWhileItConfirmsOtherMessages() throws Exception {
+    String full = server.newQueue(Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+    try (var second = new BrokerProxy(server.address())) {
+      try (Sink nacked = sinkWithSecond(second, "routing-key", full);
+          Sink neighbour = sinkWithSecond(second, "routing-key", server.newQueue(Map.of()))) {
+        for (int seq = 1; seq <= 3; seq++) {
+          assertThat(deliver(neighbour, seq)).isInstanceOf(DeliveryOutcome.Delivered.class);
+          assertThat(deliver(nacked, seq).detail()).isEqualTo(ConfirmingChannel.NACKED);
+        }
+        assertThat(second.accepted()).isZero();
+
+        deliver(nacked, 4);
+        assertThat(deliver(neighbour, 4)).isInstanceOf(DeliveryOutcome.Delivered.class);
+        assertThat(second.accepted()).isOne();
+        assertThat(proxy.accepted()).isOne();
+      }
+    }
+  }
+
+  private Sink sinkWithSecond(BrokerProxy second, String... more) {
+    Map<String, String> settings = settings(more);
+    settings.put("url.0", settings.remove("url"));
+    settings.put("url.1", "amqp://127.0.0.1:" + second.port());
+    return factory.create(new SinkFactoryInput(SourceRef.of("s"), "none", "main", settings));
+  }
+
+  @Test
   void aQueueWithRoomOnlyForSmallHooksIsNoOutage() throws Exception {
     String queue =
         server.newQueue(Map.of("x-max-length-bytes", 50_000, "x-overflow", "reject-publish"));
