@@ -9,6 +9,7 @@ import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.SignatureException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,16 @@ record PresentedCertificate(
    */
   record Due(String issuer, Instant end, boolean isNeeded) {}
 
+  static PresentedCertificate of(List<? extends Certificate> chain, boolean hasWrongKey) {
+    List<X509Certificate> issuers =
+        chain.stream()
+            .skip(1)
+            .map(X509Certificate.class::cast)
+            .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
+            .toList();
+    return new PresentedCertificate((X509Certificate) chain.getFirst(), issuers, hasWrongKey);
+  }
+
   /** Without an alias, Tomcat serves the first key. Returns null if there is none. */
   static @Nullable PresentedCertificate servedFrom(SslBundle bundle) throws KeyStoreException {
     List<PresentedCertificate> all = allIn(bundle, bundle.getKey().getAlias());
@@ -69,13 +80,8 @@ record PresentedCertificate(
             requireNonNullElse(bundle.getStores().getKeyStorePassword(), ""));
     for (String alias : chosen != null ? List.of(chosen) : Collections.list(keys.aliases())) {
       if (keys.isKeyEntry(alias) && keys.getCertificate(alias) instanceof X509Certificate own) {
-        List<X509Certificate> issuers =
-            Stream.of(keys.getCertificateChain(alias))
-                .skip(1)
-                .map(X509Certificate.class::cast)
-                .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
-                .toList();
-        all.add(new PresentedCertificate(own, issuers, hasWrongKey(keys, alias, password, own)));
+        all.add(
+            of(List.of(keys.getCertificateChain(alias)), hasWrongKey(keys, alias, password, own)));
       }
     }
     return all;

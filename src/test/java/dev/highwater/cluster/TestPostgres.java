@@ -3,8 +3,14 @@ package dev.highwater.cluster;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.sink.TestBroker;
+import dev.highwater.sink.TestTls;
+import dev.highwater.source.certificate.TestPki;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -156,5 +162,32 @@ public final class TestPostgres implements AutoCloseable {
   @Override
   public void close() {
     process().close();
+  }
+
+  /**
+   * Starts a private server as {@code localhost} under {@link TestTls#AUTHORITY}, with these
+   * further login rules.
+   */
+  public static TestPostgres startWithTls(Path directory, String clientAuthorities, String rules)
+      throws IOException {
+    Path key =
+        Path.of(TestTls.writePem(directory, TestPki.issue(TestTls.AUTHORITY, "db", "localhost")));
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    if ("root".equals(System.getProperty("user.name"))) {
+      var users = key.getFileSystem().getUserPrincipalLookupService();
+      Files.setOwner(key, users.lookupPrincipalByName("nobody"));
+    }
+
+    Path hba =
+        Files.writeString(
+            directory.resolve("pg_hba.conf"),
+            "host all,replication highwater 127.0.0.1/32 md5\n" + rules);
+    return startPrivate(
+        "ssl = on",
+        "ssl_cert_file = '" + key + "'",
+        "ssl_key_file = '" + key + "'",
+        "ssl_ca_file = '" + Files.writeString(directory.resolve("ca.pem"), clientAuthorities) + "'",
+        "hba_file = '" + hba + "'");
   }
 }

@@ -3,6 +3,8 @@ package dev.highwater.cluster.database;
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -72,6 +74,13 @@ public final class Database implements AutoCloseable {
    */
   public static void validate(ClusterProperties properties) {
     var _ = new PrimaryConnector(properties);
+  }
+
+  /**
+   * Reads the chain with which the node logs in, its own certificate first. Empty if it has none.
+   */
+  public List<X509Certificate> clientCertificates() throws CertificateException {
+    return connector.clientCertificate().chain();
   }
 
   /** The time to allow for that many bytes to cross the link. */

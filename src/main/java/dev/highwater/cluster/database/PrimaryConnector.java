@@ -2,6 +2,7 @@ package dev.highwater.cluster.database;
 
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.net.PostgresTimeZone;
+import java.lang.reflect.InvocationTargetException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -89,6 +90,10 @@ final class PrimaryConnector {
     properties.setProperty("logServerErrorDetail", "false");
   }
 
+  ClientCertificateFiles clientCertificate() {
+    return new ClientCertificateFiles(properties);
+  }
+
   private void setUnlessEmpty(String name, @Nullable String value) {
     if (value != null && !value.isEmpty()) {
       properties.setProperty(name, value);
@@ -124,7 +129,7 @@ final class PrimaryConnector {
         connection.close();
         reasons.add(host + " (a former primary; restart this node if it is the right one again)");
       } catch (SQLException e) {
-        reasons.add(host + " (" + reason(e) + ")");
+        reasons.add(host + " (" + reason(e) + clientCertificate().hintFor(e) + ")");
         if (isRejection(e)) {
           state = DatabaseException.REJECTED;
         }
@@ -220,7 +225,9 @@ final class PrimaryConnector {
   private Connection connectTo(String host) throws SQLException {
     PostgresTimeZone.useUtc();
     Connection connection =
-        Objects.requireNonNull(new Driver().connect("jdbc:postgresql://" + host + "/", properties));
+        Objects.requireNonNull(
+            new Driver()
+                .connect("jdbc:postgresql://" + host + "/", PemKeySslFactory.applyTo(properties)));
     try {
       if (new Transaction(connection)
           .exists("SELECT WHERE current_setting('transaction_read_only') = 'on'")) {
@@ -269,6 +276,9 @@ final class PrimaryConnector {
       case UnknownHostException _ -> "unknown host";
       case SocketTimeoutException _ -> "timed out";
       case SocketException cause -> String.valueOf(cause.getMessage());
+      case InvocationTargetException factory
+          when factory.getCause() instanceof CertificateException cause ->
+          String.valueOf(cause.getMessage());
       case null, default -> message.replace("FATAL: ", "");
     };
   }

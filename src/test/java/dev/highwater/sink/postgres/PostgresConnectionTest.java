@@ -25,7 +25,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -71,30 +70,14 @@ class PostgresConnectionTest {
     BUNDLES.registerBundle("mutual", SslBundle.of(new PemSslStoreBundle(identity, trust)));
     BUNDLES.registerBundle("other", SslBundle.of(new PemSslStoreBundle(null, other)));
 
-    Path key =
-        Path.of(TestTls.writePem(directory, TestPki.issue(TestTls.AUTHORITY, "db", "localhost")));
-    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-    if ("root".equals(System.getProperty("user.name"))) {
-      var users = key.getFileSystem().getUserPrincipalLookupService();
-      Files.setOwner(key, users.lookupPrincipalByName("nobody"));
-    }
-    Path rules =
-        Files.writeString(
-            directory.resolve("pg_hba.conf"),
+    server =
+        TestPostgres.startWithTls(
+            directory,
+            TestTls.AUTHORITY.pem(),
             """
-            host all,replication highwater 127.0.0.1/32 md5
             hostssl all app 127.0.0.1/32 scram-sha-256
             hostssl all certified 127.0.0.1/32 cert
             """);
-    server =
-        TestPostgres.startPrivate(
-            "ssl = on",
-            "ssl_cert_file = '" + key + "'",
-            "ssl_key_file = '" + key + "'",
-            "ssl_ca_file = '%s'"
-                .formatted(Files.writeString(directory.resolve("ca.pem"), TestTls.AUTHORITY.pem())),
-            "hba_file = '" + rules + "'");
     database = server.createDatabase();
     database.execute(
         "CREATE ROLE app SUPERUSER LOGIN PASSWORD 'secret'; CREATE ROLE certified SUPERUSER LOGIN");
