@@ -4,6 +4,7 @@ import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.ingest.ProblemResponse;
 import dev.highwater.ingest.ServerRefusals;
+import dev.highwater.net.Http2HostHeader;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -110,6 +111,7 @@ final class PublicPortValve extends ValveBase {
   private void serve(Request request, Response response) throws IOException, ServletException {
     RawRequestHeaders.remember(request);
     org.apache.coyote.Request raw = request.getCoyoteRequest();
+    Http2HostHeader.addTo(raw);
     LenientQueryParser.escapeNonAscii(raw.queryString());
     if (RequestSmugglingCheck.isAmbiguous(raw)) {
       closeAfterResponse(request, response);

@@ -1,5 +1,6 @@
 package dev.highwater.operator.security;
 
+import dev.highwater.net.Http2HostHeader;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import java.io.IOException;
@@ -34,6 +35,7 @@ final class LoopbackDetectionValve extends ValveBase {
   @Override
   public void invoke(Request request, Response response) throws IOException, ServletException {
     remember(request, isDirect(request.getPeerAddr(), request.getHeaderNames()));
+    Http2HostHeader.addTo(request.getCoyoteRequest());
     getNext().invoke(request, response);
   }
 

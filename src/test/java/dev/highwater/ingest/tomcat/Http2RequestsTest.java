@@ -106,6 +106,12 @@ class Http2RequestsTest extends PublicPortFixture {
   }
 
   @Test
+  void theAuthorityIsStoredAsTheHost() throws Exception {
+    assertThat(post("/webhooks/open", List.of(), true)).containsEntry(":status", "201");
+    assertThat(queue.only().headers().all("host")).containsExactly("localhost");
+  }
+
+  @Test
   void twoHundredSmallHeadersAreAccepted() throws Exception {
     assertThat(post("/webhooks/open", Collections.nCopies(200, new BasicHeader("a", "b")), true))
         .containsEntry(":status", "201");

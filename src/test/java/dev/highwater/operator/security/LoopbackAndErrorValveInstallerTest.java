@@ -1,5 +1,6 @@
 package dev.highwater.operator.security;
 
+import static java.net.http.HttpResponse.BodyHandlers.discarding;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +10,9 @@ import dev.highwater.operator.audit.AuditRecorder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +30,7 @@ import org.springframework.mock.env.MockEnvironment;
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
     properties = {
       "management.server.port=0",
+      "server.http2.enabled=true",
       // The health groups name indicators of modules that are not loaded.
       "management.endpoint.health.validate-group-membership=false"
     })
@@ -56,6 +61,23 @@ class LoopbackAndErrorValveInstallerTest {
     assertThat(get(operatorPort, "/actuator", "localhost", "Origin: http://evil.example"))
         .startsWith("HTTP/1.1 403")
         .contains("forbidden_origin");
+  }
+
+  @Test
+  void checksTheOriginAgainstTheAuthorityInHttp2() throws Exception {
+    String own = "http://127.0.0.1:" + operatorPort;
+    var request = HttpRequest.newBuilder(URI.create(own + "/actuator"));
+    try (var client = HttpClient.newHttpClient()) {
+      // The first request upgrades the connection, and so still has a Host.
+      client.send(request.build(), discarding());
+      var same = client.send(request.setHeader("Origin", own).build(), discarding());
+      var other =
+          client.send(request.setHeader("Origin", "http://127.0.0.1").build(), discarding());
+
+      assertThat(same.version()).isEqualTo(HttpClient.Version.HTTP_2);
+      assertThat(same.statusCode()).isEqualTo(200);
+      assertThat(other.statusCode()).isEqualTo(403);
+    }
   }
 
   /** Image and script requests carry no {@code Origin}. */
