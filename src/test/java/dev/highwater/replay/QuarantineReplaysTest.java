@@ -10,6 +10,7 @@ import dev.highwater.source.config.SourceFixture;
 import dev.highwater.store.StoreException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ class QuarantineReplaysTest {
         SourceFixture.parse(ReplayRig.SOURCE, Map.of("split", "$", "sinks[0].name", "main"));
     String batch = "[" + "{},".repeat(599) + "{}]";
     rig.quarantine(batch, batch, batch);
-    created(ReplayJob.Kind.PEN);
+    created(ReplayJob.Kind.PEN, 10_000);
 
     Set<Integer> left = new LinkedHashSet<>();
     for (int turn = 0; turn < 20 && waiting() > 0; turn++) {
@@ -130,6 +131,28 @@ class QuarantineReplaysTest {
 
     assertThat(left).containsExactly(3, 2, 1);
     assertThat(rig.attempts).hasSize(1_800);
+  }
+
+  @Test
+  void theRateCountsEveryPartAndSink() throws StoreException {
+    rig.changedSource =
+        SourceFixture.parse(
+            ReplayRig.SOURCE,
+            Map.of(
+                "split",
+                "$",
+                "sinks[0].name",
+                "main",
+                "sinks[1].name",
+                "other",
+                "sinks[1].type",
+                "log"));
+    rig.quarantine(Collections.nCopies(30, "[1,2,3,4,5]").toArray(String[]::new));
+    created(ReplayJob.Kind.PEN, 10);
+
+    runSeconds(10);
+
+    assertThat(rig.attempts).hasSizeBetween(90, 110);
   }
 
   @Test
@@ -163,7 +186,11 @@ class QuarantineReplaysTest {
   }
 
   private HookId created(ReplayJob.Kind kind) throws StoreException {
-    var request = new ReplayRequest("", kind, ReplayRig.SOURCE, List.of(), 0, Long.MAX_VALUE, 10);
+    return created(kind, 10);
+  }
+
+  private HookId created(ReplayJob.Kind kind, int rate) throws StoreException {
+    var request = new ReplayRequest("", kind, ReplayRig.SOURCE, List.of(), 0, Long.MAX_VALUE, rate);
     return ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
   }
 }

@@ -199,7 +199,9 @@ final class ClusterReplayStorage implements ReplayStorage {
           }
           return new ReplayJob.Cursor(0, 0, found.next(), found.items().size(), moved, skipped);
         };
-    return replays.commitStep(job, found.last(), step) ? releases.size() : 0;
+    return replays.commitStep(job, found.last(), step)
+        ? releases.stream().mapToInt(QuarantineReplayScanner::costOf).sum()
+        : 0;
   }
 
   /** The sink ids of the items are positions in the job's list of sinks. */

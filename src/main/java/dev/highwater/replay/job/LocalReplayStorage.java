@@ -191,7 +191,7 @@ public record LocalReplayStorage(
       QuarantineReleaseWriteCommand release = steps.get(i).release();
       if (release != null && results.get(i).isPresent()) {
         quarantine.released(release);
-        released++;
+        released += QuarantineReplayScanner.costOf(release);
       }
     }
     return released;

@@ -81,22 +81,27 @@ public final class QuarantineReplayScanner {
     this.queue = queue;
   }
 
+  /** What a release takes of the job's rate. One that adds no delivery is a write all the same. */
+  public static int costOf(QuarantineReleaseWriteCommand release) {
+    return Math.max(1, release.deliveries());
+  }
+
   /**
    * Scans the next entries.
    *
-   * @param limit maximum entries to release
+   * @param limit the deliveries after which it stops; a request is released whole
    * @param waitsForProvider false to treat entries whose provider is unavailable as failed
    */
   Result next(ReplayJob job, int limit, boolean waitsForProvider) throws StoreException {
     var detector = new StaleReadDetector(queue);
     List<Item> items = new ArrayList<>();
-    int releases = 0;
+    int cost = 0;
     long bytes = 0;
     int rowsToWrite = 0;
     boolean missedProvider = false;
     long deadline = System.nanoTime() + MAX_TIME.toNanos();
     for (QuarantineRow row : quarantine.rows(job, MAX_ENTRIES + 1)) {
-      if (releases == limit
+      if (cost >= limit
           || items.size() == MAX_ENTRIES
           || bytes > MAX_BYTES
           || (!items.isEmpty() && System.nanoTime() - deadline > 0)
@@ -119,7 +124,7 @@ public final class QuarantineReplayScanner {
       switch (found) {
         case ReleaseEligibility.Eligible(var release) -> {
           items.add(new Item(row.seq(), release));
-          releases++;
+          cost += costOf(release);
           // A small request, compressed or not, can split into thousands of hooks.
           IncomingHooks hooks = release.incoming();
           if (hooks != null) {

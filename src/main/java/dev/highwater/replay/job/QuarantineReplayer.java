@@ -55,9 +55,9 @@ final class QuarantineReplayer {
   /**
    * Advances a job.
    *
-   * @param limit maximum entries to release
+   * @param limit the deliveries after which it stops
    * @param now monotonic nanoseconds
-   * @return the number released
+   * @return what the released entries take of the job's rate
    */
   int advance(ReplayJob job, int limit, long now) throws StoreException {
     if (scans.mayBegin(job.id()) && now - retryAt.getOrDefault(job.id(), now) >= 0) {
