@@ -232,9 +232,12 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
             ""),
         target("methods", "events: [rejections]"));
     provider.get("/webhooks/calls").is(405);
-    for (int i = 0; i < 5; i++) {
-      provider.call("PUT", "/webhooks/calls", "{}").is(405);
-      provider.call("GET", "/webhooks/calls?CallSid=1", null, "X-Twilio-Signature", "AAAA").is(405);
+    provider.call("OPTIONS", "/webhooks/calls?probe=1", null).is(405);
+    provider.call("PUT", "/webhooks/calls", null).is(405);
+    for (int i = 0; i < 3; i++) {
+      provider.get("/webhooks/calls?key=a-token").is(405);
+      provider.call("DELETE", "/webhooks/calls", "{}").is(405);
+      provider.call("GET", "/webhooks/calls", null, "X-Twilio-Signature", "AAAA").is(405);
     }
 
     JsonNode problem = awaitProblem("calls", "rejections");

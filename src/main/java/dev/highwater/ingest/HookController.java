@@ -129,10 +129,13 @@ final class HookController implements HttpRequestHandler {
                 && (!method.equals("GET") || request.getQueryString() != null)));
   }
 
-  /** Crawlers and link checkers send neither a body nor the provider's signature. */
+  /** Crawlers and link checkers send no body, no query and no signature. */
   private static boolean looksLikeHook(HttpServletRequest request, Source source) {
     return request.getContentLengthLong() > 0
         || request.getHeader("transfer-encoding") != null
+        // HTTP/2 need not announce a body's length.
+        || request.getMethod().matches("POST|PUT|PATCH")
+        || (request.getQueryString() != null && !request.getMethod().equals("OPTIONS"))
         || source.secretLocations().signatureHeaders().stream()
             .anyMatch(name -> request.getHeader(name) != null);
   }
