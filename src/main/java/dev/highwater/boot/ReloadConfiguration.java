@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -55,8 +56,8 @@ class ReloadConfiguration {
   }
 
   @Bean
-  BackgroundTask sslBundleTask(SslProperties ssl) {
-    var check = new SslBundleCheck(ssl.getBundle());
+  BackgroundTask sslBundleTask(SslProperties ssl, DefaultSslBundleRegistry registry) {
+    var check = new SslBundleCheck(ssl.getBundle(), registry);
     return BackgroundTask.periodic("ssl-bundles", TaskStatus.MAX_RETRY_DELAY, check)
         .onlyIf(check::isNeeded);
   }
