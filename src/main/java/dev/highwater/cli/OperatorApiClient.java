@@ -203,7 +203,8 @@ final class OperatorApiClient {
               + " failed: "
               + e.getMessage()
               + ". To trust a private certificate, run java -Djavax.net.ssl.trustStore=FILE "
-              + "-jar highwater.jar, or set SSL_CERT_FILE for the Linux archive",
+              + "-jar highwater.jar, or set SSL_CERT_FILE for the Linux archive. The file is PEM; "
+              + "a store from keytool also needs -Djavax.net.ssl.trustStorePassword",
           e);
     } catch (IOException e) {
       throw new ApiClientException(describe(e, built), e);

@@ -56,7 +56,7 @@ final class PemBundleKeyStore extends KeyStoreSpi {
       }
     }
     if (byAlias.isEmpty()) {
-      warn("The system's CA file, or the one in SSL_CERT_FILE, holds no valid PEM certificate");
+      warn("The system's CA file, or the one named in its place, holds no valid PEM certificate");
     }
   }
 

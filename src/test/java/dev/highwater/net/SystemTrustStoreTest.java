@@ -78,6 +78,39 @@ class SystemTrustStoreTest {
   }
 
   @Test
+  void aNamedPemFileIsReadAsSuchByItsAbsolutePath() throws IOException {
+    Path pem = Files.writeString(directory.resolve("ca.crt"), TestPki.authority("own").pem());
+    var system = new Properties();
+    system.setProperty(
+        "javax.net.ssl.trustStore", Path.of("").toAbsolutePath().relativize(pem).toString());
+
+    SystemTrustStore.adaptChoice(system);
+
+    assertThat(Path.of(system.getProperty("javax.net.ssl.trustStore")).normalize()).isEqualTo(pem);
+    assertThat(system).containsEntry("javax.net.ssl.trustStoreType", "PEM-BUNDLE");
+    assertThat(SystemTrustStore.warningAboutChoice(system)).isNull();
+  }
+
+  @Test
+  void warnsWhenTheStoresPasswordIsMissingOrWrong() throws Exception {
+    var store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setCertificateEntry("own", TestPki.authority("own").certificate());
+    try (var out = Files.newOutputStream(directory.resolve("own.p12"))) {
+      store.store(out, "right".toCharArray());
+    }
+    var system = new Properties();
+    system.setProperty("javax.net.ssl.trustStore", directory.resolve("own.p12").toString());
+    assertThat(SystemTrustStore.warningAboutChoice(system)).contains("trustStorePassword");
+
+    system.setProperty("javax.net.ssl.trustStorePassword", "wrong");
+    assertThat(SystemTrustStore.warningAboutChoice(system)).contains("trustStorePassword");
+
+    system.setProperty("javax.net.ssl.trustStorePassword", "right");
+    assertThat(SystemTrustStore.warningAboutChoice(system)).isNull();
+  }
+
+  @Test
   void trustsEveryCertificateAmongCommentsAndDamagedOnes()
       throws GeneralSecurityException, IOException {
     X509Certificate[] known = {
