@@ -73,6 +73,8 @@ final class SqsOutcomeMapper {
   /** Detects a limit below {@code max-bytes}. That of a queue has no error code of its own. */
   private static boolean isTooLarge(SqsException error) {
     return error.statusCode() == 413
+        // ElasticMQ
+        || (error.statusCode() == 400 && messageContains(error, "MessageTooLong"))
         || (error.statusCode() == 400
             && "InvalidParameterValue".equals(AwsErrors.codeOf(error))
             && messageContains(error, "must be shorter than"));

@@ -102,7 +102,7 @@ record SqsSinkSettings(
   }
 
   boolean isFifo() {
-    return queueUrl.endsWith(".fifo");
+    return queueUrl.endsWith(".fifo") || queueUrl.endsWith(".fifo/");
   }
 
   SqsClientSpec clientSpec(EgressPolicy egress) {

@@ -140,12 +140,14 @@ class SqsSinkTest {
     }
   }
 
-  @Test
-  void messageAboveQueueLimitFailsPermanently() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "InvalidParameterValue, One or more parameters are invalid. Reason: Message must be shorter than 262144 bytes.",
+    "InvalidAttributeValue, MessageTooLong"
+  })
+  void messageAboveQueueLimitFailsPermanently(String code, String message) throws Exception {
     String error =
-        """
-        {"__type":"com.amazonaws.sqs#InvalidParameterValue","message":"One or more parameters are \
-        invalid. Reason: Message must be shorter than 262144 bytes."}""";
+        "{\"__type\":\"com.amazonaws.sqs#%s\",\"message\":\"%s\"}".formatted(code, message);
     try (var stub = new StubSqs(StubSqs.json(400, error));
         Sink sink = sink(stub.port())) {
       assertThat(deliver(sink))
