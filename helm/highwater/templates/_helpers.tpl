@@ -91,6 +91,18 @@ For a group of settings, some text if any of them is set.
 {{- $found -}}
 {{- end }}
 
+{{/* Nests the dotted keys at the top of config, in place, so that they merge with the chart's settings. */}}
+{{- define "highwater.nestConfig" -}}
+{{- $config := .Values.config | default dict -}}
+{{- range $key := keys $config | sortAlpha -}}
+{{- if contains "." $key -}}
+{{- $nested := get $config $key -}}
+{{- range splitList "." $key | reverse }}{{ $nested = dict . $nested }}{{ end -}}
+{{- $_ := mergeOverwrite (unset $config $key) $nested -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* The path under which the operator port serves its routes; empty by default. */}}
 {{- define "highwater.operatorPath" -}}
 {{- include "highwater.setting" (list .Values.config "management.server.base-path") | trimSuffix "/" -}}
@@ -194,6 +206,7 @@ cluster:
 
 {{/* application.yml: the chart's fixed settings override the user's, which override the pod defaults. */}}
 {{- define "highwater.config" -}}
+{{- include "highwater.nestConfig" . -}}
 {{- $memory := include "highwater.memory" . | fromYaml -}}
 {{- $shutdown := include "highwater.shutdown" . | fromYaml -}}
 {{- $usual := dict

@@ -30,6 +30,7 @@ look it up: they get the defaults and no checks.
 
 {{/* The MiB of a volume that hooks cannot use. */}}
 {{- define "highwater.storageReserve" -}}
+{{- include "highwater.nestConfig" . -}}
 {{- $store := dig "highwater" "store" dict (.Values.config | default dict) | default dict -}}
 {{- $sizes := dict "minfree" "512MB" "ballast" "192MB" "maxwal" "128MB" -}}
 {{- range $key, $size := $store -}}

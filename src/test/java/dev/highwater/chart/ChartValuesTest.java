@@ -59,6 +59,7 @@ class ChartValuesTest {
           securityContext: {capabilities: {add: [KILL]}}   | /securityContext/capabilities/drop      | ["ALL"]
           livenessProbe: {httpGet: {path: /other}} | /livenessProbe/httpGet/port     | "operator"
           config:                                  | /readinessProbe/httpGet/path    | "/readyz"
+          config: {server.ssl.bundle: public}      | /readinessProbe/httpGet/scheme  | "HTTPS"
           config: {server: {ssl.bundle: public}}   | /readinessProbe/httpGet/scheme  | "HTTPS"
           config: {server: {ssl: {bundle: public, enabled: false}}} | /readinessProbe/httpGet/scheme | "HTTP"
           config: {management: {server.base-path: /ops, server: {basePath: /ops}}}            | /livenessProbe/httpGet/path    | "/ops/livez"
@@ -83,6 +84,7 @@ class ChartValuesTest {
           resources: {limit: {memory: 4Gi}}         | limit
           storage: {size: 500Mi}                    | reserves 832Mi
           storage: {size: 20}                       | reserves 832Mi
+          {config: {highwater.store.min-free: 30GB}} | reserves 31040Mi
           {config: {highwater: {store: {minFree: 30GB}}}} | reserves 31040Mi
           monitoring: {alerts: {without: [HighwaterDisk]}} | names HighwaterDisk, which is not one of
           service: {externalTrafficPolicy: Local}   | needs service.type
