@@ -195,6 +195,10 @@ public final class SharedConnections<K, C> {
       }
     }
 
+    boolean hasLent(Loan loan) {
+      return joined.containsValue(loan.link.endpoint);
+    }
+
     /** Whether another sink has the same endpoint. */
     public boolean isShared() {
       lock.lock();

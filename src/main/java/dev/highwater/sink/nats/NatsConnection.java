@@ -2,8 +2,8 @@ package dev.highwater.sink.nats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.BrokerUrl;
+import dev.highwater.sink.ConnectedBroker;
 import dev.highwater.sink.egress.EgressDialer;
 import io.nats.client.Connection;
 import io.nats.client.Message;
@@ -41,7 +41,7 @@ final class NatsConnection {
   private static final int MAX_THREADS = 64;
 
   private final Connection connection;
-  private final BrokerFailover failover;
+  private final ConnectedBroker broker;
   private final NatsErrorListener peer;
   private final ThreadPoolExecutor executor;
   private final NatsSendBuffers.Buffer sendBuffer;
@@ -51,8 +51,8 @@ final class NatsConnection {
       NatsErrorListener peer,
       ThreadPoolExecutor executor,
       NatsSendBuffers.Buffer sendBuffer,
-      BrokerFailover failover) {
-    this.failover = failover;
+      ConnectedBroker broker) {
+    this.broker = broker;
     this.sendBuffer = sendBuffer;
     this.connection = connection;
     this.peer = peer;
@@ -90,23 +90,13 @@ final class NatsConnection {
       EgressDialer dialer,
       NatsSendBuffers buffers)
       throws IOException, InterruptedException {
-    var failover = new BrokerFailover(endpoint.servers(), server, dialer, address);
+    var broker = new ConnectedBroker(endpoint.servers(), server, dialer, address);
     try {
       return open(
-          endpoint,
-          server,
-          address,
-          new NatsErrorListener(dialer, server, false),
-          buffers,
-          failover);
+          endpoint, server, address, new NatsErrorListener(dialer, server, false), buffers, broker);
     } catch (NatsErrorListener.LateGreetingException e) {
       return open(
-          endpoint,
-          server,
-          address,
-          new NatsErrorListener(dialer, server, true),
-          buffers,
-          failover);
+          endpoint, server, address, new NatsErrorListener(dialer, server, true), buffers, broker);
     }
   }
 
@@ -116,7 +106,7 @@ final class NatsConnection {
       InetAddress address,
       NatsErrorListener peer,
       NatsSendBuffers buffers,
-      BrokerFailover failover)
+      ConnectedBroker broker)
       throws IOException, InterruptedException {
     ThreadFactory threads = Thread.ofVirtual().name("highwater-nats").factory();
     var executor =
@@ -126,7 +116,7 @@ final class NatsConnection {
       Options options = options(endpoint, server, address, peer, executor);
       Connection connection = Nats.connect(options);
       peer.connected();
-      return new NatsConnection(connection, peer, executor, buffers.open(), failover);
+      return new NatsConnection(connection, peer, executor, buffers.open(), broker);
     } catch (IOException e) {
       executor.shutdownNow();
       // The cause reaches the peer in a callback, which may still be running.
@@ -244,7 +234,7 @@ final class NatsConnection {
     }
   }
 
-  BrokerFailover failover() {
-    return failover;
+  ConnectedBroker broker() {
+    return broker;
   }
 }

@@ -25,4 +25,8 @@ record NatsConnectionKey(
   public String toString() {
     return servers.toString();
   }
+
+  NatsConnectionKey with(HostRotation<BrokerUrl> reordered) {
+    return new NatsConnectionKey(reordered, username, password, token, credentials, bundle, egress);
+  }
 }

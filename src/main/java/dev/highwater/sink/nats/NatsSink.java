@@ -2,6 +2,7 @@ package dev.highwater.sink.nats;
 
 import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.BrokerDedupeId;
+import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
@@ -44,15 +45,15 @@ final class NatsSink implements Sink {
   private final FullBrokerClassifier room = new FullBrokerClassifier(FULL, System::nanoTime);
   private final SinkFactoryInput spec;
   private final NatsSinkSettings settings;
-  private final SharedConnections<NatsConnectionKey, NatsConnection>.Membership endpoint;
+  private final BrokerFailover<NatsConnectionKey, NatsConnection> failover;
 
   NatsSink(
       SinkFactoryInput spec,
       NatsSinkSettings settings,
-      SharedConnections<NatsConnectionKey, NatsConnection>.Membership endpoint) {
+      BrokerFailover<NatsConnectionKey, NatsConnection> failover) {
     this.spec = spec;
     this.settings = settings;
-    this.endpoint = endpoint;
+    this.failover = failover;
   }
 
   @Override
@@ -61,7 +62,7 @@ final class NatsSink implements Sink {
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
     long deadline = System.nanoTime() + timeout.toNanos();
     try (SharedConnections<NatsConnectionKey, NatsConnection>.Loan loan =
-        endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
+        failover.endpoint().borrow(MessageClass.ofSize(event.body().length), timeout)) {
       Headers headers =
           NatsHeaders.of(event, BrokerDedupeId.forNats(spec.name(), attempt), settings.stream());
       long bytes = (long) headers.serializedLength() + event.body().length;
@@ -75,7 +76,9 @@ final class NatsSink implements Sink {
       }
       DeliveryOutcome outcome = publish(loan, headers, event.body(), deadline);
       boolean mayBeCutOff = outcome.detail().equals(NO_STREAM) || outcome.equals(UNAVAILABLE);
-      loan.connection().failover().observe(outcome, mayBeCutOff, loan);
+      if (loan.connection().broker().seemsCutOffAfter(outcome, mayBeCutOff)) {
+        failover.leave(loan.connection().broker(), loan);
+      }
       return room.classify(outcome, event.body().length);
     } catch (TimeoutException e) {
       return failed(ConnectionErrors.timedOut(timeout));
@@ -98,7 +101,8 @@ final class NatsSink implements Sink {
     } catch (ExecutionException e) {
       return failed(e.getCause());
     } catch (TimeoutException e) {
-      loan.connection().failover().leave(loan);
+      failover.leave(loan.connection().broker(), loan);
+      loan.discard();
       throw e;
     } finally {
       reply.cancel(false);
@@ -165,6 +169,6 @@ final class NatsSink implements Sink {
 
   @Override
   public void close() {
-    endpoint.close();
+    failover.close();
   }
 }

@@ -1,5 +1,6 @@
 package dev.highwater.sink.nats;
 
+import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
@@ -65,12 +66,13 @@ public final class NatsSinkFactory implements SinkFactory {
   @Override
   public Sink create(SinkFactoryInput spec) {
     NatsSinkSettings settings = SinkSettingsBinder.bind(NatsSinkSettings.class, spec.settings());
+    NatsConnectionKey key =
+        settings.endpoint(
+            egress.policyFor(spec.source()), bundles.optional(spec.source(), settings.sslBundle()));
     return new NatsSink(
         spec,
         settings,
-        connections.join(
-            settings.endpoint(
-                egress.policyFor(spec.source()),
-                bundles.optional(spec.source(), settings.sslBundle()))));
+        new BrokerFailover<NatsConnectionKey, NatsConnection>(
+            key.servers(), servers -> connections.join(key.with(servers))));
   }
 }

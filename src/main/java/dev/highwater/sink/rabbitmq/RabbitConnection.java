@@ -12,8 +12,8 @@ import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import com.rabbitmq.client.impl.FrameHandlerFactory;
 import com.rabbitmq.client.impl.SocketFrameHandler;
-import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.BrokerUrl;
+import dev.highwater.sink.ConnectedBroker;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.TlsErrors;
 import dev.highwater.sink.egress.EgressDialer;
@@ -58,7 +58,7 @@ final class RabbitConnection {
   private final Socket socket;
   private final ObservedFrameHandler frames;
   private final Connection connection;
-  private final BrokerFailover failover;
+  private final ConnectedBroker broker;
 
   /** Last in, first out, to keep few channels in use. */
   private final Deque<ConfirmingChannel> idleChannels = new ConcurrentLinkedDeque<>();
@@ -71,9 +71,9 @@ final class RabbitConnection {
       Socket socket,
       ObservedFrameHandler frames,
       Connection connection,
-      BrokerFailover failover,
+      ConnectedBroker broker,
       AtomicInteger learnedLimit) {
-    this.failover = failover;
+    this.broker = broker;
     this.socket = socket;
     this.frames = frames;
     this.connection = connection;
@@ -134,8 +134,8 @@ final class RabbitConnection {
       // The address is unused, since the socket is already connected.
       AddressResolver resolver = () -> List.of(new Address(server.host(), server.port()));
       Connection connection = factory.newConnection(null, resolver, "highwater");
-      var failover = new BrokerFailover(endpoint.servers(), server, dialer, plain.getInetAddress());
-      return new RabbitConnection(plain, frames, connection, failover, learnedLimit);
+      var broker = new ConnectedBroker(endpoint.servers(), server, dialer, plain.getInetAddress());
+      return new RabbitConnection(plain, frames, connection, broker, learnedLimit);
     } catch (IOException | TimeoutException | RuntimeException | Error e) {
       plain.close();
       if (server.tls() && e instanceof IOException && RabbitErrorFormatter.isLost(e)) {
@@ -181,8 +181,8 @@ final class RabbitConnection {
     }
   }
 
-  BrokerFailover failover() {
-    return failover;
+  ConnectedBroker broker() {
+    return broker;
   }
 
   boolean isOpen() {

@@ -30,4 +30,8 @@ record RabbitConnectionKey(
   public String toString() {
     return servers + " " + virtualHost;
   }
+
+  RabbitConnectionKey with(HostRotation<BrokerUrl> reordered) {
+    return new RabbitConnectionKey(reordered, virtualHost, username, password, bundle, egress);
+  }
 }

@@ -5,6 +5,7 @@ import com.rabbitmq.client.LongString;
 import com.rabbitmq.client.impl.LongStringHelper;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.sink.AttemptTimeout;
+import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.CloudEvent;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
@@ -47,15 +48,15 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
       new FullBrokerClassifier(ConfirmingChannel.NACKED, System::nanoTime);
   private final SinkFactoryInput spec;
   private final RabbitSinkSettings settings;
-  private final SharedConnections<RabbitConnectionKey, RabbitConnection>.Membership endpoint;
+  private final BrokerFailover<RabbitConnectionKey, RabbitConnection> failover;
 
   RabbitSink(
       SinkFactoryInput spec,
       RabbitSinkSettings settings,
-      SharedConnections<RabbitConnectionKey, RabbitConnection>.Membership endpoint) {
+      BrokerFailover<RabbitConnectionKey, RabbitConnection> failover) {
     this.spec = spec;
     this.settings = settings;
-    this.endpoint = endpoint;
+    this.failover = failover;
   }
 
   @Override
@@ -64,15 +65,17 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
     long deadline = System.nanoTime() + timeout.toNanos();
     try (SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan =
-        endpoint.borrow(MessageClass.ofSize(event.body().length), timeout)) {
+        failover.endpoint().borrow(MessageClass.ofSize(event.body().length), timeout)) {
       if (loan.connection().isBlocked()) {
         return blocked();
       }
       DeliveryOutcome outcome =
           room.classify(publish(loan, event, timeout, deadline), event.body().length);
-      loan.connection()
-          .failover()
-          .observe(outcome, outcome.detail().equals(ConfirmingChannel.NACKED), loan);
+      if (loan.connection()
+          .broker()
+          .seemsCutOffAfter(outcome, outcome.detail().equals(ConfirmingChannel.NACKED))) {
+        failover.leave(loan.connection().broker(), loan);
+      }
       return outcome;
     } catch (TimeoutException e) {
       return failed(ConnectionErrors.timedOut(timeout));
@@ -112,7 +115,8 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
       boolean isBlocked = loan.connection().isBlocked();
       // An unfinished write would hold its thread and body until the connection closes.
       if (!isBlocked || !publishing.written().isDone()) {
-        loan.connection().failover().leave(loan);
+        failover.leave(loan.connection().broker(), loan);
+        loan.discard();
       }
       if (isBlocked) {
         return blocked();
@@ -176,7 +180,7 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
 
   @Override
   public boolean sharesConnection() {
-    return endpoint.isShared();
+    return failover.endpoint().isShared();
   }
 
   @Override
@@ -186,6 +190,6 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
 
   @Override
   public void close() {
-    endpoint.close();
+    failover.close();
   }
 }

@@ -1,5 +1,6 @@
 package dev.highwater.sink.rabbitmq;
 
+import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
@@ -68,12 +69,13 @@ public final class RabbitSinkFactory implements SinkFactory {
   public Sink create(SinkFactoryInput spec) {
     RabbitSinkSettings settings =
         SinkSettingsBinder.bind(RabbitSinkSettings.class, spec.settings());
+    RabbitConnectionKey key =
+        settings.endpoint(
+            egress.policyFor(spec.source()), bundles.optional(spec.source(), settings.sslBundle()));
     return new RabbitSink(
         spec,
         settings,
-        connections.join(
-            settings.endpoint(
-                egress.policyFor(spec.source()),
-                bundles.optional(spec.source(), settings.sslBundle()))));
+        new BrokerFailover<RabbitConnectionKey, RabbitConnection>(
+            key.servers(), servers -> connections.join(key.with(servers))));
   }
 }

@@ -103,6 +103,8 @@ class RabbitSinkTest {
 
         deliver(nacked, 4);
         assertThat(deliver(neighbour, 4)).isInstanceOf(DeliveryOutcome.Delivered.class);
+        assertThat(second.accepted()).as("the neighbour stays").isZero();
+        deliver(nacked, 5);
         assertThat(second.accepted()).isOne();
         assertThat(proxy.accepted()).isOne();
       }
