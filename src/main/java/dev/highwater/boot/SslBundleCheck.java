@@ -87,7 +87,10 @@ final class SslBundleCheck implements Runnable {
     Set<Object> content = contentOf(loaded);
     // Only what two runs have found, since one may fall between the writes of a certificate and its
     // key.
-    if (content.equals(seen.put(name, content)) && !content.equals(applied.get(name))) {
+    if (content.equals(seen.put(name, content))
+        && !content.equals(applied.get(name))
+        && PresentedCertificate.offeredFrom(loaded).stream()
+            .noneMatch(PresentedCertificate::hasWrongKey)) {
       registry.updateBundle(name, loaded);
       applied.put(name, content);
     }

@@ -52,6 +52,19 @@ final class ClientCertificateFiles {
     }
   }
 
+  /** Why a PEM key or its certificate does not load, or null. */
+  @Nullable String pemError() {
+    try {
+      if (hasPemKey()) {
+        chain();
+        pemKey();
+      }
+      return null;
+    } catch (CertificateException e) {
+      return e.getMessage();
+    }
+  }
+
   PrivateKey pemKey() throws CertificateException {
     try {
       return Objects.requireNonNull(PemContent.of(text(key)).getPrivateKey(password));
@@ -59,7 +72,7 @@ final class ClientCertificateFiles {
       throw new CertificateException(
           "cannot load the key in "
               + key
-              + "; an encrypted key needs sslpassword and the format PKCS #8",
+              + "; an encrypted key needs sslpassword and the format PKCS #8 with AES",
           e);
     }
   }
@@ -89,12 +102,18 @@ final class ClientCertificateFiles {
   static List<X509Certificate> certificatesIn(String file) throws CertificateException {
     try {
       String text = text(file);
-      return text.contains("-----BEGIN CERTIFICATE-----")
-          ? PemContent.of(text).getCertificates()
-          : List.of(
-              (X509Certificate)
-                  CertificateFactory.getInstance("X.509")
-                      .generateCertificate(new ByteArrayInputStream(read(file))));
+      List<X509Certificate> found =
+          text.contains("-----BEGIN CERTIFICATE-----")
+              ? PemContent.of(text).getCertificates()
+              : CertificateFactory.getInstance("X.509")
+                  .generateCertificates(new ByteArrayInputStream(read(file)))
+                  .stream()
+                  .map(X509Certificate.class::cast)
+                  .toList();
+      if (found.isEmpty()) {
+        throw new CertificateException("the file is empty");
+      }
+      return found;
     } catch (IOException | CertificateException | RuntimeException e) {
       throw new CertificateException("cannot read a certificate from " + file, e);
     }
@@ -106,6 +125,10 @@ final class ClientCertificateFiles {
    * reset.
    */
   String hintFor(SQLException failure) {
+    String pemError = pemError();
+    if (pemError != null) {
+      return "; " + pemError;
+    }
     Throwable cause = failure.getCause();
     boolean wasCutOff =
         cause instanceof SSLException

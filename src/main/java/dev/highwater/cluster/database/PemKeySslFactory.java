@@ -31,7 +31,9 @@ public final class PemKeySslFactory extends WrappedFactory {
   static Properties applyTo(Properties driver) {
     String chosen = driver.getProperty("sslfactory");
     boolean trustsSystem = DefaultJavaSSLFactory.class.getName().equals(chosen);
-    if ((chosen != null && !trustsSystem) || !new ClientCertificateFiles(driver).hasPemKey()) {
+    var files = new ClientCertificateFiles(driver);
+    // The driver minds unusable files only if the server asks for a certificate.
+    if ((chosen != null && !trustsSystem) || !files.hasPemKey() || files.pemError() != null) {
       return driver;
     }
     var changed = (Properties) driver.clone();

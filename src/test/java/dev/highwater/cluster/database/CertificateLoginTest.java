@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,11 @@ class CertificateLoginTest {
     var old =
         TestPki.issue(TestTls.AUTHORITY, "certified", Instant.EPOCH, Instant.ofEpochSecond(9));
     write("old.pem", old.pem() + pem("PRIVATE KEY", old.keys().getPrivate().getEncoded()));
+    Files.write(
+        directory.resolve("ca.p7b"),
+        CertificateFactory.getInstance("X.509")
+            .generateCertPath(List.of(TestTls.AUTHORITY.certificate()))
+            .getEncoded("PKCS7"));
     write("other.pem", TestPki.authority("Other").pem());
 
     server =
@@ -80,6 +87,7 @@ class CertificateLoginTest {
           localhost | sslmode=verify-full&sslrootcert=~/ca.pem  | rsa.crt | pkcs1.key  | logged in
           localhost | sslmode=verify-full&sslrootcert=~/ca.pem  | rsa.crt | rsa.der    | logged in
           localhost | sslmode=verify-full&sslrootcert=~/ca.pem  | ec.pem  | ec.pem     | logged in
+          localhost | sslmode=verify-full&sslrootcert=~/ca.p7b  | rsa.crt | pkcs1.key  | logged in
           127.0.0.1 | sslmode=require                           | rsa.crt | pkcs1.key  | logged in
           127.0.0.1 | sslmode=verify-full&sslrootcert=~/ca.pem  | rsa.crt | pkcs1.key  | could not be verified
           localhost | sslmode=verify-ca&sslrootcert=~/other.pem | rsa.crt | pkcs1.key  | PKIX path
