@@ -91,13 +91,13 @@ For a group of settings, some text if any of them is set.
 {{- $found -}}
 {{- end }}
 
-{{/* Nests the dotted keys at the top of config, in place, so that they merge with the chart's settings. */}}
+{{/* Nests the dotted keys at the top of config, in place, as deep as the chart's settings go. The rest may be a logger's name. */}}
 {{- define "highwater.nestConfig" -}}
 {{- $config := .Values.config | default dict -}}
 {{- range $key := keys $config | sortAlpha -}}
 {{- if contains "." $key -}}
 {{- $nested := get $config $key -}}
-{{- range splitList "." $key | reverse }}{{ $nested = dict . $nested }}{{ end -}}
+{{- range regexSplit "[.]" $key 3 | reverse }}{{ $nested = dict . $nested }}{{ end -}}
 {{- $_ := mergeOverwrite (unset $config $key) $nested -}}
 {{- end -}}
 {{- end -}}
