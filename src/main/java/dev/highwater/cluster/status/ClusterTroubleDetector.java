@@ -158,7 +158,7 @@ final class ClusterTroubleDetector implements TroubleDetector {
                 "The member that had them is gone, and no other has claimed them yet.",
                 "Make sure that a member has their sinks and free space. It then claims them by"
                     + " itself, unless it is at a sink's limit of waiting deliveries or dead letters;"
-                    + " replay or discard some then.")
+                    + " replay or discard some then. After the database has lost commits, claims also wait for the members' uploads.")
             .withClusterCount(hooks));
   }
 }
