@@ -37,11 +37,8 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
 
   private final ClaimDownloadBudget budget;
   private final ClaimCheckHookLookup lookup;
-  private final Bucket warnings =
-      Bucket.builder()
-          .addLimit(limit -> limit.capacity(1).refillGreedy(1, Duration.ofMinutes(1)))
-          .withNanosecondPrecision()
-          .build();
+  private final Bucket warnings = onceAMinute();
+  private final Bucket lossWarnings = onceAMinute();
   private final ThreadPoolExecutor reader = onDemandThreads("highwater-claims", 1);
 
   /**
@@ -61,6 +58,13 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
 
     this.budget = budget;
     this.lookup = lookup;
+  }
+
+  private static Bucket onceAMinute() {
+    return Bucket.builder()
+        .addLimit(limit -> limit.capacity(1).refillGreedy(1, Duration.ofMinutes(1)))
+        .withNanosecondPrecision()
+        .build();
   }
 
   private static ThreadPoolExecutor onDemandThreads(String name, int count) {
@@ -104,9 +108,16 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
   private Result lookUp(HookId id) {
 
     Result local = readOn(reader, id, () -> lookup.findLocal(id));
-    return local instanceof Gone && lookup.mayBeRemote()
-        ? readOn(remoteReader, id, () -> lookup.findRemote(id))
-        : local;
+    Result result =
+        local instanceof Gone && lookup.mayBeRemote()
+            ? readOn(remoteReader, id, () -> lookup.findRemote(id))
+            : local;
+    if (result instanceof Gone && lossWarnings.tryConsume(1)) {
+      log.warn(
+          "A consumer asked for the claimed body of hook {}, which is gone. Unless it was erased, raise the time or the max-bytes of highwater.retention",
+          id);
+    }
+    return result;
   }
 
   private Result readOn(ThreadPoolExecutor thread, HookId id, HookRead hook) {
