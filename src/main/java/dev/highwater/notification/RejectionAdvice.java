@@ -196,7 +196,10 @@ final class RejectionAdvice {
       case SOURCE_UNUSABLE -> "Open the source and correct the setting that its page names.";
       case INTERNAL ->
           "Find the error in the node's log. If it is an OutOfMemoryError, raise -Xmx.";
-      case PROVIDER_UNAVAILABLE -> "Check that this node can reach the provider.";
+      case PROVIDER_UNAVAILABLE ->
+          hint != null && hint.startsWith("No key at jwks-url")
+              ? "Check that jwks-url is the sender's key set."
+              : "Check that this node can reach the provider.";
       default -> "Check the URL at the provider and any proxy in front of this node.";
     };
   }

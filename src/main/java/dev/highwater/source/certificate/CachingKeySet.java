@@ -80,9 +80,14 @@ final class CachingKeySet implements SenderKeys {
   }
 
   @Override
-  public @Nullable String fetchFailure() {
+  public @Nullable String whyUnavailable() {
     String cause = fetches.lastFailure();
-    return cause == null ? null : "Fetching jwks-url failed: " + cause + ".";
+    if (cause != null) {
+      return "Fetching jwks-url failed: " + cause + ".";
+    }
+    return keysNewerThan(MAX_AGE) == null
+        ? null
+        : "No key at jwks-url matched at the last fetch, and the next fetch has to wait.";
   }
 
   /** Null if the signature may be by a key that is not cached. */

@@ -75,7 +75,7 @@ final class CachingPlaidKeys implements SenderKeys {
   }
 
   @Override
-  public @Nullable String fetchFailure() {
+  public @Nullable String whyUnavailable() {
     String cause = fetches.lastFailure();
     return cause == null ? null : "Fetching the key from plaid.base-url failed: " + cause + ".";
   }

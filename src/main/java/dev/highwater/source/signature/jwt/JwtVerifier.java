@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * token.
  */
 public final class JwtVerifier implements RequestVerifier {
-  private static final List<String> TIME_CLAIMS = List.of("exp", "nbf", "iat");
+  static final List<String> TIME_CLAIMS = List.of("exp", "nbf", "iat");
 
   private final TokenFormat format;
   private final RequiredClaims required;
@@ -86,7 +86,7 @@ public final class JwtVerifier implements RequestVerifier {
               rules.channel(request));
       SenderKeys trusted = keys.forToken(header, request.receivedAt());
       return switch (trusted.check(signed, request.view().heldBytes())) {
-        case SenderKeys.Unavailable(var after) -> new Unavailable(after, trusted.fetchFailure());
+        case SenderKeys.Unavailable(var after) -> new Unavailable(after, trusted.whyUnavailable());
         case SenderKeys.Checked(boolean valid) when !valid ->
             new Failed(VerificationFailure.NO_MATCH);
         case SenderKeys.Checked _ -> {

@@ -11,7 +11,9 @@ import dev.highwater.source.signature.RejectedSignatureException;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
 import java.text.ParseException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, byte[] signature) {
   /** Of a token in a header, and of the header and signature of one in the body. */
   private static final int MAX_LENGTH = 16 * 1024;
+
+  private static final double MAX_SECONDS = 1e15;
 
   private static final Pattern IN_HEADER =
       Pattern.compile("(?i:Bearer +)?([\\w=-]++\\.[\\w=-]++\\.[\\w=-]++)");
@@ -56,7 +60,10 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
     }
     SignedJWT jwt = SignedJWT.parse(text.group(1));
     return new SignedToken(
-        jwt.getHeader(), jwt.getJWTClaimsSet(), jwt.getSigningInput(), jwt.getSignature().decode());
+        jwt.getHeader(),
+        claimsOf(Objects.requireNonNull(jwt.getPayload().toJSONObject())),
+        jwt.getSigningInput(),
+        jwt.getSignature().decode());
   }
 
   private static SignedToken inBody(
@@ -75,8 +82,23 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
     }
     return new SignedToken(
         JWSHeader.parse(new Base64URL(token.header())),
-        JWTClaimsSet.parse(ClaimSelector.select(token.claims(), claimNames)),
+        claimsOf(ClaimSelector.select(token.claims(), claimNames)),
         token.signingInput(),
         new Base64URL(token.signature()).decode());
+  }
+
+  /**
+   * Nimbus turns times into milliseconds, in which a huge one that means "never" would overflow.
+   */
+  private static JWTClaimsSet claimsOf(Map<String, ? extends @Nullable Object> json)
+      throws ParseException {
+    Map<String, @Nullable Object> claims = new LinkedHashMap<>(json);
+    for (String name : JwtVerifier.TIME_CLAIMS) {
+      if (claims.get(name) instanceof Number seconds
+          && Math.abs(seconds.doubleValue()) > MAX_SECONDS) {
+        claims.put(name, (long) Math.copySign(MAX_SECONDS, seconds.doubleValue()));
+      }
+    }
+    return JWTClaimsSet.parse(claims);
   }
 }

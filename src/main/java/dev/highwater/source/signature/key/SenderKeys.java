@@ -14,8 +14,8 @@ public interface SenderKeys {
    */
   Result check(SignedBytes signed, int heldBytes);
 
-  /** Tells an operator why the latest fetch failed; null if it did not. */
-  default @Nullable String fetchFailure() {
+  /** Tells an operator why a check was undecided; null if that is not known. */
+  default @Nullable String whyUnavailable() {
     return null;
   }
 

@@ -69,7 +69,7 @@ public final class MessageSignatureVerifier implements RequestVerifier {
     for (Candidate candidate : candidates) {
       switch (keys.check(candidate.signed(), request.view().heldBytes())) {
         case SenderKeys.Unavailable(var after) ->
-            undecided = new Unavailable(after, keys.fetchFailure());
+            undecided = new Unavailable(after, keys.whyUnavailable());
         case SenderKeys.Checked(boolean valid) when !valid -> {}
         case SenderKeys.Checked _ -> {
           try {

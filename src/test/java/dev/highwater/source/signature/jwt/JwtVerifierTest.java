@@ -9,6 +9,7 @@ import com.nimbusds.jose.util.Base64URL;
 import dev.highwater.source.Source;
 import dev.highwater.source.certificate.FakeKeyServer;
 import dev.highwater.source.config.YamlSource;
+import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -122,6 +123,28 @@ class JwtVerifierTest {
     assertThat(verdict(source, post("", "x-proof", token, "x-proof", token)))
         .isEqualTo("malformed_signature");
     assertThat(verdict(source, bearer(token))).isEqualTo("missing_signature");
+  }
+
+  @Test
+  void hugeTimesDoNotOverflow() {
+    Source source = source("");
+    String never = FakeKeyServer.token(KEY, "'iss':'issuer','aud':'hooks','exp':" + Long.MAX_VALUE);
+    String notYet = FakeKeyServer.token(KEY, VALID + ",'nbf':" + Long.MAX_VALUE);
+    assertThat(verdict(source, bearer(never))).isEqualTo("verified");
+    assertThat(verdict(source, bearer(notYet))).startsWith("timestamp_out_of_tolerance");
+  }
+
+  @Test
+  void aKeySetThatLacksTheKeyIsNamedWhileNoFetchIsAllowed() {
+    Source source = source("");
+    UnverifiedRequest request = bearer(FakeKeyServer.token(FakeKeyServer.key("other"), VALID));
+    for (int i = 0; i < 20; i++) {
+      verdict(source, request);
+    }
+    assertThat(source.verifier().verify(request))
+        .isInstanceOfSatisfying(
+            RequestVerifier.Unavailable.class,
+            later -> assertThat(later.hint()).startsWith("No key at jwks-url"));
   }
 
   private Source source(String more) {
