@@ -1,6 +1,5 @@
 package dev.highwater.boot;
 
-import dev.highwater.cluster.database.Database;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.config.reload.ReloadService;
 import dev.highwater.dispatch.Dispatcher;
@@ -174,13 +173,6 @@ class NotificationConfiguration {
   TroubleDetector clientCertificateDetector(
       SslBundles bundles, PortCertificateDetector ports, InstantSource wallClock) {
     return new ClientCertificateDetector(bundles, ports.bundleNames(), wallClock);
-  }
-
-  @Bean
-  TroubleDetector databaseCertificateDetector(
-      ObjectProvider<Database> ofCluster, InstantSource wallClock) {
-    Database database = ofCluster.getIfAvailable();
-    return database == null ? _ -> List.of() : new DatabaseCertificateDetector(database, wallClock);
   }
 
   @Bean

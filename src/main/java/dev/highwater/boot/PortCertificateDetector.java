@@ -2,6 +2,7 @@ package dev.highwater.boot;
 
 import dev.highwater.notification.Diagnosis;
 import dev.highwater.notification.Moment;
+import dev.highwater.notification.PresentedCertificate;
 import dev.highwater.notification.Trouble;
 import dev.highwater.notification.TroubleDetector;
 import dev.highwater.notification.TroubleKind;

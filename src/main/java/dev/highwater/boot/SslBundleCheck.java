@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.notification.PresentedCertificate;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.util.Collections;

@@ -3,6 +3,7 @@ package dev.highwater.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.notification.PresentedCertificate;
 import dev.highwater.sink.TestTls;
 import dev.highwater.source.certificate.TestPki;
 import java.nio.file.Path;

@@ -23,6 +23,7 @@ import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.store.StoreSettings;
 import dev.highwater.task.BackgroundTask;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -208,5 +209,10 @@ class ClusterStatusConfiguration {
                 return false;
               });
         });
+  }
+
+  @Bean
+  TroubleDetector databaseCertificateDetector(Database database, InstantSource wallClock) {
+    return new DatabaseCertificateDetector(database, wallClock);
   }
 }

@@ -1,8 +1,9 @@
-package dev.highwater.boot;
+package dev.highwater.cluster.status;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.notification.Diagnosis;
 import dev.highwater.notification.Moment;
+import dev.highwater.notification.PresentedCertificate;
 import dev.highwater.notification.Trouble;
 import dev.highwater.notification.TroubleDetector;
 import dev.highwater.notification.TroubleKind;

@@ -1,4 +1,4 @@
-package dev.highwater.boot;
+package dev.highwater.notification;
 
 import static java.util.Objects.requireNonNullElse;
 
@@ -28,7 +28,7 @@ import org.springframework.boot.ssl.SslBundle;
  * @param issuers the rest of the chain, without a root, of which clients have their own copy
  * @param hasWrongKey whether the private key is known to belong to another certificate
  */
-record PresentedCertificate(
+public record PresentedCertificate(
     X509Certificate own, List<X509Certificate> issuers, boolean hasWrongKey) {
   private static final Map<String, String> SIGNATURE_BY_KEY_TYPE =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
@@ -44,9 +44,9 @@ record PresentedCertificate(
    * @param issuer the words that name it after the subject of a sentence; empty for the first
    * @param isNeeded false from the second issuer on, where peers often know another path
    */
-  record Due(String issuer, Instant end, boolean isNeeded) {}
+  public record Due(String issuer, Instant end, boolean isNeeded) {}
 
-  static PresentedCertificate of(List<? extends Certificate> chain, boolean hasWrongKey) {
+  public static PresentedCertificate of(List<? extends Certificate> chain, boolean hasWrongKey) {
     List<X509Certificate> issuers =
         chain.stream()
             .skip(1)
@@ -57,13 +57,14 @@ record PresentedCertificate(
   }
 
   /** Without an alias, Tomcat serves the first key. Returns null if there is none. */
-  static @Nullable PresentedCertificate servedFrom(SslBundle bundle) throws KeyStoreException {
+  public static @Nullable PresentedCertificate servedFrom(SslBundle bundle)
+      throws KeyStoreException {
     List<PresentedCertificate> all = allIn(bundle, bundle.getKey().getAlias());
     return all.isEmpty() ? null : all.getFirst();
   }
 
   /** A client ignores the alias, and presents any key whose issuer the server accepts. */
-  static List<PresentedCertificate> offeredFrom(SslBundle bundle) throws KeyStoreException {
+  public static List<PresentedCertificate> offeredFrom(SslBundle bundle) throws KeyStoreException {
     return allIn(bundle, null);
   }
 
@@ -88,7 +89,7 @@ record PresentedCertificate(
   }
 
   /** Returns the most urgent, or null. */
-  @Nullable Due dueAt(Instant now) {
+  public @Nullable Due dueAt(Instant now) {
     return Stream.concat(Stream.of(own), issuers.stream())
         .filter(certificate -> isDue(certificate, now))
         .map(

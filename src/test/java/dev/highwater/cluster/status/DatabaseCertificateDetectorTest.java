@@ -1,4 +1,4 @@
-package dev.highwater.boot;
+package dev.highwater.cluster.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
