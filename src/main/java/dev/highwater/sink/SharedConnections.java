@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,8 +139,19 @@ public final class SharedConnections<K, C> {
      */
     public Loan borrow(MessageClass messages, Duration timeout)
         throws InterruptedException, TimeoutException, ExecutionException {
+      return awaitOrAnyOpen(take(messages, Endpoint::take), timeout);
+    }
+
+    /** The same for a new connection that is lent to nobody else, and closes with the loan. */
+    public Loan borrowExclusive(Duration timeout)
+        throws InterruptedException, TimeoutException, ExecutionException {
+      return awaitOrAnyOpen(take(MessageClass.ISOLATED, Endpoint::takeExclusive), timeout);
+    }
+
+    private Loan awaitOrAnyOpen(Link link, Duration timeout)
+        throws InterruptedException, TimeoutException, ExecutionException {
       try {
-        return await(take(Objects.requireNonNull(joined.get(messages))), timeout);
+        return await(link, timeout);
       } catch (ExecutionException e) {
         Link other = e.getCause() instanceof Error ? null : takeAnyOpen();
         if (other == null) {
@@ -166,13 +178,13 @@ public final class SharedConnections<K, C> {
       }
     }
 
-    private Link take(Endpoint endpoint) {
+    private Link take(MessageClass messages, Function<Endpoint, Link> take) {
       lock.lock();
       try {
         if (left) {
           throw new IllegalStateException("the sink is closed");
         }
-        return endpoint.take();
+        return take.apply(Objects.requireNonNull(joined.get(messages)));
       } finally {
         lock.unlock();
       }
@@ -393,6 +405,14 @@ public final class SharedConnections<K, C> {
         startEvictor();
       }
       link.addUser();
+      return link;
+    }
+
+    Link takeExclusive() {
+      var link = new Link(this);
+      link.connecting.start();
+      link.addUser();
+      link.retire();
       return link;
     }
 

@@ -113,6 +113,12 @@ class Http2Test {
       assertThat(sink.deliver(TestAttempts.of(1, new byte[1], headers))).isEqualTo(DELIVERED);
       assertThat(peer.accepted()).isEqualTo(value.startsWith("n") ? 1 : 2);
     }
+    // Once that size has been accepted, such requests share one further connection.
+    for (int n = 0; n < 3; n++) {
+      var headers = Headers.of("x-note", "n".repeat(5_000));
+      assertThat(sink.deliver(TestAttempts.of(1, new byte[1], headers))).isEqualTo(DELIVERED);
+    }
+    assertThat(peer.accepted()).isEqualTo(3);
   }
 
   @Test

@@ -4,11 +4,12 @@ import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.hc.core5.http.Header;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hc.core5.http.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +36,6 @@ final class Http2Transport implements HttpTransport {
    * excess. Sent again, they wait for a stream.
    */
   private static final int MAX_DECLINED_STREAMS = 3;
-
-  /** nginx allows 8 KiB, or 4 before 1.19.7, and answers more by closing the connection. */
-  private static final int MAX_SAFE_HEAD_BYTES = 4 << 10;
 
   static final SharedConnections.Connector<Dialer, Connection> CONNECTOR =
       new SharedConnections.Connector<>() {
@@ -70,6 +68,10 @@ final class Http2Transport implements HttpTransport {
   /** The {@link System#nanoTime} until which HTTP/1.1 is used; initially in the past. */
   private volatile long http1Until = System.nanoTime();
 
+  /** The most that the server has accepted. A larger request risks only a connection of its own. */
+  private final AtomicReference<RequestHeadSize> acceptedHead =
+      new AtomicReference<>(RequestHeadSize.SAFE);
+
   Http2Transport(
       Destination to,
       Dialer dialer,
@@ -87,10 +89,11 @@ final class Http2Transport implements HttpTransport {
       throws IOException, TimeoutException, InterruptedException {
     deadline.acquire(permits);
     try {
+      RequestHeadSize head = RequestHeadSize.of(request);
       int fruitless = 0;
       int declined = 0;
       while (System.nanoTime() - http1Until >= 0) {
-        try (var loan = borrow(classOf(request, body), deadline)) {
+        try (var loan = borrow(head, body == null ? 0 : body.length, deadline)) {
           if (!(loan.connection() instanceof Http2Connection connection)) {
             http1Until = System.nanoTime() + FALLBACK_DURATION.toNanos();
             loan.discard();
@@ -101,12 +104,19 @@ final class Http2Transport implements HttpTransport {
           try {
             Response response = exchange.await(deadline);
             connection.onResponse();
+            if (response.status() / 100 == 2 && isUntried(head)) {
+              acceptedHead.accumulateAndGet(head, RequestHeadSize::max);
+            }
             return response;
           } catch (IOException e) {
             if (exchange.isDeclinedBy(e) && ++declined <= MAX_DECLINED_STREAMS) {
               continue;
             }
             if (exchange.mayBeProcessed()) {
+              if (head.exceeds(RequestHeadSize.SAFE) && !isUntried(head)) {
+                // The estimate may have been wrong, or the server's limit lowered.
+                acceptedHead.set(RequestHeadSize.SAFE);
+              }
               throw e;
             }
             loan.discard();
@@ -128,25 +138,21 @@ final class Http2Transport implements HttpTransport {
     }
   }
 
-  private static MessageClass classOf(HttpRequest request, byte @Nullable [] body) {
-    long headBytes = request.getRequestUri().length();
-    for (Header header : request.getHeaders()) {
-      headBytes += header.getName().length() + encodedSize(header.getValue());
-    }
-    return headBytes > MAX_SAFE_HEAD_BYTES
-        ? MessageClass.ISOLATED
-        : MessageClass.ofSize(body == null ? 0 : body.length);
-  }
-
-  /** An estimate. HPACK's Huffman code takes up to 30 bits for a byte that is not ASCII. */
-  private static int encodedSize(String value) {
-    return value.chars().map(c -> c < 0x7F ? 1 : 4).sum();
+  private boolean isUntried(RequestHeadSize head) {
+    return head.exceeds(Objects.requireNonNull(acceptedHead.get()));
   }
 
   private SharedConnections<Dialer, Connection>.Loan borrow(
-      MessageClass messages, Deadline deadline)
+      RequestHeadSize head, int bodyBytes, Deadline deadline)
       throws IOException, TimeoutException, InterruptedException {
     try {
+      if (isUntried(head)) {
+        return shared.borrowExclusive(deadline.remaining());
+      }
+      MessageClass messages =
+          head.exceeds(RequestHeadSize.SAFE)
+              ? MessageClass.ISOLATED
+              : MessageClass.ofSize(bodyBytes);
       return shared.borrow(messages, deadline.remaining());
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException known) {
