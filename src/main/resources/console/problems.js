@@ -44,6 +44,7 @@ const KINDS = {
   quarantined: ['Quarantined', 'request'],
   jwks: ['No signing keys'],
   recovery: ['Recovery failing'],
+  claim_gone: ['Claimed bodies gone', 'download'],
   recovery_abandoned: ['Missed hooks', 'hook'],
   dead_letters_expired: ['Dead letters expired', 'dead letter'],
   single_copy: ['Single copy', 'hook'],

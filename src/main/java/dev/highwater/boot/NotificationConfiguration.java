@@ -7,6 +7,7 @@ import dev.highwater.dispatch.SinkHoldScanner;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.ingest.claim.LateClaimLog;
 import dev.highwater.ingest.rejection.RejectionLog;
 import dev.highwater.net.OpenFileLimit;
 import dev.highwater.net.OutboundProxy;
@@ -16,6 +17,7 @@ import dev.highwater.notification.DeadLetterExpiryDetector;
 import dev.highwater.notification.FailingTargetDetector;
 import dev.highwater.notification.HeldSinkDetector;
 import dev.highwater.notification.KeySetTroubleDetector;
+import dev.highwater.notification.LateClaimDetector;
 import dev.highwater.notification.Moment;
 import dev.highwater.notification.NotificationProperties;
 import dev.highwater.notification.NotificationService;
@@ -173,6 +175,11 @@ class NotificationConfiguration {
   TroubleDetector clientCertificateDetector(
       SslBundles bundles, PortCertificateDetector ports, InstantSource wallClock) {
     return new ClientCertificateDetector(bundles, ports.bundleNames(), wallClock);
+  }
+
+  @Bean
+  TroubleDetector lateClaimDetector(LateClaimLog lateClaims) {
+    return new LateClaimDetector(lateClaims);
   }
 
   @Bean

@@ -40,6 +40,7 @@ public enum TroubleKind {
   FAILING_SINK("failing", WARNING, "sink.failing", "sink.recovered"),
   DEAD_LETTER("dead_letters", WARNING, "dead_letter.first", null),
   EXPIRY("dead_letters_expired", WARNING, "dead_letter.expired", null),
+  LATE_CLAIM("claim_gone", WARNING, "claim.gone", null),
   REJECTIONS("rejections", CRITICAL, "rejections.started", "rejections.ended"),
   /** Another reason within {@link #REJECTIONS}, whose problem it shares. */
   WORSE_REJECTIONS("rejections", CRITICAL, "rejections.worsened", null),
@@ -124,7 +125,7 @@ public enum TroubleKind {
   boolean isPerNode() {
     return switch (this) {
       case FENCE, STALL, FULL_DISK, LOW_DISK, DATABASE, MISSING_MEMBERS, SECOND_PRIMARY -> true;
-      case BACKUP, BACKUP_CLEANUP, ARCHIVE, ERASURE, MAINTENANCE, OPEN_FILES -> true;
+      case BACKUP, BACKUP_CLEANUP, ARCHIVE, ERASURE, MAINTENANCE, OPEN_FILES, LATE_CLAIM -> true;
       case EXPIRING_CERTIFICATE, EXPIRED_CERTIFICATE, UNUSABLE_CERTIFICATE -> true;
       default -> false;
     };

@@ -14,6 +14,7 @@
       "queue",
       "queue::admission",
       "queue::command",
+      "ingest::claim",
       "ingest::rejection",
       "sink",
       "source",

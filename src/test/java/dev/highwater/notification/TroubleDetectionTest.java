@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.dispatch.SinkStatsFixture;
+import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.UndeliveredRemoval;
+import dev.highwater.ingest.claim.LateClaimLog;
 import dev.highwater.ingest.rejection.RejectionLog;
 import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.queue.WatermarkSnapshot;
@@ -153,6 +155,23 @@ class TroubleDetectionTest {
     assertThat(pollAfter(DeadLetterExpiryDetector.REPORT_INTERVAL)).isEmpty();
     assertThat(poll()).containsExactly("dead_letter.expired");
     assertThat(sent.getFirst().message()).contains("3 undelivered");
+  }
+
+  @Test
+  void lateClaimDownloadsAreAnnouncedAgainOnlyAfterAQuietHour() {
+    var late = new LateClaimLog();
+    var hook = HookId.of(1, 2, 3);
+    detector = new LateClaimDetector(late);
+    assertThat(poll()).isEmpty();
+
+    late.record(hook);
+    assertThat(poll()).containsExactly("claim.gone");
+    assertThat(sent.getFirst().message()).contains(hook.toString());
+    late.record(hook);
+    assertThat(pollAfter(MIN_INTERVAL)).isEmpty();
+    assertThat(pollAfter(LateClaimDetector.LISTED_FOR)).isEmpty();
+    late.record(hook);
+    assertThat(poll()).containsExactly("claim.gone");
   }
 
   private static Supplier<Map<String, String>> failingOf(TaskStatus task) {

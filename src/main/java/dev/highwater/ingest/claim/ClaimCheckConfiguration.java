@@ -35,4 +35,9 @@ class ClaimCheckConfiguration {
     long bytes = properties.within(Runtime.getRuntime().maxMemory()).maxBytes().toBytes();
     return new StoreClaimCheckReader(key, new ClaimDownloadBudget(bytes, tenancy), hooks);
   }
+
+  @Bean
+  LateClaimLog lateClaims(StoreClaimCheckReader reader) {
+    return reader.lateClaims();
+  }
 }

@@ -37,6 +37,7 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
 
   private final ClaimDownloadBudget budget;
   private final ClaimCheckHookLookup lookup;
+  private final LateClaimLog lateClaims = new LateClaimLog();
   private final Bucket warnings = onceAMinute();
   private final Bucket lossWarnings = onceAMinute();
   private final ThreadPoolExecutor reader = onDemandThreads("highwater-claims", 1);
@@ -112,12 +113,23 @@ final class StoreClaimCheckReader implements ClaimCheckReader, AutoCloseable {
         local instanceof Gone && lookup.mayBeRemote()
             ? readOn(remoteReader, id, () -> lookup.findRemote(id))
             : local;
-    if (result instanceof Gone && lossWarnings.tryConsume(1)) {
+    if (result instanceof Gone) {
+      reportGone(id);
+    }
+    return result;
+  }
+
+  LateClaimLog lateClaims() {
+    return lateClaims;
+  }
+
+  private void reportGone(HookId id) {
+    lateClaims.record(id);
+    if (lossWarnings.tryConsume(1)) {
       log.warn(
           "A consumer asked for the claimed body of hook {}, which is gone. Unless it was erased, raise the time or the max-bytes of highwater.retention",
           id);
     }
-    return result;
   }
 
   private Result readOn(ThreadPoolExecutor thread, HookId id, HookRead hook) {

@@ -180,7 +180,9 @@ class ClaimsTest {
         new HookEraser(
                 rig.store, rig.inspector, rig.writer, new ErasureDispatchLock(), deliveries -> {})
             .eraseById(hook.id());
+    assertThat(bodies.open("A".repeat(64))).isEqualTo(new Unknown());
     assertThat(bodies.open(token)).isEqualTo(new Gone());
+    assertThat(bodies.lateClaims().take()).isEqualTo(new LateClaimLog.Downloads(1, hook.id()));
     restart();
     assertThat(bodies.open(token)).isEqualTo(new Gone());
   }
