@@ -34,6 +34,8 @@ final class StoredEnvelopes implements EnvelopeSource {
       Caffeine.newBuilder()
           .maximumWeight(MAX_BYTES)
           .<HookId, Envelope>weigher((_, one) -> (int) Math.min(one.heapBytes(), MAX_BYTES))
+          // No budget covers them, so a small heap must be able to take their memory back.
+          .softValues()
           .expireAfterWrite(KEPT_FOR)
           .scheduler(Scheduler.systemScheduler())
           .executor(Runnable::run)
