@@ -1,5 +1,6 @@
 package dev.highwater.sink;
 
+import dev.highwater.net.TlsErrors;
 import dev.highwater.sink.egress.EgressResolver;
 import java.io.EOFException;
 import java.io.IOException;

@@ -3,11 +3,13 @@ package dev.highwater.retention.objectstore;
 import dev.highwater.aws.AwsErrors;
 import dev.highwater.aws.AwsLoginException;
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.net.TlsErrors;
 import java.io.FileNotFoundException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashSet;
@@ -17,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.DigestUtils;
@@ -378,6 +381,10 @@ final class S3ObjectStore implements ObjectStore {
     Throwable cause = e;
     while (cause.getCause() != null) {
       cause = cause.getCause();
+      if (cause instanceof SSLHandshakeException
+          && cause.getCause() instanceof CertificateException) {
+        return new IOException(this + ": " + TlsErrors.describeWithDefaultTrust(cause), e);
+      }
     }
     String message =
         AwsErrors.lacksCredentials(cause)

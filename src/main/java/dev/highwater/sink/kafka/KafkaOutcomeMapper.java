@@ -1,7 +1,7 @@
 package dev.highwater.sink.kafka;
 
+import dev.highwater.net.TlsErrors;
 import dev.highwater.sink.DeliveryOutcome;
-import dev.highwater.sink.TlsErrors;
 import java.time.Duration;
 import java.util.List;
 import javax.security.auth.login.LoginException;

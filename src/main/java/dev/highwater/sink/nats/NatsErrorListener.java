@@ -1,8 +1,8 @@
 package dev.highwater.sink.nats;
 
+import dev.highwater.net.TlsErrors;
 import dev.highwater.sink.BrokerUrl;
 import dev.highwater.sink.ConnectionErrors;
-import dev.highwater.sink.TlsErrors;
 import dev.highwater.sink.egress.EgressDialer;
 import io.nats.client.AuthenticationException;
 import io.nats.client.Connection;

@@ -2,6 +2,7 @@ package dev.highwater.source.certificate;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.net.ProxyRouter;
+import dev.highwater.net.TlsErrors;
 import dev.highwater.source.signature.x509.ValidatedProviderUrl;
 import java.io.IOException;
 import java.io.InputStream;
@@ -243,7 +244,7 @@ final class HttpsFetcher implements UrlFetcher {
           cause instanceof RefusedAddressException ? describe(cause) : OutboundProxy.UNRESOLVED;
       case UnknownHostException unknown -> "the host name does not resolve";
       case SocketTimeoutException slow -> "connect or read timed out";
-      case SSLException tls -> "TLS failed (" + tls.getClass().getSimpleName() + ")";
+      case SSLException tls -> TlsErrors.describeWithDefaultTrust(tls);
       default -> "the connection failed (" + e.getClass().getSimpleName() + ")";
     };
   }

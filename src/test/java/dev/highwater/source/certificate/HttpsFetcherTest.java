@@ -163,7 +163,8 @@ class HttpsFetcherTest {
             LONG,
             "Highwater/test");
 
-    assertThatThrownBy(() -> fetcher.fetch(URL)).hasMessageStartingWith("TLS failed");
+    assertThatThrownBy(() -> fetcher.fetch(URL))
+        .hasMessageStartingWith("TLS failed: the certificate is not trusted; add its issuer");
     assertThat(server.requests()).isEmpty();
   }
 
@@ -178,7 +179,8 @@ class HttpsFetcherTest {
             LONG,
             "Highwater/test");
 
-    assertThatThrownBy(() -> fetcher.fetch(URL)).hasMessageStartingWith("TLS failed");
+    assertThatThrownBy(() -> fetcher.fetch(URL))
+        .hasMessageStartingWith("TLS failed: the certificate is not trusted; add its issuer");
     assertThat(server.requests()).isEmpty();
   }
 
@@ -189,7 +191,7 @@ class HttpsFetcherTest {
     assertThatThrownBy(
             () ->
                 get(LONG).fetch(new ValidatedProviderUrl("sns.eu-west-1.amazonaws.com", "/a.pem")))
-        .hasMessageStartingWith("TLS failed");
+        .hasMessage("TLS failed: the certificate is not for this host");
     assertThat(server.requests()).isEmpty();
   }
 

@@ -1,4 +1,4 @@
-package dev.highwater.sink;
+package dev.highwater.net;
 
 import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
@@ -60,6 +60,14 @@ public final class TlsErrors {
       }
     }
     return text;
+  }
+
+  /** The same with a remedy, for a client that has no SSL bundle and uses Java's trust store. */
+  public static String describeWithDefaultTrust(Throwable failure) {
+    String text = describe(failure);
+    return text.endsWith(UNTRUSTED)
+        ? text + "; add its issuer to Java's trust store, see docs/guides/install.md"
+        : text;
   }
 
   /**
