@@ -4,13 +4,18 @@ import dev.highwater.source.signature.key.KeySet;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.text.ParseException;
+import java.util.Arrays;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the response of a {@code jwks-url} without buffering it. Single-use. */
 final class KeySetReader extends FilterInputStream {
   /** Twice the size of Microsoft's set for bots. */
   static final int MAX_BYTES = 2 << 20;
+
+  private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
 
   private long count;
 
@@ -23,7 +28,7 @@ final class KeySetReader extends FilterInputStream {
 
   static KeySet keysIn(int status, InputStream body) throws IOException {
     HttpsFetcher.requireOk(status);
-    var reader = new KeySetReader(body);
+    var reader = new KeySetReader(decompressed(body));
     try {
       return KeySet.read(reader);
     } catch (ParseException e) {
@@ -32,6 +37,14 @@ final class KeySetReader extends FilterInputStream {
           : new FetchFailedException(
               "the response is not a JWK Set, a JSON object with \"keys\"; if it is OpenID metadata, use its jwks_uri");
     }
+  }
+
+  /** An object store serves a file as it was uploaded, whatever the client accepts. */
+  private static InputStream decompressed(InputStream body) throws IOException {
+    var in = new PushbackInputStream(body, GZIP_MAGIC.length);
+    byte[] start = in.readNBytes(GZIP_MAGIC.length);
+    in.unread(start);
+    return Arrays.equals(start, GZIP_MAGIC) ? new GZIPInputStream(new KeySetReader(in)) : in;
   }
 
   @Override

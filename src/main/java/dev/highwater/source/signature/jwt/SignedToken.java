@@ -1,11 +1,13 @@
 package dev.highwater.source.signature.jwt;
 
 import static dev.highwater.source.signature.RejectedSignatureException.malformed;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.nimbusds.jose.JOSEObject;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import dev.highwater.hook.body.BodyToken;
 import dev.highwater.source.signature.RejectedSignatureException;
 import dev.highwater.source.signature.UnverifiedRequest;
@@ -24,6 +26,7 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
   private static final int MAX_LENGTH = 16 * 1024;
 
   private static final double MAX_SECONDS = 1e15;
+  private static final List<String> ID_CLAIMS = List.of("iss", "aud", "jti");
 
   private static final Pattern IN_HEADER =
       Pattern.compile("(?i:Bearer +)?([\\w=-]++\\.[\\w=-]++\\.[\\w=-]++)");
@@ -58,12 +61,12 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
     if (values.size() > 1 || values.getFirst().length() > MAX_LENGTH || !text.matches()) {
       throw malformed("The " + name + " header does not hold one signed JWT.");
     }
-    SignedJWT jwt = SignedJWT.parse(text.group(1));
+    Base64URL[] parts = JOSEObject.split(text.group(1));
     return new SignedToken(
-        jwt.getHeader(),
-        claimsOf(Objects.requireNonNull(jwt.getPayload().toJSONObject())),
-        jwt.getSigningInput(),
-        jwt.getSignature().decode());
+        headerOf(parts[0]),
+        claimsOf(JSONObjectUtils.parse(parts[1].decodeToString())),
+        (parts[0] + "." + parts[1]).getBytes(US_ASCII),
+        parts[2].decode());
   }
 
   private static SignedToken inBody(
@@ -81,7 +84,7 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
       throw malformed("The token's header and signature are longer than 16 KiB.");
     }
     return new SignedToken(
-        JWSHeader.parse(new Base64URL(token.header())),
+        headerOf(new Base64URL(token.header())),
         claimsOf(ClaimSelector.select(token.claims(), claimNames)),
         token.signingInput(),
         new Base64URL(token.signature()).decode());
@@ -99,6 +102,18 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
         claims.put(name, (long) Math.copySign(MAX_SECONDS, seconds.doubleValue()));
       }
     }
+    ID_CLAIMS.forEach(name -> claims.computeIfPresent(name, (_, id) -> asText(id)));
     return JWTClaimsSet.parse(claims);
+  }
+
+  private static JWSHeader headerOf(Base64URL encoded) throws ParseException {
+    Map<String, Object> members = JSONObjectUtils.parse(encoded.decodeToString());
+    members.computeIfPresent("kid", (_, id) -> asText(id));
+    return JWSHeader.parse(members, encoded);
+  }
+
+  /** The RFCs want ids as strings, but common libraries sign whatever they are given. */
+  private static Object asText(Object id) {
+    return id instanceof Long ? id.toString() : id;
   }
 }

@@ -106,7 +106,9 @@ public final class KeySet {
     Map<String, Object> jwk = new HashMap<>();
     for (String name = json.nextName(); name != null; name = json.nextName()) {
       JsonToken value = json.nextToken();
-      if (MEMBERS.contains(name) && value == JsonToken.VALUE_STRING) {
+      if (MEMBERS.contains(name)
+          && (value == JsonToken.VALUE_STRING
+              || (value == JsonToken.VALUE_NUMBER_INT && name.equals("kid")))) {
         jwk.put(name, json.getString());
       } else if (MEMBERS.contains(name) && value == JsonToken.START_ARRAY) {
         jwk.put(name, strings(json));
@@ -166,7 +168,7 @@ public final class KeySet {
 
     Entry(String type, Map<String, Object> members) {
       this.type = type;
-      this.id = members.get("kid") instanceof String text ? text : null;
+      this.id = members.get("kid") instanceof String text && !text.isEmpty() ? text : null;
       this.jwk = JsonMapper.shared().writeValueAsString(members);
     }
 

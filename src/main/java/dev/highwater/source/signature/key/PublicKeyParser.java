@@ -69,6 +69,8 @@ public final class PublicKeyParser {
   }
 
   private static @Nullable PublicSenderKey fromJwk(Map<String, Object> json) {
+    // Some serializers write an empty string for a member that is not set.
+    json.values().removeIf(""::equals);
     try {
       JWK jwk = JWK.parse(json);
       PublicKey key =

@@ -2,8 +2,12 @@ package dev.highwater.source.signature.jwt;
 
 import static dev.highwater.source.config.YamlSource.post;
 import static dev.highwater.source.config.YamlSource.verdict;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.util.Base64URL;
 import dev.highwater.source.Source;
@@ -12,6 +16,8 @@ import dev.highwater.source.config.YamlSource;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +129,22 @@ class JwtVerifierTest {
     assertThat(verdict(source, post("", "x-proof", token, "x-proof", token)))
         .isEqualTo("malformed_signature");
     assertThat(verdict(source, bearer(token))).isEqualTo("missing_signature");
+  }
+
+  @Test
+  void acceptsNumericIdsAndAKeyWithEmptyMembers() throws Exception {
+    Source source = source("");
+    Map<String, Object> jwk = KEY.toPublicJWK().toJSONObject();
+    jwk.putAll(Map.of("kid", 7, "alg", "", "use", "", "d", ""));
+    server.respond(200, JsonMapper.shared().writeValueAsString(Map.of("keys", List.of(jwk))));
+    String signed =
+        Base64URL.encode("{\"alg\":\"ES256\",\"kid\":7}")
+            + "."
+            + Base64URL.encode("{" + VALID.replace('\'', '"') + ",\"jti\":12345}");
+    Base64URL signature =
+        new ECDSASigner(KEY).sign(new JWSHeader(JWSAlgorithm.ES256), signed.getBytes(UTF_8));
+
+    assertThat(verdict(source, bearer(signed + "." + signature))).isEqualTo("verified");
   }
 
   @Test
