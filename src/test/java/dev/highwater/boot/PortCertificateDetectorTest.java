@@ -4,7 +4,9 @@ import static dev.highwater.notification.TroubleKind.EXPIRED_CERTIFICATE;
 import static dev.highwater.notification.TroubleKind.EXPIRING_CERTIFICATE;
 import static dev.highwater.notification.TroubleKind.UNUSABLE_CERTIFICATE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.highwater.boot.check.StartFailureReporter;
 import dev.highwater.notification.Trouble;
 import dev.highwater.source.certificate.TestPki;
 import dev.highwater.source.signature.TestCertificates;
@@ -61,6 +63,16 @@ class PortCertificateDetectorTest {
               assertThat(trouble.kind()).isEqualTo(EXPIRED_CERTIFICATE);
               assertThat(trouble.message()).contains("public port", endOf("year").toString());
             });
+  }
+
+  @Test
+  void aPortWithoutACertificateIsExplained() {
+    var environment =
+        new MockEnvironment().withProperty("management.server.ssl.client-auth", "need");
+    Throwable failure =
+        catchThrowable(() -> new PortCertificateDetector(environment, bundles, () -> now));
+    assertThat(StartFailureReporter.explain(failure))
+        .startsWith("a port has TLS settings but no certificate");
   }
 
   @Test

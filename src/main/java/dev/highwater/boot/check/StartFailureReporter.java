@@ -131,6 +131,7 @@ public final class StartFailureReporter implements SpringBootExceptionReporter {
             StartFailureReporter::fromBinding,
             StartFailureReporter::fromInvalidValue,
             StartFailureReporter::fromPlaceholder,
+            StartFailureReporter::fromMissingCertificate,
             this::fromPortInUse)
         .flatMap(rule -> causes.stream().map(rule))
         .filter(Objects::nonNull)
@@ -180,6 +181,12 @@ public final class StartFailureReporter implements SpringBootExceptionReporter {
   private static @Nullable String fromPlaceholder(Throwable cause) {
     return cause instanceof PlaceholderResolutionException
         ? "a setting has a ${…} that is not set or refers to itself; set what it names, or write \\${ for the text itself"
+        : null;
+  }
+
+  private static @Nullable String fromMissingCertificate(Throwable cause) {
+    return String.valueOf(cause.getMessage()).startsWith("SSL is enabled but no trust material")
+        ? "a port has TLS settings but no certificate; set bundle, certificate or key-store in server.ssl or management.server.ssl. With any TLS setting of its own, the operator port inherits none"
         : null;
   }
 
