@@ -303,18 +303,22 @@ public final class EventRule {
 
   /**
    * Whether the body has events that a visit leaves out: in a second list, a repeated field, or a
-   * list of a form that is like the dedupe key's.
+   * list of a form that is like one that is read.
    *
    * @param sinkPaths those along which a sink reads the events
    */
   public boolean hidesEvents(Headers headers, LazyDecodedBody body, List<List<String>> sinkPaths) {
+    if (SiblingLists.existIn(body, sinkPaths)) {
+      return true;
+    }
     if (!readsBatches()) {
       return false;
     }
     Batch batch = batchOf(headers, body);
     return batch.hasListsSideBySide(sinkPaths)
         || batch.readsRepeatedField()
-        || (hasKeyLists() && SiblingLists.hashesIn(body.orQuery(), keyPaths).length > 0);
+        || batch.hasSimilarList()
+        || (hasKeyLists() && SiblingLists.existIn(body.orQuery(), keyPaths));
   }
 
   /**

@@ -207,6 +207,21 @@ class EncodedBatchTest {
     assertThat(rule.hidesEvents(Headers.of(), body, sinkPaths)).isEqualTo(hides);
   }
 
+  @Test
+  void aFormsSimilarListHidesEventsFromASinkAndFromAnEventId() {
+    String update = "leads[update][0][id]=1&tags[0][name]=a";
+    String both = update + "&leads[add][0][id]=2";
+    List<List<String>> sinkPaths = List.of(List.of("leads", "update", "0", "id"));
+    EventRule byId = sourceWith("event-id: {body: leads.update.0.id}").events();
+
+    for (String form : List.of(update, both)) {
+      assertThat(EventRule.NONE.hidesEvents(Headers.of(), FormRequests.view(form), sinkPaths))
+          .isEqualTo(form.equals(both));
+      assertThat(byId.hidesEvents(Headers.of(), FormRequests.view(form), List.of()))
+          .isEqualTo(form.equals(both));
+    }
+  }
+
   private List<String> idsOf(Hook.Content hook) {
     return source.events().eventsOf(hook.headers(), LazyDecodedBody.of(hook)).all().stream()
         .map(event -> String.valueOf(event.id()))

@@ -212,6 +212,11 @@ public final class Batch {
     return followed.stream().anyMatch(body.lists()::isRepeatedAt);
   }
 
+  /** Whether a form has a list that no path reads, but whose items look like the events. */
+  public boolean hasSimilarList() {
+    return SiblingLists.existIn(body, followed);
+  }
+
   private List<List<String>> withItems(List<List<String>> firsts) {
     return firsts.stream()
         .filter(first -> !contextLists.contains(first))

@@ -4,15 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.DedupeKey;
 import java.io.ByteArrayOutputStream;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the lists of a form that a dedupe key does not read, but whose items look like its events:
- * with the path {@code opens.0.id}, those of {@code clicks=[{"id":9}]} or {@code clicks[0][id]=9}.
- * Other lists are left out, since they may change from one retry to the next.
+ * Finds the lists of a form that a key does not read, but whose items look like its events: with
+ * the path {@code opens.0.id}, those of {@code clicks=[{"id":9}]} or {@code clicks[0][id]=9}. Other
+ * lists are left out, since they may change from one retry to the next.
  */
 public final class SiblingLists {
   private static final Pattern INDEX =
@@ -41,6 +42,12 @@ public final class SiblingLists {
       }
     }
     return hashes.toByteArray();
+  }
+
+  /** Whether the body is a form with such a list for any of the paths that lead through a list. */
+  public static boolean existIn(LazyDecodedBody body, Collection<List<String>> paths) {
+    List<List<String>> listPaths = paths.stream().filter(Batch::isListPath).toList();
+    return !listPaths.isEmpty() && hashesIn(body, listPaths).length > 0;
   }
 
   private static List<String> listOf(List<String> path) {
