@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** No call to the API reveals a secret. Documents use single quotes for double ones. */
 class SecretsApiTest extends OperatorApiFixture {
@@ -117,6 +119,24 @@ class SecretsApiTest extends OperatorApiFixture {
 
     assertThat(put(edit.formatted("s3cret"), "").is(400).json().path("detail"))
         .isEqualTo(put(edit.formatted("other"), "").is(400).json().path("detail"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'external-url': 'https://u:hidden7@localhost/x', 'jwt': {",
+        "'jwt': {'audience': 'https://localhost/x?token=hidden7', "
+      })
+  void aMaskedClaimIsNotKeptWhenTheTokenMovesToTheBody(String claim) {
+    create("'type': 'jwt', 'secrets': ['s3cret'], " + claim + "'algorithm': 'HS256'}", "");
+    ApiResponse shown = api.get(path);
+    assertThat(shown.body()).doesNotContain("hidden7");
+    var settings = (ObjectNode) shown.json().path("settings");
+    settings.putArray("secrets").add("mine");
+    settings.withObjectProperty("jwt").put("body", "$");
+
+    assertThat(api.call("PUT", path, settings.toString(), "If-Match", shown.tag()).is(400).body())
+        .contains("must be given again");
   }
 
   @Test

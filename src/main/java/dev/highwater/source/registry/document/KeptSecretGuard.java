@@ -9,6 +9,7 @@ import dev.highwater.source.Source;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
 import dev.highwater.source.schema.SourceDescription;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -31,9 +32,13 @@ public record KeptSecretGuard(
   // The patterns match keys that have only their letters and digits.
   private static final Pattern VERIFY_TOKEN_LOCATION = Pattern.compile("challengeverifywith.*");
   private static final Pattern TYPE = Pattern.compile("type");
+  private static final Pattern TOKEN_IN_BODY = Pattern.compile("jwtbody");
   private static final Pattern CHALLENGE = Pattern.compile("challenge.*");
   private static final Pattern CHALLENGE_HEADER = Pattern.compile("challenge(echo|when)header");
   private static final Pattern CHALLENGE_QUERY = Pattern.compile("challenge(echo|when)query");
+
+  private static final List<String> CLAIM_SETTINGS =
+      List.of("external-url", "jwt.audience", "jwt.issuer", "jwt.email", "jwt.claims");
 
   /** What decides where a secret travels and what is done with it. */
   private static final Pattern SCHEME =
@@ -52,9 +57,14 @@ public record KeptSecretGuard(
         }
       }
     }
-    if (changes(TYPE) && select(merged, TYPE).containsValue("jwt")) {
-      requireAgain(
-          "external-url", "the type becomes jwt, whose test hook has that URL as its audience");
+    if (changes(SCHEME)
+        && (select(merged, TYPE).containsValue("jwt")
+            || !select(merged, TOKEN_IN_BODY).isEmpty())) {
+      for (String key : CLAIM_SETTINGS) {
+        requireAgain(
+            key,
+            "the type or scheme changes, since a test hook's token has the value as its audience or another claim");
+      }
     }
     if (changes(VERIFY_TOKEN_LOCATION)) {
       requireAgain("verify-token", "challenge.verify-with changes");
@@ -129,7 +139,7 @@ public record KeptSecretGuard(
   }
 
   private void requireAgain(String key, String change) throws InvalidDocumentException {
-    Pattern keys = Pattern.compile(SettingDescription.uniform(key) + "\\d*");
+    Pattern keys = Pattern.compile(SettingDescription.uniform(key).replace(".", "") + ".*");
     // A value beside a mask does not count, or the response would confirm a guess.
     if (!select(submitted, keys).equals(select(merged, keys))) {
       throw new InvalidDocumentException(
