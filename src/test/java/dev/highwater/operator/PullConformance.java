@@ -452,6 +452,24 @@ public abstract class PullConformance extends OperatorConformance {
   }
 
   @Test
+  protected void leasesEndWhenTheirSinkChangesItsTypeOrIsRemoved() {
+    definePull(",'order-by':'source'");
+    String pushed = send(0, "1");
+    lease(1, ",'lease':'1h'");
+    define(UNSIGNED, "out");
+    awaitState(a, pushed, "delivered");
+
+    definePull("");
+    String leased = send(1, "2");
+    lease(1, ",'lease':'1h'");
+
+    String tag = a.get(sourcePath()).tag();
+    a.call("DELETE", sourcePath() + "?backlog=dead-letter", null, "If-Match", tag).is(204);
+
+    assertThat(awaitState(a, leased, "dead").path("deliveries")).hasSize(1);
+  }
+
+  @Test
   protected void thePartsOfASplitRequestAreLeasedWithTheirEnvelope() {
     store(
         SourceRef.of(source),

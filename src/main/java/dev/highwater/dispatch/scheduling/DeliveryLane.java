@@ -500,6 +500,11 @@ public final class DeliveryLane {
     return state instanceof LaneState.Open(SinkInstance sink) && sink.pull() != null;
   }
 
+  /** Whether its sink is gone, but its rows wait for it to return. */
+  boolean isKept() {
+    return state instanceof LaneState.Kept;
+  }
+
   /** Whether the sink's own state and limits allow another row to start. */
   boolean isReadyToStart() {
     SinkInstance sink = state.sink();

@@ -6,6 +6,7 @@ import dev.highwater.dispatch.SinkInstance;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class LaneOffers {
   private final Map<Long, Entry> bySeq = new HashMap<>();
   private final SequencedSet<Entry> unleased = new LinkedHashSet<>();
   private long unpulledSince;
+  private boolean areRevoked;
 
   // What the budget has counted for this lane.
   private boolean hasShare;
@@ -84,6 +86,7 @@ final class LaneOffers {
     bySeq.put(entry.row.seq(), entry);
     unleased.add(entry);
     offeredFor = entry.sink;
+    areRevoked = false;
   }
 
   void remove(Entry entry) {
@@ -118,6 +121,13 @@ final class LaneOffers {
   Collection<Entry> toWithdraw() {
     offeredFor = null;
     return bySeq.values();
+  }
+
+  /** Returns all entries, which the caller revokes; none if that has been done. */
+  Collection<Entry> toRevoke() {
+    Collection<Entry> entries = areRevoked ? List.of() : bySeq.values();
+    areRevoked = true;
+    return entries;
   }
 
   int unleased() {

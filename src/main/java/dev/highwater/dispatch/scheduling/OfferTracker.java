@@ -71,6 +71,10 @@ public final class OfferTracker {
       if (offers.hasOffersNotFor(lane.isActive() ? sink : null)) {
         withdrawAll(lane);
       }
+      if (!lane.isPull() && !lane.isKept()) {
+        // Nobody can end these leases any more, and they would block their keys or the sink's name.
+        offers.toRevoke().forEach(entry -> revoke(entry.row));
+      }
       offers.charge(lane.isPull(), lane.inFlight());
       if (!lane.isPull() || !lane.isReadyToStart()) {
         budget.stopWaiting(lane);
