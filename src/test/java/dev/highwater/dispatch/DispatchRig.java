@@ -19,6 +19,7 @@ import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.pull.PullSinkFactory;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.DeliveryCodec;
@@ -281,6 +282,7 @@ public final class DispatchRig implements AutoCloseable {
       var hook = new Hook(seq, at, content, sinkIds);
       batch.put(ColumnFamily.HOOKS, HookKeyCodec.hook(seq), HookCodec.encode(hook));
       batch.put(ColumnFamily.INDEX, HookKeyCodec.bySource(ref, seq), new byte[0]);
+      batch.put(RowKind.BY_ID, HookKeyCodec.byId(content.id()), HookKeyCodec.number(seq));
       for (int sinkId : sinkIds) {
         batch.put(
             ColumnFamily.DELIVERIES,

@@ -740,6 +740,28 @@ class NewestStateTest extends KeyedOrderFixture {
     assertThat(serial.seqs()).containsExactly(1L, 2L, 3L);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {DEBOUNCE, BOTH})
+  void aRetryFromBeforeTheSinkWasOrderedDoesNotFollowNewerState(String settings)
+      throws StoreException {
+    FakeSink unordered = start("retry.delays=1h");
+    unordered.respondWith(failsOn(1L));
+    send(7);
+    eventually().until(() -> rig.rows.delivery(1, ID).isFailing());
+
+    FakeSink debounced = configure(settings);
+    rig.install("default", "shop");
+    send(7);
+    awaitWaiting(2, 5_000);
+    advance(5);
+    awaitPending(1);
+    advance(7_200);
+
+    awaitPending(0);
+    assertThat(debounced.seqs()).containsExactly(2L);
+    assertThat(skipOf(1)).isEqualTo(by(DeliveryNote.Rule.DEBOUNCE, 2));
+  }
+
   @Test
   void theFailuresOfReplacedHooksAddUpUntilTheirKeyHasASuccess() throws StoreException {
     FakeSink sink = start(DEBOUNCE + ";retry.delays=10h;breaker.failures=100");

@@ -8,6 +8,7 @@ import dev.highwater.dispatch.scheduling.DeliveryLane;
 import dev.highwater.dispatch.scheduling.DueDelivery;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
 import dev.highwater.hook.StateVersion;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
@@ -256,6 +257,25 @@ final class BurstReader {
       return delivery != null && delivery.state() == Delivery.State.PENDING ? delivery : null;
     } catch (UnreadableValueException _) {
       return null;
+    }
+  }
+
+  /**
+   * Whether that hook was stored after the waiting one but delivered first, as happens to a retry
+   * from before the sink became ordered. A replay proves nothing, since it may store an old hook
+   * again.
+   */
+  boolean wasSentOutOfTurn(HookId other, Delivery waiting) throws StoreException {
+    try (var handle = store.acquire()) {
+      byte[] number = handle.get(RowKind.BY_ID, HookKeyCodec.byId(other));
+      long seq = number == null ? 0 : HookKeyCodec.numberOf(number);
+      byte[] row =
+          seq > waiting.seq()
+              ? handle.get(RowKind.DELIVERY, HookKeyCodec.delivery(seq, waiting.sinkId()))
+              : null;
+      return row != null && !DeliveryCodec.decode(seq, waiting.sinkId(), row).isReplay();
+    } catch (UnreadableValueException _) {
+      return false;
     }
   }
 }

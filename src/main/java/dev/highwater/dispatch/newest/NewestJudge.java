@@ -120,7 +120,7 @@ public final class NewestJudge {
         }
         return debounced;
       }
-      if (known != null && wasOvertaken(hook, rule != null, version, known) && state.maySkip()) {
+      if (known != null && wasOvertaken(loaded, rule != null, version, known) && state.maySkip()) {
         return superseded(hook, DeliveryNote.Rule.DEBOUNCE, known.hook());
       }
       Burst burst = row.lane().keyOrder().burst(key);
@@ -145,12 +145,21 @@ public final class NewestJudge {
 
   /** Whether the consumer has a hook that arrived later, and whose version is as high. */
   private boolean wasOvertaken(
-      Hook hook, boolean hasRule, @Nullable StateVersion version, RememberedVersion known) {
+      DueHookLoader.Result.Loaded loaded,
+      boolean hasRule,
+      @Nullable StateVersion version,
+      RememberedVersion known)
+      throws StoreException {
+    Hook hook = loaded.hook();
     // Without a version rule, the remembered version is an arrival, which unlike an id is no guess.
     long arrival =
         hasRule ? known.hook().unixMillis() : known.version().value().movePointRight(3).longValue();
+    var own = Burst.Candidate.of(hook, version, gate);
     return (version == null || known.version().isAtLeast(version))
-        && Burst.Candidate.of(hook, version, gate).wasOvertakenAt(arrival);
+        && (own.wasOvertakenAt(arrival)
+            || (loaded.delivery().isFailing()
+                && arrival >= own.arrivedAt()
+                && bursts.wasSentOutOfTurn(known.hook(), loaded.delivery())));
   }
 
   private static @Nullable StateVersion versionOf(
