@@ -362,6 +362,8 @@ class Http2Test {
             });
     assertThat(deliver(sink(peer)))
         .isEqualTo(new DeliveryOutcome.Transient("the server ended the connection (11)", null));
+    var large = TestAttempts.of(1, new byte[1], Headers.of("x-note", "n".repeat(5_000)));
+    assertThat(sink(peer).deliver(large).detail()).endsWith("headers are too large");
     awaitNoConnections(peer);
   }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.hc.core5.http.ConnectionClosedException;
 import org.apache.hc.core5.http.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,13 @@ final class Http2Transport implements HttpTransport {
           }
         }
       };
+
+  /** The connection ended during a request with more headers than the server has accepted. */
+  static final class LargeHeadException extends IOException {
+    private LargeHeadException(IOException cause) {
+      super(cause);
+    }
+  }
 
   private final Dialer dialer;
   private final SharedConnections<Dialer, Connection>.Membership shared;
@@ -113,6 +121,11 @@ final class Http2Transport implements HttpTransport {
               continue;
             }
             if (exchange.mayBeProcessed()) {
+              if (isUntried(head)
+                  && (e instanceof Http2Connection.GoAwayException
+                      || e instanceof ConnectionClosedException)) {
+                throw new LargeHeadException(e);
+              }
               if (head.exceeds(RequestHeadSize.SAFE) && !isUntried(head)) {
                 // The estimate may have been wrong, or the server's limit lowered.
                 acceptedHead.set(RequestHeadSize.SAFE);

@@ -36,6 +36,8 @@ public final class HttpFailureDescriber {
       case ConnectionClosedException cut -> "truncated response";
       case Http2Connection.GoAwayException end ->
           "the server ended the connection (" + end.code() + ")";
+      case Http2Transport.LargeHeadException large ->
+          "the server ended the connection, perhaps because the request's headers are too large";
       case H2StreamResetException reset -> "the server reset the stream (" + reset.getCode() + ")";
       case HttpStreamResetException reset -> "the stream was reset";
       case H2ConnectionException junk -> "not valid HTTP/2";
