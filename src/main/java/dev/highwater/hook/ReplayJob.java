@@ -176,6 +176,11 @@ public record ReplayJob(
       was = Set.copyOf(was);
       filter = Map.copyOf(filter);
     }
+
+    /** Whether selecting runs its own filter or those of the sinks. */
+    public boolean needsBodies() {
+      return !filter.isEmpty() || was.contains(PriorOutcome.FILTERED);
+    }
   }
 
   /** Legal transitions: running and paused to each other and to cancelled, running to done. */

@@ -69,7 +69,8 @@ final class ClusterReplayRunner {
     this.task = idle.polling("replay", STEP_INTERVAL, this::poll);
     Executor threads = scan -> Thread.ofVirtual().name("highwater-replay-scan").start(scan);
     this.advancer =
-        new ReplayAdvancer(replays, storage, stats, quarantine, archive, threads, this::wake);
+        new ReplayAdvancer(
+            replays, storage, stats, quarantine, archive, threads, this::wake, System::nanoTime);
   }
 
   BackgroundTask task() {

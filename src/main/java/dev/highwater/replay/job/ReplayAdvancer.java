@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,6 +41,8 @@ public final class ReplayAdvancer {
   private final DispatchStats stats;
   private final QuarantineReplayer quarantine;
   private final ArchiveReplayer archive;
+  private final LongSupplier nanoTime;
+  private final SlowJobPacer pacer = new SlowJobPacer();
   private final Map<HookId, ReplayThrottle> throttles = new HashMap<>();
 
   /** What became of a job's turn. */
@@ -64,7 +67,9 @@ public final class ReplayAdvancer {
       QuarantineReplayScanner quarantine,
       ArchiveReader archive,
       Executor threads,
-      Runnable wake) {
+      Runnable wake,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.replays = replays;
     this.storage = storage;
     this.stats = stats;
@@ -78,6 +83,7 @@ public final class ReplayAdvancer {
     throttles.keySet().retainAll(ids);
     quarantine.retainJobs(ids);
     archive.retainJobs(ids);
+    pacer.retainJobs(ids);
   }
 
   /** Gives the job a fresh allowance, as after a resume. */
@@ -134,7 +140,7 @@ public final class ReplayAdvancer {
       return pause(job, reason);
     }
     int allowed = throttle.available(job, now);
-    if (allowed < 1) {
+    if (allowed < 1 || (runsFilters(job) && pacer.isResting(job.id(), now))) {
       return Turn.HELD;
     }
     List<ReplayThrottle.Backlog> backlogs = storage.backlogs(view, sinks);
@@ -168,6 +174,7 @@ public final class ReplayAdvancer {
             case ARCHIVED -> archive.advance(job, source, storage.targets(job, sinks), limit, now);
           };
       throttle.consume(processed);
+      pacer.stepped(job.id(), now, nanoTime.getAsLong());
       if (processed == 0 && unfinished.size() > pass.served().size()) {
         // A sink that had nothing left must not cost the next one a turn.
         ReplayStatus next = replays.find(job.id());
@@ -185,6 +192,11 @@ public final class ReplayAdvancer {
       log.error("{} failed unexpectedly; pausing it", job, e);
       return pause(job, ReplayService.FAILED);
     }
+  }
+
+  /** Any other job is slow only when the disk or the database is. */
+  private static boolean runsFilters(ReplayJob job) {
+    return job.kind() == ReplayJob.Kind.STORED && job.choice().needsBodies();
   }
 
   /** Stops one sink, and gives the turn to the others. */

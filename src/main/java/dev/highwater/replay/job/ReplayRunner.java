@@ -57,7 +57,8 @@ public final class ReplayRunner implements MonitoredTask {
     this.queue = queue;
     this.nanoTime = nanoTime;
     this.advancer =
-        new ReplayAdvancer(replays, storage, stats, quarantine, archive, threads, task::wake);
+        new ReplayAdvancer(
+            replays, storage, stats, quarantine, archive, threads, task::wake, nanoTime);
   }
 
   public BackgroundTask task() {
