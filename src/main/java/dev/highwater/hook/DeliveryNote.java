@@ -55,6 +55,11 @@ public final class DeliveryNote {
     return null;
   }
 
+  /** Whether the filter withheld it at its attempt, although it had passed on arrival. */
+  public static boolean isWithheld(Delivery delivery) {
+    return delivery.isSkipped() && supersessionOf(delivery) == null;
+  }
+
   /** Returns null unless a newer hook has made the delivery unnecessary. */
   public static @Nullable Superseded supersessionOf(Delivery delivery) {
     if (!delivery.isSkipped()) {

@@ -1,6 +1,7 @@
 package dev.highwater.replay;
 
 import dev.highwater.hook.Delivery;
+import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.SourceRef;
@@ -76,7 +77,8 @@ public final class RedeliveryBatch {
     Delivery delivery = decode(candidate, stored);
     if (delivery == null
         || delivery.state() == Delivery.State.PENDING
-        || !eligible.contains(outcomeOf(delivery.state()))
+        || !(eligible.contains(outcomeOf(delivery.state()))
+            || isSelectedAsFiltered(delivery, eligible))
         // Timestamps can stall, so a delivery this job requeued may have died again within its time
         // range.
         || (replay != null && replay.equals(delivery.replay()))
@@ -96,6 +98,11 @@ public final class RedeliveryBatch {
       case DELIVERED, STANDBY, TRANSFERRED -> PriorOutcome.DELIVERED;
       case DEAD -> PriorOutcome.DEAD;
     };
+  }
+
+  /** A delivery that the filter withheld counts as filtered, besides counting as delivered. */
+  public static boolean isSelectedAsFiltered(Delivery delivery, Set<PriorOutcome> was) {
+    return was.contains(PriorOutcome.FILTERED) && DeliveryNote.isWithheld(delivery);
   }
 
   /** Whether the hook still exists. */

@@ -352,6 +352,23 @@ public abstract class ReplayConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aReplayOfFilteredHooksIncludesTheBacklogThatAWrongRuleWithheld() {
+    define(UNSIGNED, "one");
+    setPaused("one", true);
+    List<String> sent = List.of(send(0, "0"), send(1, "1"), send(2, "2"));
+    String sink = "{'name':'one','type':'http','url':'%s','filter':[{'when':'body < %d'}]}";
+    store(SourceRef.of(source), UNSIGNED, sink.formatted(consumer.url(source), 1));
+    setPaused("one", false);
+    sent.forEach(id -> awaitState(b, id, "delivered"));
+    store(SourceRef.of(source), UNSIGNED, sink.formatted(consumer.url(source), 2));
+
+    JsonNode done = awaitReplay(b, replay("'kind':'stored','was':['filtered']"), "done");
+
+    assertThat(done.path("skipped").asInt()).isEqualTo(2);
+    assertThat(sent).map(id -> consumer.attemptsOf(id).size()).containsExactly(1, 1, 0);
+  }
+
+  @Test
   protected void aStoredReplaySkipsDiscardedDeadLettersAndErasedHooks() {
     List<String> sent = deadLetters(3, "one");
     a.delete("/api/v1/dead-letters/" + sent.get(0)).is(200);

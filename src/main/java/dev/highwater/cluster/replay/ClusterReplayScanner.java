@@ -2,8 +2,10 @@ package dev.highwater.cluster.replay;
 
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.replay.DeliveryRequeuer.Candidate;
+import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
@@ -104,7 +106,7 @@ final class ClusterReplayScanner {
     boolean wantsUnrouted = job.choice().was().contains(PriorOutcome.FILTERED);
     // Such a delivery may also have been discarded before its node joined, so it takes both.
     boolean wantsUnrecorded = wantsUnrouted && job.choice().was().contains(PriorOutcome.DELIVERED);
-    boolean needsContent = wantsUnrouted || !job.choice().filter().isEmpty();
+    boolean needsContent = job.choice().needsBodies();
     // Most hooks have been delivered.
     boolean selectsFew = needsContent || !job.choice().was().contains(PriorOutcome.DELIVERED);
     int maxHooks = selectsFew ? MAX_FILTERED_HOOKS : limit;
@@ -135,16 +137,39 @@ final class ClusterReplayScanner {
       if (needsContent && (input == null || !filter.matchesWithoutFailure(input))) {
         continue;
       }
+      List<String> withheld =
+          wantsUnrouted && !hook.recorded().isEmpty() ? withheldAt(tx, hook.id()) : List.of();
       for (SinkDefinition sink : sinks) {
+        String path = SinkPath.of(job.source(), sink.name());
         boolean routed = (wantsUnrecorded ? hook.recorded() : hook.sinks()).contains(sink.name());
         if (routed && !hook.selected().contains(sink.name())) {
-          skipped++;
+          if (withheld.contains(path) && input != null && sink.filter().matches(input)) {
+            found.add(
+                new Candidate(hook.id(), path, /* mayCreate= */ false, /* wasWithheld= */ true));
+          } else {
+            skipped++;
+          }
         } else if (routed || (wantsUnrouted && input != null && sink.filter().matches(input))) {
-          found.add(new Candidate(hook.id(), SinkPath.of(job.source(), sink.name()), !routed));
+          found.add(new Candidate(hook.id(), path, !routed));
         }
       }
     }
     return new ReplayCandidates<>(found, skipped, 0, 0, end, end - first, end > job.lastSeq());
+  }
+
+  /** The paths of the sinks whose filter withheld the hook before an attempt. */
+  private static List<String> withheldAt(Transaction tx, HookId hook) throws SQLException {
+    return tx
+        .query(
+            "SELECT "
+                + DeliveryRow.COLUMNS
+                + " FROM hw_delivery d WHERE hook_id = ? AND state = {DELIVERED}",
+            DeliveryRow::read,
+            hook)
+        .stream()
+        .filter(row -> DeliveryNote.isWithheld(row.toDelivery(0, 0)))
+        .map(DeliveryRow::sink)
+        .toList();
   }
 
   /** The window starts at the source's next hook, which skips purged seqs and other sources. */

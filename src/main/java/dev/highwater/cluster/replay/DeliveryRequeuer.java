@@ -36,8 +36,13 @@ final class DeliveryRequeuer {
    *
    * @param sink its {@link SinkPath}
    * @param mayCreate whether it is also made if it never existed or was discarded
+   * @param wasWithheld whether it counts as delivered but is selected as filtered
    */
-  record Candidate(HookId hook, String sink, boolean mayCreate) {}
+  record Candidate(HookId hook, String sink, boolean mayCreate, boolean wasWithheld) {
+    Candidate(HookId hook, String sink, boolean mayCreate) {
+      this(hook, sink, mayCreate, /* wasWithheld= */ false);
+    }
+  }
 
   /**
    * Sorts the candidates by their current state, keeping their order.
@@ -84,7 +89,9 @@ final class DeliveryRequeuer {
     HookId[] hooks = candidates.stream().map(Candidate::hook).toArray(HookId[]::new);
     String[] sinks = candidates.stream().map(Candidate::sink).toArray(String[]::new);
     boolean[] create = new boolean[hooks.length];
+    boolean[] withheld = new boolean[hooks.length];
     for (int i = 0; i < create.length; i++) {
+      withheld[i] = candidates.get(i).wasWithheld();
       create[i] = candidates.get(i).mayCreate() && eligible.contains(PriorOutcome.FILTERED);
     }
     table.lockExisting(tx, List.of(hooks));
@@ -93,17 +100,18 @@ final class DeliveryRequeuer {
             "UPDATE hw_delivery d SET "
                 + RESTART
                 + """
-            FROM unnest(?::uuid[], ?::text[], ?::boolean[]) c (hook_id, sink, may_create)
+            FROM unnest(?::uuid[], ?::text[], ?::boolean[], ?::boolean[]) c (hook_id, sink, may_create, was_withheld)
             WHERE d.hook_id = c.hook_id AND d.sink = c.sink AND (d.replay = ?::uuid) IS NOT TRUE
               AND CASE d.state
                 WHEN {PENDING} THEN false
                 WHEN {DEAD} THEN ?
                 WHEN {DISCARDED} THEN c.may_create
-                ELSE ? END""",
+                ELSE ? OR c.was_withheld END""",
             replay,
             hooks,
             sinks,
             create,
+            withheld,
             replay,
             eligible.contains(PriorOutcome.DEAD),
             eligible.contains(PriorOutcome.DELIVERED));

@@ -107,8 +107,7 @@ public final class StoredHookReplayScanner {
     HookFilter filter = FilterSettings.extractFrom(job.choice().filter()).filter();
     List<Candidate> found = new ArrayList<>();
     long first = job.cursor().seq();
-    boolean needsBody =
-        !job.choice().filter().isEmpty() || job.choice().was().contains(PriorOutcome.FILTERED);
+    boolean needsBody = job.choice().needsBodies();
     int read = 0;
     int skipped = 0;
     var envelope = new ScannedEnvelope();
@@ -187,7 +186,9 @@ public final class StoredHookReplayScanner {
     if (delivery != null) {
       // One that the job has retried is counted by the step that is taken again.
       if (was.contains(RedeliveryBatch.outcomeOf(delivery.state()))
-          || job.id().equals(delivery.replay())) {
+          || job.id().equals(delivery.replay())
+          || (RedeliveryBatch.isSelectedAsFiltered(delivery, was)
+              && target.filter().matches(input))) {
         found.add(routed);
         return false;
       }
