@@ -69,8 +69,8 @@ public sealed interface DeliveryOutcome {
    * A failure that a retry may fix.
    *
    * @param retryAfter the delay that the destination asked for, or null
-   * @param isRefusal whether a broker rejected this message, and may well take the next. It does
-   *     not affect equality
+   * @param isRefusal whether the destination rejected this message, and may well take the next. It
+   *     does not affect equality
    */
   record Transient(
       String detail,

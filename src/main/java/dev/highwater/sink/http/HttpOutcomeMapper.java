@@ -61,7 +61,10 @@ final class HttpOutcomeMapper {
   }
 
   DeliveryOutcome of(IOException e) {
-    return failed(HttpFailureDescriber.describe(e, settings.timeout(), settings.connectTimeout()));
+    String detail = HttpFailureDescriber.describe(e, settings.timeout(), settings.connectTimeout());
+    return HttpFailureDescriber.isRefusal(e)
+        ? DeliveryOutcome.Transient.refusal(detail)
+        : failed(detail);
   }
 
   private static DeliveryOutcome failed(String detail) {

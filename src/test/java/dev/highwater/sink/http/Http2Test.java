@@ -115,10 +115,14 @@ class Http2Test {
     }
     // Once that size has been accepted, such requests share one further connection.
     for (int n = 0; n < 3; n++) {
-      var headers = Headers.of("x-note", "n".repeat(5_000));
+      var headers = Headers.of("x-note", "\u00d0".repeat(2_000));
       assertThat(sink.deliver(TestAttempts.of(1, new byte[1], headers))).isEqualTo(DELIVERED);
     }
     assertThat(peer.accepted()).isEqualTo(3);
+    // As many characters, but with longer Huffman codes.
+    var longer = Headers.of("x-note", "\u00f9".repeat(2_000));
+    assertThat(sink.deliver(TestAttempts.of(1, new byte[1], longer))).isEqualTo(DELIVERED);
+    assertThat(peer.accepted()).isEqualTo(4);
   }
 
   @Test
@@ -363,7 +367,9 @@ class Http2Test {
     assertThat(deliver(sink(peer)))
         .isEqualTo(new DeliveryOutcome.Transient("the server ended the connection (11)", null));
     var large = TestAttempts.of(1, new byte[1], Headers.of("x-note", "n".repeat(5_000)));
-    assertThat(sink(peer).deliver(large).detail()).endsWith("headers are too large");
+    var refused = (DeliveryOutcome.Transient) sink(peer).deliver(large);
+    assertThat(refused.detail()).endsWith("headers are too large");
+    assertThat(refused.looksLikeOutage()).isFalse();
     awaitNoConnections(peer);
   }
 

@@ -67,6 +67,7 @@ final class Http2Connection extends Connection implements H2StreamListener {
   private volatile HttpConnectionEventHandler protocol;
   private volatile long lastFrameNanos = System.nanoTime();
   private volatile boolean productive;
+  private volatile boolean hasAnswered;
 
   Http2Connection(ProtocolIOSession session, CompletableFuture<@Nullable Void> closed) {
     super(session, closed);
@@ -94,6 +95,11 @@ final class Http2Connection extends Connection implements H2StreamListener {
   /** Whether the server has processed a request here, or has promised to. */
   boolean isProductive() {
     return productive;
+  }
+
+  /** Whether any frame has arrived. None does from a TCP proxy whose backend is down. */
+  boolean hasAnswered() {
+    return hasAnswered;
   }
 
   void onResponse() {
@@ -145,6 +151,7 @@ final class Http2Connection extends Connection implements H2StreamListener {
   @Override
   public void onFrameInput(HttpConnection connection, int streamId, RawFrame frame) {
     lastFrameNanos = System.nanoTime();
+    hasAnswered = true;
     if (!floodGuard.allows(frame)) {
       abort();
     }

@@ -3,6 +3,7 @@ package dev.highwater.sink.http.transport;
 import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import java.io.IOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -10,8 +11,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.hc.core5.http.ConnectionClosedException;
 import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http.NoHttpResponseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +102,8 @@ final class Http2Transport implements HttpTransport {
       int fruitless = 0;
       int declined = 0;
       while (System.nanoTime() - http1Until >= 0) {
-        try (var loan = borrow(head, body == null ? 0 : body.length, deadline)) {
+        boolean isUntried = head.exceeds(Objects.requireNonNull(acceptedHead.get()));
+        try (var loan = borrow(head, isUntried, body == null ? 0 : body.length, deadline)) {
           if (!(loan.connection() instanceof Http2Connection connection)) {
             http1Until = System.nanoTime() + FALLBACK_DURATION.toNanos();
             loan.discard();
@@ -112,7 +114,7 @@ final class Http2Transport implements HttpTransport {
           try {
             Response response = exchange.await(deadline);
             connection.onResponse();
-            if (response.status() / 100 == 2 && isUntried(head)) {
+            if (response.status() / 100 == 2 && isUntried) {
               acceptedHead.accumulateAndGet(head, RequestHeadSize::max);
             }
             return response;
@@ -121,16 +123,7 @@ final class Http2Transport implements HttpTransport {
               continue;
             }
             if (exchange.mayBeProcessed()) {
-              if (isUntried(head)
-                  && (e instanceof Http2Connection.GoAwayException
-                      || e instanceof ConnectionClosedException)) {
-                throw new LargeHeadException(e);
-              }
-              if (head.exceeds(RequestHeadSize.SAFE) && !isUntried(head)) {
-                // The estimate may have been wrong, or the server's limit lowered.
-                acceptedHead.set(RequestHeadSize.SAFE);
-              }
-              throw e;
+              throw failed(head, isUntried, connection, e);
             }
             loan.discard();
             if (!connection.isProductive() && ++fruitless == MAX_FRUITLESS_CONNECTIONS) {
@@ -151,15 +144,28 @@ final class Http2Transport implements HttpTransport {
     }
   }
 
-  private boolean isUntried(RequestHeadSize head) {
-    return head.exceeds(Objects.requireNonNull(acceptedHead.get()));
+  /** Returns what to throw for a request that the server may have processed. */
+  private IOException failed(
+      RequestHeadSize head, boolean isUntried, Http2Connection connection, IOException e) {
+    if (isUntried) {
+      boolean wasEnded =
+          e instanceof Http2Connection.GoAwayException
+              || e instanceof NoHttpResponseException
+              || e instanceof SocketException;
+      return wasEnded && connection.hasAnswered() ? new LargeHeadException(e) : e;
+    }
+    if (head.exceeds(RequestHeadSize.SAFE)) {
+      // The server may count in another way, or have lowered its limit.
+      acceptedHead.set(RequestHeadSize.SAFE);
+    }
+    return e;
   }
 
   private SharedConnections<Dialer, Connection>.Loan borrow(
-      RequestHeadSize head, int bodyBytes, Deadline deadline)
+      RequestHeadSize head, boolean isUntried, int bodyBytes, Deadline deadline)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      if (isUntried(head)) {
+      if (isUntried) {
         return shared.borrowExclusive(deadline.remaining());
       }
       MessageClass messages =

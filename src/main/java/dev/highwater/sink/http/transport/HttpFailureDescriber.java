@@ -46,4 +46,9 @@ public final class HttpFailureDescriber {
       default -> ConnectionErrors.describe(e);
     };
   }
+
+  /** Whether the server is up, and seems to refuse only this request. */
+  public static boolean isRefusal(IOException e) {
+    return e instanceof Http2Transport.LargeHeadException;
+  }
 }

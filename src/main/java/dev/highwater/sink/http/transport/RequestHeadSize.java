@@ -1,30 +1,38 @@
 package dev.highwater.sink.http.transport;
 
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http2.hpack.HPackEncoder;
+import org.apache.hc.core5.util.ByteArrayBuffer;
 
 /**
- * The estimated bytes of a request's URL and headers in HTTP/2. Servers limit both each field and
- * their total.
+ * The bytes of a request's URL and headers in HTTP/2. nginx limits each field as it is encoded, and
+ * their total as it is decoded.
  */
 record RequestHeadSize(long longestField, long total) {
   /** nginx allows 8 KiB, or 4 before 1.19.7, and answers more by closing the connection. */
   static final RequestHeadSize SAFE = new RequestHeadSize(4 << 10, 4 << 10);
 
-  static RequestHeadSize of(HttpRequest request) {
-    long longest = request.getRequestUri().length();
-    long total = longest;
+  static RequestHeadSize of(HttpRequest request) throws CharacterCodingException {
+    long longest = encodedSize(request.getRequestUri());
+    long total = request.getRequestUri().length();
     for (Header header : request.getHeaders()) {
-      int field = header.getName().length() + encodedSize(header.getValue());
-      longest = Math.max(longest, field);
-      total += field;
+      longest = Math.max(longest, encodedSize(header.getValue()));
+      total += header.getName().length() + header.getValue().length();
     }
     return new RequestHeadSize(longest, total);
   }
 
-  /** HPACK's Huffman code takes up to 30 bits for a byte that is not ASCII. */
-  private static int encodedSize(String value) {
-    return value.chars().map(c -> c < 0x7F ? 1 : 4).sum();
+  /** HPACK's Huffman code takes 5 to 30 bits for a byte, so a short value need not be encoded. */
+  private static int encodedSize(String value) throws CharacterCodingException {
+    if (value.length() <= SAFE.longestField / 4) {
+      return value.length();
+    }
+    var encoded = new ByteArrayBuffer(value.length());
+    new HPackEncoder(0, (Charset) null).encodeHeader(encoded, "x", value, /* sensitive= */ true);
+    return encoded.length();
   }
 
   boolean exceeds(RequestHeadSize other) {
