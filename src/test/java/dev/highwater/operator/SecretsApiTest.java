@@ -140,6 +140,16 @@ class SecretsApiTest extends OperatorApiFixture {
   }
 
   @Test
+  void aMaskedUrlDoesNotReplaceARemovedAudience() {
+    String source =
+        "'type': 'jwt', 'secrets': ['s3cret'], 'external-url': '%s', 'jwt': {'algorithm': 'HS256', 'body': '$'%s}";
+    create(source.formatted("https://u:hidden7@localhost/x", ", 'audience': 'plain'"), "");
+
+    assertThat(put(source.formatted("(hidden)", ""), "").is(400).body())
+        .contains("jwt.audience changes");
+  }
+
+  @Test
   void aMaskedTextIsNotShownAsTheEntriesOfAList() {
     String masked = "'type': 'gitlab', 'secrets': 1";
     String rule = "'filter': [{'header': '%s', 'not-in': %s}]";

@@ -33,6 +33,7 @@ public record KeptSecretGuard(
   private static final Pattern VERIFY_TOKEN_LOCATION = Pattern.compile("challengeverifywith.*");
   private static final Pattern TYPE = Pattern.compile("type");
   private static final Pattern TOKEN_IN_BODY = Pattern.compile("jwtbody");
+  private static final Pattern AUDIENCE = Pattern.compile("jwtaudience.*");
   private static final Pattern CHALLENGE = Pattern.compile("challenge.*");
   private static final Pattern CHALLENGE_HEADER = Pattern.compile("challenge(echo|when)header");
   private static final Pattern CHALLENGE_QUERY = Pattern.compile("challenge(echo|when)query");
@@ -65,6 +66,9 @@ public record KeptSecretGuard(
             key,
             "the type or scheme changes, since a test hook's token has the value as its audience or another claim");
       }
+    }
+    if (changes(AUDIENCE) && !select(merged, TOKEN_IN_BODY).isEmpty()) {
+      requireAgain("external-url", "jwt.audience changes, whose default it is");
     }
     if (changes(VERIFY_TOKEN_LOCATION)) {
       requireAgain("verify-token", "challenge.verify-with changes");
