@@ -1,6 +1,7 @@
 package dev.highwater.source.certificate;
 
 import dev.highwater.source.signature.key.KeySet;
+import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,7 @@ import java.io.PushbackInputStream;
 import java.text.ParseException;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the response of a {@code jwks-url} without buffering it. Single-use. */
@@ -28,7 +30,22 @@ final class KeySetReader extends FilterInputStream {
 
   static KeySet keysIn(int status, InputStream body) throws IOException {
     HttpsFetcher.requireOk(status);
-    var reader = new KeySetReader(decompressed(body));
+    var in = new PushbackInputStream(body, GZIP_MAGIC.length);
+    byte[] start = in.readNBytes(GZIP_MAGIC.length);
+    in.unread(start);
+    if (!Arrays.equals(start, GZIP_MAGIC)) {
+      return parse(in);
+    }
+    // An object store serves a file as it was uploaded, whatever the client accepts.
+    try (var decompressed = new GZIPInputStream(new KeySetReader(in))) {
+      return parse(decompressed);
+    } catch (ZipException | EOFException _) {
+      throw new FetchFailedException("the key set is not valid gzip");
+    }
+  }
+
+  private static KeySet parse(InputStream json) throws IOException {
+    var reader = new KeySetReader(json);
     try {
       return KeySet.read(reader);
     } catch (ParseException e) {
@@ -39,12 +56,10 @@ final class KeySetReader extends FilterInputStream {
     }
   }
 
-  /** An object store serves a file as it was uploaded, whatever the client accepts. */
-  private static InputStream decompressed(InputStream body) throws IOException {
-    var in = new PushbackInputStream(body, GZIP_MAGIC.length);
-    byte[] start = in.readNBytes(GZIP_MAGIC.length);
-    in.unread(start);
-    return Arrays.equals(start, GZIP_MAGIC) ? new GZIPInputStream(new KeySetReader(in)) : in;
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
   }
 
   @Override

@@ -28,6 +28,13 @@ class KeySetReaderTest {
         .hasMessage("the key set is longer than 2 MiB");
   }
 
+  @Test
+  void aFileThatBreaksOffIsNamed() {
+    var cut = new ByteArrayInputStream(new byte[] {0x1f, (byte) 0x8b, 8});
+    assertThatThrownBy(() -> KeySetReader.keysIn(200, cut))
+        .hasMessage("the key set is not valid gzip");
+  }
+
   private static KeySet readGzipped(String json) throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var out = new GZIPOutputStream(bytes)) {

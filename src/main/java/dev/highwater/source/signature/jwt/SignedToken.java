@@ -108,12 +108,18 @@ record SignedToken(JWSHeader header, JWTClaimsSet claims, byte[] signingInput, b
 
   private static JWSHeader headerOf(Base64URL encoded) throws ParseException {
     Map<String, Object> members = JSONObjectUtils.parse(encoded.decodeToString());
+
     members.computeIfPresent("kid", (_, id) -> asText(id));
     return JWSHeader.parse(members, encoded);
   }
 
   /** The RFCs want ids as strings, but common libraries sign whatever they are given. */
   private static Object asText(Object id) {
-    return id instanceof Long ? id.toString() : id;
+    return switch (id) {
+      case Integer _, Long _ -> id.toString();
+      case List<?> ids ->
+          ids.stream().map(one -> one instanceof Number ? asText(one) : one).toList();
+      default -> id;
+    };
   }
 }

@@ -168,7 +168,7 @@ public final class KeySet {
 
     Entry(String type, Map<String, Object> members) {
       this.type = type;
-      this.id = members.get("kid") instanceof String text && !text.isEmpty() ? text : null;
+      this.id = members.get("kid") instanceof String text ? text : null;
       this.jwk = JsonMapper.shared().writeValueAsString(members);
     }
 

@@ -63,6 +63,7 @@ class JwtVerifierTest {
       textBlock =
           """
       'iss':'issuer','aud':['x','hooks'],'exp':1699999941 | verified
+      'iss':'issuer','aud':[7,'hooks'],'exp':1699999941 | verified
       'iss':'issuer','aud':'hooks','exp':1699999940 | timestamp_out_of_tolerance
       'iss':'issuer','aud':'hooks','exp':1700000600,'nbf':1700000060 | verified
       'iss':'issuer','aud':'hooks','exp':1700000600,'nbf':1700000061 | timestamp_out_of_tolerance
