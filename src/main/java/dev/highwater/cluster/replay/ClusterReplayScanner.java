@@ -137,13 +137,14 @@ final class ClusterReplayScanner {
       if (needsContent && (input == null || !filter.matchesWithoutFailure(input))) {
         continue;
       }
-      List<String> withheld =
-          wantsUnrouted && !hook.recorded().isEmpty() ? withheldAt(tx, hook.id()) : List.of();
       for (SinkDefinition sink : sinks) {
         String path = SinkPath.of(job.source(), sink.name());
         boolean routed = (wantsUnrecorded ? hook.recorded() : hook.sinks()).contains(sink.name());
         if (routed && !hook.selected().contains(sink.name())) {
-          if (withheld.contains(path) && input != null && sink.filter().matches(input)) {
+          if (wantsUnrouted
+              && isWithheld(tx, hook.id(), path)
+              && input != null
+              && sink.filter().matches(input)) {
             found.add(
                 new Candidate(hook.id(), path, /* mayCreate= */ false, /* wasWithheld= */ true));
           } else {
@@ -157,19 +158,16 @@ final class ClusterReplayScanner {
     return new ReplayCandidates<>(found, skipped, 0, 0, end, end - first, end > job.lastSeq());
   }
 
-  /** The paths of the sinks whose filter withheld the hook before an attempt. */
-  private static List<String> withheldAt(Transaction tx, HookId hook) throws SQLException {
-    return tx
-        .query(
+  private static boolean isWithheld(Transaction tx, HookId hook, String sink) throws SQLException {
+    return tx.first(
             "SELECT "
                 + DeliveryRow.COLUMNS
-                + " FROM hw_delivery d WHERE hook_id = ? AND state = {DELIVERED}",
+                + " FROM hw_delivery d WHERE hook_id = ? AND sink = ? AND state = {DELIVERED}",
             DeliveryRow::read,
-            hook)
-        .stream()
+            hook,
+            sink)
         .filter(row -> DeliveryNote.isWithheld(row.toDelivery(0, 0)))
-        .map(DeliveryRow::sink)
-        .toList();
+        .isPresent();
   }
 
   /** The window starts at the source's next hook, which skips purged seqs and other sources. */
