@@ -7,6 +7,7 @@ import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.expression.ExpressionScope;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -53,7 +54,19 @@ public interface EventReader {
       if (batch.readsRepeatedField()) {
         return event.sharedWith(read.apply(new LazyDecodedBody(Headers.none(), new byte[0])));
       }
-      return end == Batch.End.UNREADABLE ? event.sharedWith(read.apply(batch.common())) : event;
+      // An id and a type in two lists side by side describe the same events.
+      boolean hasOtherList =
+          batch.hasSimilarList()
+              || (batch.hasListsSideBySide(List.of())
+                  && !new Batch(
+                          input.body().orQuery(),
+                          values -> {
+                            var _ = read.apply(values);
+                          })
+                      .hasListsSideBySide(List.of()));
+      return end == Batch.End.UNREADABLE || hasOtherList
+          ? event.sharedWith(read.apply(batch.common()))
+          : event;
     };
   }
 }

@@ -71,4 +71,25 @@ class EventReaderTest {
     assertThat(EventReader.of(source).read(attempt.received()))
         .isEqualTo(new EventReader.Event(id, type));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"opens":[{"id":1}],"clicks":[]}         | 1
+          {"opens":[{"id":1}],"clicks":[{"id":2}]} |
+          opens[0][id]=1&tags[0][name]=a           | 1
+          opens[0][id]=1&views[0][id]=2            |
+          """)
+  void aBatchWithAnEventInASecondListIsNotNamedAfterTheFirst(String body, @Nullable String id) {
+    var source =
+        YamlSource.of(
+            "type: none, event-id: {body: opens.0.id}, dedupe: {join: [{body: opens.0.id}, {body: clicks.0.id}]}");
+    String type = body.startsWith("{") ? "json" : "x-www-form-urlencoded";
+    var attempt =
+        TestAttempts.of(1, body.getBytes(UTF_8), Headers.of("content-type", "application/" + type));
+
+    assertThat(EventReader.of(source).read(attempt.received()).id()).isEqualTo(id);
+  }
 }

@@ -227,6 +227,9 @@ class FormBatchTest {
           opens.0.id | opens[0][id]=a   | clicks[0][id]=a&         | clicks[0][id]=b&
           opens.0.id | opens.0.id=a     | clicks.0=A&              | clicks.0=A&clicks.1=B&
           0.id       | payload=[A]      | clicks=[A]&              | views=[A]&
+          opens.0.id | opens=[A]        | clicks=[{},A]&           | clicks=[{},B]&
+          o.l.0.id   | o={"l":[A]}      | c={"l":[A]}&             | c={"l":[B]}&
+          e.0.o.0.id | e[0][o][0][id]=a | e[0][c][0][id]=a&        | e[0][c][0][id]=b&
           """)
   void aNewEventInAnotherListOfAFormMakesARequestNew(
       String path, String own, String seen, String fresh) {

@@ -6,8 +6,11 @@ import dev.highwater.hook.DedupeKey;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,8 +19,13 @@ import java.util.stream.Stream;
  * lists are left out, since they may change from one retry to the next.
  */
 public final class SiblingLists {
+  /** Of each list, to find one that looks like an event. */
+  private static final int MAX_ITEMS = 64;
+
   private static final Pattern INDEX =
       Pattern.compile("\\[[0-9]{0,20}]|(?:^|\\.)[0-9]{1,20}(?=$|[.\\[])");
+
+  private static final Pattern SEPARATORS = Pattern.compile("[.\\[\\]]+");
 
   private SiblingLists() {}
 
@@ -34,9 +42,7 @@ public final class SiblingLists {
     List<FormField> read = paths.stream().map(path -> FormPaths.enteredBy(fields, path)).toList();
     var hashes = new ByteArrayOutputStream();
     for (FormField field : fields) {
-      if (!read.contains(field)
-          && paths.stream().allMatch(path -> field.indexAfter(listOf(path)) == null)
-          && paths.stream().anyMatch(path -> hasItemLike(path, field))) {
+      if (!read.contains(field) && isSibling(field, paths)) {
         hashes.writeBytes(DedupeKey.sha256(field.name().getBytes(UTF_8)));
         hashes.writeBytes(DedupeKey.sha256(field.document().text().bytes()));
       }
@@ -50,6 +56,33 @@ public final class SiblingLists {
     return !listPaths.isEmpty() && hashesIn(body, listPaths).length > 0;
   }
 
+  private static boolean isSibling(FormField field, List<List<String>> paths) {
+    if (paths.stream().allMatch(path -> field.indexAfter(listOf(path)) == null)) {
+      return paths.stream().anyMatch(path -> hasItemLike(path, field));
+    }
+    List<List<String>> nested =
+        paths.stream()
+            .filter(path -> path.indexOf(Batch.FIRST) < path.lastIndexOf(Batch.FIRST))
+            .toList();
+    if (nested.isEmpty()) {
+      return false;
+    }
+    List<String> steps =
+        List.of(
+            SEPARATORS.split(
+                INDEX.matcher(field.name()).replaceAll(".0").replaceFirst("^\\.", ""), 0));
+    return !paths.contains(steps)
+        && nested.stream().anyMatch(path -> differsOnlyInInnerList(path, steps));
+  }
+
+  /** As {@code a.0.clicks.0.id} does from {@code a.0.opens.0.id}. */
+  private static boolean differsOnlyInInnerList(List<String> path, List<String> steps) {
+    int name = path.lastIndexOf(Batch.FIRST) - 1;
+    return steps.size() == path.size()
+        && IntStream.range(0, path.size())
+            .allMatch(i -> i == name || path.get(i).equals(steps.get(i)));
+  }
+
   private static List<String> listOf(List<String> path) {
     return path.subList(0, path.indexOf(Batch.FIRST));
   }
@@ -58,11 +91,37 @@ public final class SiblingLists {
     List<String> fromIndex = path.subList(path.indexOf(Batch.FIRST), path.size());
     Matcher index = INDEX.matcher(field.name());
     if (!index.find()) {
-      return field.scan(fromIndex).text() != null;
+      List<String> list = listOf(path);
+      // The value may be the list or, under another name, wrap it as the field that is read does.
+      int outermost = field.stepsMatched(path) > 0 ? list.size() : Math.min(1, list.size());
+      return IntStream.rangeClosed(outermost, list.size())
+          .anyMatch(from -> anyItemHas(field, list.subList(from, list.size()), fromIndex));
     }
     String item = field.name().substring(0, index.end());
     List<String> own = Stream.concat(Stream.of(item), fromIndex.stream().skip(1)).toList();
     int steps = field.stepsMatched(own);
     return steps > 0 && field.scan(own.subList(steps, own.size())).text() != null;
+  }
+
+  private static boolean anyItemHas(FormField field, List<String> list, List<String> fromIndex) {
+    var found =
+        new AtomicBoolean(
+            field.scan(Stream.concat(list.stream(), fromIndex.stream()).toList()).text() != null);
+    if (!found.get()
+        && field.valueBytes() <= LazyDecodedBody.MAX_VALUE_LENGTH
+        && field.document().text().looksLikeJson()) {
+      List<String> inItem = fromIndex.subList(1, fromIndex.size());
+      var visited = new AtomicInteger();
+      var _ =
+          field
+              .document()
+              .findItem(
+                  list,
+                  item -> {
+                    found.set(item != null && item.scan(inItem).text() != null);
+                    return found.get() || visited.incrementAndGet() == MAX_ITEMS;
+                  });
+    }
+    return found.get();
   }
 }
