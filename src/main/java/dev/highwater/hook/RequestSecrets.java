@@ -47,6 +47,8 @@ public final class RequestSecrets {
   /** Less than the shortest signature, MD5 in Base64. */
   private static final Pattern SIGNATURE = Pattern.compile("[\\w+/%-]{20}");
 
+  private static final Pattern SEGMENT_START = Pattern.compile("(?=/)");
+
   private final Hook.Content hook;
   private final boolean includesTokens;
   private final boolean guessesNames;
@@ -197,12 +199,12 @@ public final class RequestSecrets {
   }
 
   private boolean isSecretName(String normalized) {
-    return !isRecord(normalized)
-        && !NEVER_SECRET.contains(normalized)
-        && (headers.contains(normalized)
+    return (headers.contains(normalized)
             || SecretLocations.CREDENTIAL_HEADERS.contains(normalized)
             || (includesTokens && SecretLocations.TOKEN_HEADERS.contains(normalized))
-            || (guessesNames && SecretLocations.suggestsSecret(normalized)));
+            || (guessesNames && SecretLocations.suggestsSecret(normalized)))
+        && !isRecord(normalized)
+        && !NEVER_SECRET.contains(normalized);
   }
 
   private boolean isSecretParameter(String sent) {
@@ -355,7 +357,7 @@ public final class RequestSecrets {
     String path = mark < 0 ? hook.target() : hook.target().substring(0, mark);
     HookPath parts = HookPath.of(hook.source(), path);
     var subPath = new StringBuilder();
-    for (String segment : parts.subPath().split("(?=/)", -1)) {
+    for (String segment : SEGMENT_START.split(parts.subPath(), -1)) {
       subPath.append(
           !segment.isEmpty() && text.isIn(segment.substring(1)) ? "/" + HIDDEN : segment);
     }
