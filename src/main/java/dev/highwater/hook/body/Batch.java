@@ -297,8 +297,9 @@ public final class Batch {
    */
   public Predicate<BodyValues> inAnyContext(Predicate<BodyValues> wanted) {
     Predicate<BodyValues> test = wanted;
-    for (List<String> first : contextLists) {
-      test = new ContextTest(canonical(first), test);
+    for (List<String> written : contextLists) {
+      List<String> first = canonical(written);
+      test = new AnyContextItem(first, (event, item) -> new Item(event, first, item), test);
     }
     return test;
   }
@@ -393,74 +394,6 @@ public final class Batch {
         end = End.FOUND;
       }
       return end;
-    }
-  }
-
-  private final class ContextTest implements Predicate<BodyValues> {
-    private final List<String> first;
-    private final Predicate<BodyValues> wanted;
-    private int tries;
-
-    ContextTest(List<String> first, Predicate<BodyValues> wanted) {
-      this.first = first;
-      this.wanted = wanted;
-    }
-
-    @Override
-    public boolean test(BodyValues event) {
-      var item = new ItemAt(event, first, 0);
-      while (!wanted.test(new Item(event, first, item))) {
-        // If the test did not read this item, another cannot change its result.
-        if (!item.wasRead) {
-          return false;
-        }
-        item = new ItemAt(event, first, item.index + 1);
-        if (event.select(item.pathTo(List.of())).isAbsent()) {
-          return false;
-        }
-        if (++tries > MAX_EVENTS) {
-          break;
-        }
-      }
-      return true;
-    }
-  }
-
-  /** An item that is read by its index, which also finds it in the envelope of a part. */
-  private static final class ItemAt implements BatchItem {
-    private final BodyValues event;
-    private final List<String> first;
-    private final int index;
-    private boolean wasRead;
-
-    ItemAt(BodyValues event, List<String> first, int index) {
-      this.event = event;
-      this.first = first;
-      this.index = index;
-    }
-
-    List<String> pathTo(List<String> rest) {
-      List<String> path = new ArrayList<>(first);
-      path.set(first.size() - 1, Integer.toString(index));
-      path.addAll(rest);
-      return path;
-    }
-
-    /** Ids and types stay those of the event. */
-    @Override
-    public BodyPathResult scan(List<String> path) {
-      return event.scan(Stream.concat(first.stream(), path.stream()).toList());
-    }
-
-    @Override
-    public BodyPathResult select(List<String> path) {
-      wasRead = true;
-      return event.select(pathTo(path));
-    }
-
-    @Override
-    public BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
-      return BodyPathResult.ABSENT;
     }
   }
 

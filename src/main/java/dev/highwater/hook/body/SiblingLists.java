@@ -35,17 +35,10 @@ public final class SiblingLists {
    * @param paths each leads through the first item of a list
    */
   public static byte[] hashesIn(LazyDecodedBody body, List<List<String>> paths) {
-    List<FormField> fields = body.form().lenientFields();
-    if (fields == null) {
-      return new byte[0];
-    }
-    List<FormField> read = paths.stream().map(path -> FormPaths.enteredBy(fields, path)).toList();
     var hashes = new ByteArrayOutputStream();
-    for (FormField field : fields) {
-      if (!read.contains(field) && isSibling(field, paths)) {
-        hashes.writeBytes(DedupeKey.sha256(field.name().getBytes(UTF_8)));
-        hashes.writeBytes(DedupeKey.sha256(field.document().text().bytes()));
-      }
+    for (FormField field : siblingsIn(body, paths).toList()) {
+      hashes.writeBytes(DedupeKey.sha256(field.name().getBytes(UTF_8)));
+      hashes.writeBytes(DedupeKey.sha256(field.document().text().bytes()));
     }
     return hashes.toByteArray();
   }
@@ -53,7 +46,16 @@ public final class SiblingLists {
   /** Whether the body is a form with such a list for any of the paths that lead through a list. */
   public static boolean existIn(LazyDecodedBody body, Collection<List<String>> paths) {
     List<List<String>> listPaths = paths.stream().filter(Batch::isListPath).toList();
-    return !listPaths.isEmpty() && hashesIn(body, listPaths).length > 0;
+    return !listPaths.isEmpty() && siblingsIn(body, listPaths).findAny().isPresent();
+  }
+
+  private static Stream<FormField> siblingsIn(LazyDecodedBody body, List<List<String>> paths) {
+    List<FormField> fields = body.form().lenientFields();
+    if (fields == null) {
+      return Stream.empty();
+    }
+    List<FormField> read = paths.stream().map(path -> FormPaths.enteredBy(fields, path)).toList();
+    return fields.stream().filter(field -> !read.contains(field) && isSibling(field, paths));
   }
 
   private static boolean isSibling(FormField field, List<List<String>> paths) {
