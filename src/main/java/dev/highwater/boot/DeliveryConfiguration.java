@@ -265,8 +265,9 @@ class DeliveryConfiguration {
       Store store) {
     // Resolved lazily, because both depend on the writer.
     SingletonSupplier<RemoteSinkBacklogs> remote = SingletonSupplier.of(remoteBacklogs::getObject);
+    SingletonSupplier<Dispatcher> local = SingletonSupplier.of(dispatcher::getObject);
     return new SinkBacklogLimit(
-        source -> dispatcher.getObject().stats().sinksOf(source),
+        source -> local.obtain().stats().sinksOf(source),
         sink -> remote.obtain().of(sink),
         properties,
         store::headroomBytes);

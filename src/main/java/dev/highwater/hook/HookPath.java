@@ -16,6 +16,7 @@ public record HookPath(String prefix, boolean hasToken, String subPath) {
   private static final Pattern ADDRESS =
       Pattern.compile("/webhooks/++([^/]++)/++([^/]++)|/in/++[\\w-]{43}(?=/|$)");
 
+  private static final Pattern LEADING_SLASHES = Pattern.compile("^/+");
   private static final Pattern TOKEN = Pattern.compile("[\\w-]{43}");
 
   private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
@@ -35,7 +36,7 @@ public record HookPath(String prefix, boolean hasToken, String subPath) {
       boolean hasToken = address.group(1) == null;
       if (hasToken
           || (address.group(1).equals(source.tenant()) && address.group(2).equals(source.name()))) {
-        String rest = path.substring(address.end()).replaceFirst("^/+", "");
+        String rest = LEADING_SLASHES.matcher(path.substring(address.end())).replaceFirst("");
         return new HookPath(
             path.substring(0, hasToken ? address.start() + "/in/".length() : address.end()),
             hasToken,

@@ -356,6 +356,9 @@ public final class RequestSecrets {
     int mark = hook.target().indexOf('?');
     String path = mark < 0 ? hook.target() : hook.target().substring(0, mark);
     HookPath parts = HookPath.of(hook.source(), path);
+    if (parts.subPath().isEmpty() && !parts.hasToken()) {
+      return path;
+    }
     var subPath = new StringBuilder();
     for (String segment : SEGMENT_START.split(parts.subPath(), -1)) {
       subPath.append(

@@ -48,8 +48,9 @@ public enum ContentEncoding {
 
   /** Whether the headers declare anything but {@code identity}, known or not. */
   static boolean isDeclared(Headers headers) {
-    return headers.all("content-encoding").stream()
-        .anyMatch(value -> !value.strip().equalsIgnoreCase("identity"));
+    return headers.first("content-encoding") != null
+        && headers.all("content-encoding").stream()
+            .anyMatch(value -> !value.strip().equalsIgnoreCase("identity"));
   }
 
   /**
