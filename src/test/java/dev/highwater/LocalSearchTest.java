@@ -129,6 +129,32 @@ class LocalSearchTest extends SearchApiConformance {
         .doesNotContain("both");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "space,%20",
+    "newline,%0D%0A",
+    "query,&a=1/2",
+    "escaped,%3Fa=1",
+    "session,;jsessionid=1"
+  })
+  void aUrlWithAStrayEndIsListedUnderItsSourceWithoutItsToken(String name, String end) {
+    String source = "/api/v1/tenants/stray/sources/" + name;
+    api.post(
+            source,
+"""
+{"type": "none", "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
+                .formatted(consumer.url("out")))
+        .is(201);
+    String catchUrl = api.post(source + "/catch-urls", "{}").is(201).json().path("path").asString();
+
+    provider.post(catchUrl + end, "{}").is(404);
+    provider.post("/webhooks/stray/" + name + end, "{}").is(404);
+
+    assertThat(api.get("/api/v1/rejections?tenant=stray&source=" + name).body())
+        .contains("should end with its token", "should end in /webhooks/stray/" + name)
+        .doesNotContain(catchUrl.substring("/in/".length()));
+  }
+
   @Test
   void aTimesOffsetNeedsNoEscaping() {
     String hooks = "/api/v1/hooks?until=2100-01-01T00:00:00";

@@ -183,7 +183,7 @@ final class HookController implements HttpRequestHandler {
         rejections.record(request, meant, problem);
         return meant;
       }
-      meant = MistypedUrls.intendedSource(path, sources);
+      meant = MistypedUrls.intendedSource(path, routes, sources);
       if (meant != null && mayBeHookFor(meant, request)) {
         RejectionRecorder.diagnoseMistypedUrl(request, meant);
         rejections.record(request, meant, problem);

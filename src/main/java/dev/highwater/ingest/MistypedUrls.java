@@ -11,17 +11,24 @@ import org.jspecify.annotations.Nullable;
 final class MistypedUrls {
   /** What is pasted along with a URL: white space, a quote or the end of a sentence. */
   private static final Pattern PASTED_END =
-      Pattern.compile("(?:%20|%09|%0a|%0d|%c2%a0|%22|%60|%3e|[.,;')]){1,4}$");
+      Pattern.compile(
+          "(?:%20|%09|%0a|%0d|%c2%a0|%22|%60|%3e|[.,;')]){1,4}$", Pattern.CASE_INSENSITIVE);
+
+  /** Parameters that lack their question mark, or have it escaped. */
+  private static final Pattern PARAMETERS = Pattern.compile("[&;]|%3[fF]");
 
   private MistypedUrls() {}
 
   /** Returns null unless exactly one source fits. Call it only if the path itself names none. */
-  static @Nullable SourceRef intendedSource(String path, SourceDirectory sources) {
-    String address =
-        PASTED_END
-            .matcher(
-                path.substring(0, HookRouteResolver.endOfAddress(path)).toLowerCase(Locale.ROOT))
-            .replaceFirst("");
+  static @Nullable SourceRef intendedSource(
+      String path, HookRouteResolver routes, SourceDirectory sources) {
+    String typed = PARAMETERS.split(path.substring(0, HookRouteResolver.endOfAddress(path)), 2)[0];
+    String trimmed = PASTED_END.matcher(typed).replaceFirst("");
+    if (!HookPathParser.matches(path)) {
+      // A catch URL's token must be exact.
+      return routes.sourceOf(trimmed);
+    }
+    String address = trimmed.toLowerCase(Locale.ROOT);
     SourceRef named = HookPathParser.parse(address);
     if (named == null || sources.find(named) != null) {
       return named;

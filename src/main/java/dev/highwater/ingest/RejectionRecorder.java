@@ -88,9 +88,12 @@ final class RejectionRecorder {
         DIAGNOSIS,
         new Diagnosis(
             Rejection.MISTYPED_URL,
-            "The URL should end in /webhooks/"
-                + source
-                + ". Names are lower case, only the default tenant may be left out, and no space or punctuation may follow."));
+            (HookPathParser.matches(NormalizedRequestPath.of(request))
+                    ? "The URL should end in /webhooks/"
+                        + source
+                        + ". Names are lower case, and only the default tenant may be left out."
+                    : "The catch URL should end with its token.")
+                + " No space or punctuation may follow, and a query starts with a question mark."));
   }
 
   /** The server's own message is of no use, since it quotes the request. */
