@@ -29,6 +29,9 @@ final class QueryParameterValidator implements HandlerInterceptor {
   /** Parameters whose values must be valid names. */
   private static final Set<String> NAMES = Set.of("tenant", "source", "sink");
 
+  /** Compared with what a sender has chosen, which may have tabs and line breaks. */
+  private static final Set<String> SENDERS_TEXT = Set.of("event-id", "key");
+
   private static final Set<String> PAGING = Set.of("cursor", "limit");
 
   /** Some clients send one of these with every request. */
@@ -134,7 +137,10 @@ final class QueryParameterValidator implements HandlerInterceptor {
     if (values.length > 1) {
       throw ApiException.invalid(name + " must not be repeated.");
     }
-    if (values[0].chars().anyMatch(Character::isISOControl)) {
+    // At either end, one is more likely left over from a file, and would silently match nothing.
+    String checked =
+        SENDERS_TEXT.contains(name) ? values[0].replaceAll("(?<=\\S)\\s++(?=\\S)", " ") : values[0];
+    if (checked.chars().anyMatch(Character::isISOControl)) {
       throw ApiException.invalid(name + " must not contain control characters.");
     }
     if (NAMES.contains(name)

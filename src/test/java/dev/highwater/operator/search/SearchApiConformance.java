@@ -339,6 +339,19 @@ public abstract class SearchApiConformance {
   }
 
   @Test
+  void erasesByAnEventIdWithATabOrALineBreak() {
+    createSource("tabbed");
+    send("tabbed", "{\"id\":\"a\\tb\\r\\nc\"}");
+    String kept = send("tabbed", "{\"id\":\"a b c\"}");
+    String erase = "/api/v1/hooks?tenant=default&source=tabbed&";
+
+    api().delete(erase + "key=a%0D").is(400);
+    api().delete(erase + "event-id=a%09b%0D%0Ac").is(200);
+
+    assertThat(found("source=tabbed")).containsExactly(kept);
+  }
+
+  @Test
   void everyEventOfABatchIsFilteredFoundAndNamedBeforeAnErasure() {
     String document =
         """
