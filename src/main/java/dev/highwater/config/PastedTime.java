@@ -70,6 +70,13 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
             .replaceFirst("^(MON|TUE|WED|THU|FRI|SAT|SUN),? ", "")
             // ISO 8601's basic format, as in file names.
             .replaceFirst("^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)", "$1-$2-$3T$4:$5:$6")
+            .replaceFirst("^(20\\d\\d)(\\d\\d)(\\d\\d)$", "$1-$2-$3")
+            // The error log of nginx, and Go's log package.
+            .replaceFirst("^(\\d{4})/(\\d\\d)/(\\d\\d)", "$1-$2-$3")
+            // An access log.
+            .replaceFirst("^\\[?(\\d\\d)/([A-Z]{3})/(\\d{4}):([^\\]]+)]?$", "$1 $2 $3 $4")
+            // Git writes the year before the offset.
+            .replaceFirst("^([A-Z]{3}) (\\d\\d?) (\\S+) (\\d{4}) ([+-]\\d{4})$", "$2 $1 $4 $3 $5")
             // The date command writes the year last.
             .replaceFirst("^([A-Z]{3}) (\\d\\d?) (.+) (\\d{4})$", "$2 $1 $4 $3")
             .replaceFirst("^(\\d\\d? [A-Z]{3}) (\\d\\d?:.+) (\\d{4})$", "$1 $3 $2");
