@@ -1,15 +1,32 @@
 package dev.highwater.hook;
 
+import static dev.highwater.hook.RequestSecrets.HIDDEN;
+
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Finds any of many configured secrets in a text, without a search for each. Immutable. */
 public final class SecretIndex {
   public static final SecretIndex NONE = new SecretIndex(Stream.empty());
 
+  /**
+   * What is left of a secret is recognised by this many characters at either end. The rest is not
+   * compared, or a consumer's echo would confirm guesses one character at a time.
+   */
+  private static final int END_LENGTH = ConfiguredSecrets.MIN_LENGTH;
+
+  private static final String SEPARATORS = " \t\r\n\"'<>,;&";
+
   private final NavigableSet<String> values = new TreeSet<>();
+
+  /** The longest value with each ending. */
+  private final Map<String, String> byEnding = new HashMap<>();
 
   public SecretIndex(Stream<ConfiguredSecrets> secrets) {
     secrets
@@ -17,19 +34,66 @@ public final class SecretIndex {
         .map(SecretText::normalize)
         .flatMap(Base64Forms::withUnpadded)
         .forEach(values::add);
+    for (String value : values) {
+      byEnding.merge(
+          value.substring(Math.max(0, value.length() - END_LENGTH)),
+          value,
+          BinaryOperator.maxBy(Comparator.comparingInt(String::length)));
+    }
   }
 
-  /** Marks where the secrets are in {@linkplain SecretText#normalize normalized} text. */
+  /**
+   * Marks where the secrets are in {@linkplain SecretText#normalize normalized} text, also those
+   * that an earlier mask or a length limit has broken.
+   */
   void find(String plain, BitSet secret) {
-    for (int at = 0;
-        !values.isEmpty() && at + ConfiguredSecrets.MIN_LENGTH <= plain.length();
-        at++) {
-      String start = plain.substring(at, at + ConfiguredSecrets.MIN_LENGTH);
-      for (String value : values.subSet(start, start + Character.MAX_VALUE)) {
-        if (plain.startsWith(value, at)) {
-          secret.set(at, at + value.length());
-        }
+    for (int at = 0; !values.isEmpty() && at + END_LENGTH <= plain.length(); at++) {
+      String piece = plain.substring(at, at + END_LENGTH);
+      for (String value : values.subSet(piece, piece + Character.MAX_VALUE)) {
+        secret.set(
+            at, plain.startsWith(value, at) ? at + value.length() : endOfRemnant(plain, at, value));
+      }
+      String ended = byEnding.get(piece);
+      if (ended != null) {
+        secret.set(startOfRemnant(plain, at + END_LENGTH, ended), at + END_LENGTH);
       }
     }
+  }
+
+  /**
+   * Where the last mask or the cut within the value's reach ends; {@code start} if there is none.
+   */
+  private static int endOfRemnant(String plain, int start, String value) {
+    int cut =
+        plain.length() - (plain.endsWith(ResponseExcerpt.CUT) ? ResponseExcerpt.CUT.length() : 0);
+    int end = start;
+    for (int at = start; at < start + value.length(); at++) {
+      if (at == cut) {
+        return cut;
+      }
+      if (plain.startsWith(HIDDEN, at)) {
+        end = at + HIDDEN.length();
+      } else if (separates(plain.charAt(at), value)) {
+        break;
+      }
+    }
+    return end;
+  }
+
+  /** Where the first mask within the value's reach starts; {@code end} if there is none. */
+  private static int startOfRemnant(String plain, int end, String value) {
+    int start = end;
+    for (int at = end;
+        at > Math.max(0, end - value.length()) && !separates(plain.charAt(at - 1), value);
+        at--) {
+      if (plain.startsWith(HIDDEN, at - HIDDEN.length())) {
+        start = at - HIDDEN.length();
+      }
+    }
+    return start;
+  }
+
+  private static boolean separates(char c, String value) {
+    return SEPARATORS.indexOf(c) >= 0 && value.indexOf(c) < 0;
   }
 }

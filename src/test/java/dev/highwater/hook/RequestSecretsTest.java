@@ -72,6 +72,29 @@ class RequestSecretsTest {
     assertThat(secrets.mask("a YW5vdGhlciBzb3VyY2U")).isEqualTo("a (hidden)");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "KEY=(hidden)-9f2c41d7be0a4c5583e1aa07 set, KEY=(hidden) set",
+    "(hidden)-9f2c(hidden)4c5583e1aa07, (hidden)",
+    "production-9f2c41d7(hidden) set, (hidden) set",
+    "production-9f(hidden)4c5583e1aa07, (hidden)",
+    "KEY=production-9f2c41d7be0a4c5583e1aa0, KEY=(hidden)",
+    "KEY=production-9f2c41d7be0a4c5583e1aa0..., KEY=(hidden)...",
+    // A right guess of the next character must look like a wrong one.
+    "production-9f, (hidden)",
+    "production-90, (hidden)",
+    "production-9 is down (hidden), production-9 is down (hidden)",
+    "(hidden) 4c5583e1aa07, (hidden) 4c5583e1aa07"
+  })
+  void whatAMaskOrACutLeavesOfAnotherSourcesSecretIsMasked(String stored, String shown) {
+    var secrets = RequestSecrets.of(CUSTOM, hook(VERIFIED, "/webhooks/shop", "x-acme", TOKEN));
+    secrets.include(
+        new SecretIndex(
+            Stream.of(new ConfiguredSecrets(List.of("production-9f2c41d7be0a4c5583e1aa07")))));
+
+    assertThat(secrets.mask(stored)).isEqualTo(shown);
+  }
+
   @Test
   void aLinkWithAnotherTokenIsForwardedUnlessItHasTheRequestsSecret() {
     String link = "?url=%2Freset%3Faccess_token%3Dabc";
