@@ -66,7 +66,7 @@ final class SinkDefinitionParser {
     if (!allowLogOnly && sinks.stream().allMatch(sink -> sink.type().equals("log"))) {
       throw new SourceConfigurationException(
           key,
-          "a log sink delivers nowhere; add a sink of another type"
+          "has only log sinks, and a log sink delivers nowhere; add a sink of another type"
               + (secrets.isForConfiguration()
                   ? ", or start with the profile demo to try things out"
                   : ", such as http"));

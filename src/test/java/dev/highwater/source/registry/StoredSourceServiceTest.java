@@ -263,7 +263,7 @@ class StoredSourceServiceTest {
           rig,
           "{'type': 'none', 'sinks': [{'name': 'a', 'type': 'log'}]}",
           "sinks",
-          "a log sink delivers nowhere; add a sink of another type, such as http");
+          "has only log sinks, and a log sink delivers nowhere; add a sink of another type, such as http");
       assertInvalid(rig, "{'type': 'none', 'max-body': ''}", "max-body", "is empty");
       assertInvalid(rig, "{'type': 'none', 'expect-every': ''}", "expect-every", "is empty");
       assertInvalid(rig, "{'type': 'none', 'expects': ''}", "expects", "is not a known key");
