@@ -5,6 +5,8 @@ import java.util.regex.Pattern;
 /** Reduces a dead letter's reason to what it shares with others that need the same fix. */
 public final class DeadLetterCause {
 
+  public static final String SINK_REMOVED = "the sink was removed from its source";
+
   private static final Pattern GAVE_UP = Pattern.compile("^gave up after attempt \\d+: ");
   private static final Pattern SIZE = Pattern.compile("\\b\\d++ bytes");
 
@@ -20,6 +22,11 @@ public final class DeadLetterCause {
   /** Whether {@link #givenUp} made the reason. */
   public static boolean isGivenUp(String reason) {
     return reason.startsWith(GIVEN_UP);
+  }
+
+  /** Whether an operator gave the delivery up or removed its sink. */
+  public static boolean isOperatorsDecision(String reason) {
+    return isGivenUp(reason) || reason.equals(SINK_REMOVED);
   }
 
   /** Returns the reason without the attempt number and sizes. */

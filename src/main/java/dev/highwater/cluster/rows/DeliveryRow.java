@@ -138,7 +138,7 @@ public record DeliveryRow(
   boolean isGivenUp() {
     return state == DEAD
         && detail != null
-        && DeadLetterCause.isGivenUp(toDelivery(0, 0).lastError());
+        && DeadLetterCause.isOperatorsDecision(toDelivery(0, 0).lastError());
   }
 
   /** Whether it is pending or a dead letter, and so needs an owner. */

@@ -7,6 +7,7 @@ import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.cluster.state.BackloggedSinkQueries.UnownedSink;
 import dev.highwater.dispatch.OutcomeObserver;
+import dev.highwater.hook.DeadLetterCause;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
@@ -23,7 +24,7 @@ import java.util.List;
  * live owner. No node would claim them. Runs on the task's thread, at every node.
  */
 final class UnownedDeliveryDeadLetterer implements BackgroundTask.Step {
-  private static final String REASON = "the sink was removed from its source";
+
   private static final int BATCH_SIZE = 256;
 
   private final Database database;
@@ -131,7 +132,7 @@ final class UnownedDeliveryDeadLetterer implements BackgroundTask.Step {
             pending.attempts(),
             now,
             0,
-            REASON,
+            DeadLetterCause.SINK_REMOVED,
             pending.replay(),
             pending.historyToKeep(),
             pending.redeliveredAt()));

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** Decides whether a delivery is done, retried or dead-lettered. Used by the dispatch thread. */
 final class OutcomeClassifier {
   private static final Logger log = LoggerFactory.getLogger(OutcomeClassifier.class);
-  private static final String REMOVED = "the sink was removed from its source";
+
   private static final int MAX_FRAMES = 8;
 
   private final LongSupplier stamp;
@@ -117,7 +117,7 @@ final class OutcomeClassifier {
 
   /** Dead-letters a delivery whose sink was removed. */
   DeliveryStateChange removed() {
-    return new DeliveryStateChange.Dead(stamp.getAsLong(), REMOVED, 0);
+    return new DeliveryStateChange.Dead(stamp.getAsLong(), DeadLetterCause.SINK_REMOVED, 0);
   }
 
   DeliveryStateChange unreadable(String reason) {

@@ -9,6 +9,8 @@ import dev.highwater.cluster.TestPostgres;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SchemaMigrator;
 import dev.highwater.cluster.database.SqlConstants;
+import dev.highwater.hook.DeadLetterCause;
+import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which report about a delivery wins. Member 1 owns it, and has made one attempt. */
 class DeliveryTableTest {
@@ -80,6 +84,26 @@ class DeliveryTableTest {
         });
 
     assertThat(merge()).isEqualTo("2 redelivered");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    DeadLetterCause.SINK_REMOVED + ",true",
+    "given up by an operator,true",
+    "connection refused,false"
+  })
+  void anotherMembersDeadLetterIsUploadedOnlyIfAnOperatorMadeIt(String reason, boolean counts)
+      throws StoreException {
+    var dead = new Delivery(1, 1, Delivery.State.DEAD, 1, 1, 0, reason, null, List.of(), 0);
+
+    int state =
+        database.transaction(
+            tx -> {
+              DeliveryTable.upload(tx, List.of(DeliveryRow.of(hook, "t/s/out", 2, dead)), 1);
+              return DeliveryTable.lock(tx, List.of(hook)).getFirst().state();
+            });
+
+    assertThat(state).isEqualTo(counts ? SqlConstants.DEAD : SqlConstants.PENDING);
   }
 
   private DeliveryRow pending(int member, int attempts, long redeliveredAt, String detail) {
