@@ -63,9 +63,9 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false", "true"})
-  void queuedRedeliveriesKeepTheirOrder(boolean holderFirst) {
-    String body = "again " + holderFirst;
+  @CsvSource({"false, 0", "true, 0", "false, 2"})
+  void queuedRedeliveriesKeepTheirOrder(boolean holderFirst, int kept) {
+    String body = "again " + holderFirst + kept;
     List<String> sent = sendBacklog(body, 12);
     assertDeliveredInOrder(body, sent);
     awaitCount(0, "hw_delivery WHERE state = 0");
@@ -79,11 +79,15 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     disconnect(a);
     disconnect(b);
 
-    database.empty();
+    if (kept == 0) {
+      database.empty();
+    } else {
+      lose(sent.subList(kept, sent.size()));
+    }
     reconnect(holderFirst ? holder : peerOf(holder));
     reconnect(holderFirst ? peerOf(holder) : holder);
-
     awaitOneHolder(sent);
+
     int before = consumer.deliveries().size();
     consumer.respondWith("ordered", 204);
     awaitCount(0, "hw_delivery WHERE state = 0");

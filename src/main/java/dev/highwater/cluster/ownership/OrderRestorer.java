@@ -46,11 +46,13 @@ final class OrderRestorer {
     }
 
     /**
-     * One that a peer owns may have been taken over, and a redelivery says nothing about the
-     * backlog behind it.
+     * One that a peer owns may have been taken over, and the redelivery of a hook that was kept
+     * says nothing about the backlog behind it.
      */
-    boolean importWasLost() {
-      return !isRedelivery && (wasMissing || owner == SqlConstants.NO_OWNER);
+    boolean importWasLost(int member) {
+      return isRedelivery
+          ? !wasKept && owner == member
+          : wasMissing || owner == SqlConstants.NO_OWNER;
     }
   }
 
@@ -107,7 +109,8 @@ final class OrderRestorer {
       throws SQLException {
     boolean heldLeaseLast =
         (!lastSeqs.containsKey(sink) && pending.getFirst().wasLost())
-            || (!decided.contains(sink) && pending.stream().anyMatch(Pending::importWasLost));
+            || (!decided.contains(sink)
+                && pending.stream().anyMatch(one -> one.importWasLost(member.number())));
     if (heldLeaseLast
         || pending.stream()
             .anyMatch(one -> !one.isRedelivery() && one.owner() != member.number())) {
