@@ -312,6 +312,9 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
           last != null && last.id().equals(position.archive()) && !isAhead(last, position.upTo())
               ? last
               : claim(position, next);
+      if (mine.equals(last)) {
+        resumeAfterLastSegment(mine.generation());
+      }
       segmentWriter.setGeneration(mine.generation());
       ownGeneration = mine;
       hasClaim = true;
@@ -323,6 +326,33 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
       long upTo = segmentWriter.rewindToOldest();
       if (upTo < stats.getAndUpdate(now -> now.rewound(upTo)).upTo()) {
         log.warn("{} is empty, so all hooks in the store are archived again", location);
+      }
+    }
+
+    /** The location may be an older copy, or the node may have used another meanwhile. */
+    private void resumeAfterLastSegment(long generation)
+        throws IOException, StoreException, InterruptedException {
+      long upTo = segmentWriter.position().upTo();
+      var furthest = new AtomicReference<SegmentName>();
+      SegmentName.forEach(
+          location,
+          name -> {
+            SegmentName known = furthest.get();
+            if (name.generation() == generation && (known == null || name.last() > known.last())) {
+              furthest.set(name);
+            }
+          });
+      SegmentName end = furthest.get();
+      if (end != null && end.last() < upTo) {
+        // Retention must leave the missing hooks alone from now on.
+        stats.updateAndGet(now -> now.rewound(end.last()));
+        long from = segmentWriter.rewindToEndOf(end);
+        stats.updateAndGet(now -> now.rewound(from));
+        log.warn(
+            "{} lacks seqs {}-{}, so those that are still in the store are archived again",
+            location,
+            end.last() + 1,
+            upTo);
       }
     }
 

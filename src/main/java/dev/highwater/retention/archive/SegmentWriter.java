@@ -148,7 +148,8 @@ final class SegmentWriter {
       uploaded = true;
     }
     long last = segment.index().last();
-    long start = position.upTo() == 0 ? Math.min(oldestStored(last), last) : ArchiveStart.UNKNOWN;
+    long start =
+        position.upTo() == 0 ? Math.min(oldestStored(0, last), last) : ArchiveStart.UNKNOWN;
     savePosition(new ArchivePositionValue(position.archive(), last), skipped, start);
     sealedSegment = null;
     startSegment();
@@ -281,20 +282,45 @@ final class SegmentWriter {
    * Call before the first upload.
    */
   long rewindToOldest() throws IOException, StoreException, InterruptedException {
-    long oldest = oldestStored(position.upTo());
+    long oldest = oldestStored(0, position.upTo());
     long upTo;
     try (StoreHandle handle = store.acquire()) {
       upTo = oldest <= ArchiveStart.read(handle) ? 0 : oldest - 1;
     }
+    return rewindTo(upTo);
+  }
+
+  /**
+   * Moves the position back to the end of that segment, and returns it. If the segment's own hooks
+   * are no longer all stored, later ones may be gone too, so a gap remains up to the next stored
+   * hook. Call before the first upload.
+   */
+  long rewindToEndOf(SegmentName segment) throws IOException, StoreException, InterruptedException {
+    long stored = 0;
+    try (StoreHandle handle = store.acquire();
+        var cursor =
+            new CorruptionTolerantHookCursor(
+                handle, segment.first(), segment.last() + 1, Direction.FORWARD)) {
+      while (cursor.next()) {
+        stored++;
+      }
+    }
+    return rewindTo(
+        stored >= Math.max(1, segment.hooks())
+            ? segment.last()
+            : oldestStored(segment.last() + 1, position.upTo()) - 1);
+  }
+
+  private long rewindTo(long upTo) throws IOException, InterruptedException {
     savePosition(new ArchivePositionValue(position.archive(), upTo));
     discardUnsealed();
     return upTo;
   }
 
-  /** The seq of the oldest stored hook up to that seq, or else the next seq. */
-  private long oldestStored(long upTo) throws StoreException {
+  /** The seq of the oldest stored hook in that range, or else the next seq. */
+  private long oldestStored(long from, long upTo) throws StoreException {
     try (StoreHandle handle = store.acquire();
-        var cursor = new CorruptionTolerantHookCursor(handle, 0, upTo + 1, Direction.FORWARD)) {
+        var cursor = new CorruptionTolerantHookCursor(handle, from, upTo + 1, Direction.FORWARD)) {
       return cursor.next() ? HookKeyCodec.seqOfHook(cursor.key()) : upTo + 1;
     }
   }

@@ -11,8 +11,11 @@ import dev.highwater.retention.objectstore.LocationOwnership;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.OwnerGeneration;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.ArchivePositionValue;
+import dev.highwater.store.codec.HookKeyCodec;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -31,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the archive thread and ownership of its location. */
 class ArchiverTest {
@@ -240,6 +245,35 @@ class ArchiverTest {
     second.task().stop();
 
     assertThat(archived()).containsExactly("a", "b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, a b c d, 0", "2, a c d, 1"})
+  void anOlderCopyGetsTheStoredHooksThatItLacksAndShowsAGapForTheRest(
+      int deleted, String expected, int gaps) throws Exception {
+    Archiver first = started(path, TAKEOVER_TIMEOUT);
+    for (String body : List.of("a", "b", "c")) {
+      submitAndAwaitUpload(path, first, body);
+    }
+    first.task().stop();
+    List<SegmentName> segments = SegmentName.list(objects());
+    for (SegmentName lost : segments.subList(1, 3)) {
+      objects().delete(lost.toString());
+    }
+    var retention = new StoreBatch();
+    for (long seq = 1; seq < segments.get(deleted).first(); seq++) {
+      retention.delete(ColumnFamily.HOOKS, HookKeyCodec.hook(seq));
+    }
+    try (var handle = path.store.acquire()) {
+      handle.write(retention);
+    }
+
+    Archiver second = started(path, TAKEOVER_TIMEOUT);
+    await().until(() -> second.stats().segments() == 1);
+    submitAndAwaitUpload(path, second, "d");
+
+    assertThat(archived()).containsExactly(expected.split(" ", -1));
+    assertThat(SegmentGap.among(SegmentName.list(objects()))).hasSize(gaps);
   }
 
   @Test
