@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.TestTls;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +57,21 @@ class S3ObjectStoreTest extends ObjectStoreContract {
   @Override
   ObjectStore store() {
     return store;
+  }
+
+  @Test
+  void anUntrustedCertificateIsNamed() throws Exception {
+    try (FakeServer tls = TestTls.handshakingServer();
+        ObjectStore untrusted =
+            StorageLocation.of("s3://bucket/")
+                .open(
+                    new S3Properties(
+                        "https://127.0.0.1:" + tls.port(), "", true, "id", "secret", "", ""),
+                    OutboundProxy.NONE)) {
+      assertThatIOException()
+          .isThrownBy(() -> untrusted.list(""))
+          .withMessageContaining("the certificate is not trusted");
+    }
   }
 
   @Test
