@@ -27,6 +27,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** A body or form value with its detected charset. {@code start} skips a byte-order mark. */
 record BytesWithCharset(byte[] bytes, int start, Charset charset) {
@@ -163,11 +164,25 @@ record BytesWithCharset(byte[] bytes, int start, Charset charset) {
   }
 
   JsonParser parser(JsonFactory factory, int end) {
+    if (factory.isEnabled(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
+        && hasPlainBackslashes()) {
+      var repaired = new BrokenEscapeSkipper(bytes, start, end);
+      if (repaired.skipsAny()) {
+        return factory.createParser(
+            ObjectReadContext.empty(), new InputStreamReader(repaired, charset));
+      }
+    }
     return charset.equals(UTF_8)
         ? factory.createParser(ObjectReadContext.empty(), bytes, start, end - start)
         : factory.createParser(
             ObjectReadContext.empty(),
             new InputStreamReader(new ByteArrayInputStream(bytes, start, end - start), charset));
+  }
+
+  /** Whether a backslash byte is always a whole character. */
+  private boolean hasPlainBackslashes() {
+    return charset.equals(UTF_8)
+        || (!charset.name().startsWith("UTF-") && UNAMBIGUOUS.matcher(charset.name()).matches());
   }
 
   /** Malformed bytes become U+FFFD. A byte-order mark is kept, because it may be signed. */
