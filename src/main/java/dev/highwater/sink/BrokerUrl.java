@@ -7,6 +7,7 @@ import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * A broker server's address, parsed from the {@code url} setting.
@@ -15,6 +16,12 @@ import java.util.Objects;
  * @param path decoded, without the leading slash; may be empty
  */
 public record BrokerUrl(String host, int port, boolean tls, String path) {
+  /**
+   * A password may have a slash, and a virtual host an at sign, but only the latter follows a port.
+   */
+  private static final Pattern LOGIN =
+      Pattern.compile("^[^/]*+//(?:[^/]*@|[^/:\\[]*+:(?!\\d*+/).*@)");
+
   /** A broker's plaintext and TLS schemes, with their default ports. */
   public record Schemes(String plain, int port, String secure, int securePort) {}
 
@@ -26,6 +33,9 @@ public record BrokerUrl(String host, int port, boolean tls, String path) {
    */
   public static BrokerUrl parse(Schemes schemes, String text) {
     require(!text.isBlank(), "url is required");
+    require(
+        !LOGIN.matcher(text).find(),
+        "url must not contain a user or password; use the separate settings");
     URI parsed;
     try {
       parsed = new URI(text.strip());
@@ -37,10 +47,7 @@ public record BrokerUrl(String host, int port, boolean tls, String path) {
     require(
         tls || schemes.plain.equalsIgnoreCase(parsed.getScheme()),
         "url must begin with " + schemes.plain + ":// or " + schemes.secure + "://");
-    String authority = parsed.getRawAuthority();
-    require(
-        authority == null || !authority.contains("@"),
-        "url must not contain a user or password; use the separate settings");
+
     UrlHost host = UrlHost.parse("url", parsed);
     require(
         parsed.getRawQuery() == null && parsed.getRawFragment() == null,

@@ -34,6 +34,8 @@ class BrokerUrlTest {
     "http://canary, url must begin with amqp:// or amqps://",
     "canary:5672, url must begin with amqp:// or amqps://",
     "amqp://me:canary@a.test, 'url must not contain a user or password; use the separate settings'",
+    "amqp://:can/ary@a.test, 'url must not contain a user or password; use the separate settings'",
+    "amqp://me:can^ary@a.test, 'url must not contain a user or password; use the separate settings'",
     "amqp://can_ary!, url has no valid host name",
     "amqp://canary:0, url must have a port of 1 to 65535",
     "amqp://canary:65536, url must have a port of 1 to 65535",
@@ -69,5 +71,11 @@ class BrokerUrlTest {
     String urls = String.join(",", Collections.nCopies(17, "amqp://a.test"));
     assertThatThrownBy(() -> SinkSettingsBinder.bind(settings, Map.of("url", urls)))
         .hasMessage("url must have at most 16 entries, not 17");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a.test", "a.test:5672", "[::1]:5672"})
+  void aPathMayHaveAnAtSign(String host) {
+    assertThat(BrokerUrl.parse(SCHEMES, "amqp://" + host + "/a:b@c").path()).isEqualTo("a:b@c");
   }
 }
