@@ -88,9 +88,19 @@ class ArchiveConfiguration {
       Keyring keyring,
       ArchiveLocations locations,
       StoreSettings storeSettings,
-      StoreService store) {
+      StoreService store,
+      Archiver archiver,
+      WriteQueueStatusReader queue) {
+    long usualLag = settings.segmentAge().plusMinutes(1).toMillis();
     var space = new SegmentFile.Space(storeSettings.directory(), store::bytesAboveMinFree);
-    return new ArchiveReader(settings.location(), settings.s3(), proxy, keyring, locations, space);
+    return new ArchiveReader(
+        settings.location(),
+        settings.s3(),
+        proxy,
+        keyring,
+        locations,
+        space,
+        () -> archiver.stats().overdueSince(queue.stamp() - usualLag));
   }
 
   private static @Nullable ObjectStore open(ArchiveProperties settings, OutboundProxy proxy) {

@@ -17,6 +17,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class ArchiveReader implements AutoCloseable {
   private final Keyring keyring;
   private final ArchiveLocations known;
   private final SegmentFile.Space space;
+  private final LongSupplier overdueSince;
 
   /** A listing briefly holds the name of every segment, so only one runs at a time. */
   private final ReentrantLock listingLock = new ReentrantLock(true);
@@ -37,6 +39,7 @@ public final class ArchiveReader implements AutoCloseable {
    * Creates a reader.
    *
    * @param location null if archiving is disabled
+   * @param overdueSince see {@link ArchiveStats#overdueSince}
    */
   ArchiveReader(
       @Nullable StorageLocation location,
@@ -44,7 +47,9 @@ public final class ArchiveReader implements AutoCloseable {
       OutboundProxy proxy,
       Keyring keyring,
       ArchiveLocations known,
-      SegmentFile.Space space) {
+      SegmentFile.Space space,
+      LongSupplier overdueSince) {
+    this.overdueSince = overdueSince;
     this.space = space;
     this.known = known;
     this.location = location;
@@ -129,6 +134,14 @@ public final class ArchiveReader implements AutoCloseable {
     }
     List<LocatedSegment> segments = new ArrayList<>();
     List<String> missing = new ArrayList<>();
+    // Before the listing, which may not see a segment that is uploaded meanwhile.
+    long overdue = overdueSince.getAsLong();
+    if (overdue <= to && overdue != Long.MAX_VALUE) {
+      missing.add(
+          "archiving is behind since "
+              + Instant.ofEpochMilli(overdue)
+              + ", so replay later hooks with the kind stored");
+    }
     var hooks = new LongSummaryStatistics();
     boolean hasMore = false;
     long latest = 0;

@@ -32,6 +32,18 @@ public record ArchiveStats(
     return new ArchiveStats(location, upTo, upTo, null, 0, 0, 0, 0, null);
   }
 
+  /**
+   * The arrival of the oldest hook that should be in a segment by now and is not, or {@link
+   * Long#MAX_VALUE}.
+   *
+   * @param dueBefore a hook that arrived before this time counts even if uploads work
+   */
+  long overdueSince(long dueBefore) {
+    return waitingSince != null && (lastError != null || waitingSince < dueBefore)
+        ? waitingSince
+        : Long.MAX_VALUE;
+  }
+
   /** Why archiving is failing, and what that has cost; null if it works. */
   public @Nullable String trouble() {
     return lastError == null || missed == 0

@@ -83,7 +83,13 @@ public final class ArchiveRig {
   private static ArchiveReader reader(
       StorageLocation location, S3Properties s3, SegmentFile.Space space) {
     return new ArchiveReader(
-        location, s3, OutboundProxy.NONE, Keyring.NONE, ArchiveLocations.only(location), space);
+        location,
+        s3,
+        OutboundProxy.NONE,
+        Keyring.NONE,
+        ArchiveLocations.only(location),
+        space,
+        () -> Long.MAX_VALUE);
   }
 
   /** Empties the archive of that directory, and fills it again as a starting node would. */

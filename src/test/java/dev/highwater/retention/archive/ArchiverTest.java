@@ -16,6 +16,7 @@ import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.ArchivePositionValue;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -306,6 +307,39 @@ class ArchiverTest {
 
     await().until(() -> archiver.stats().lastError() != null);
     assertThat(archiver.stats().segments()).isEqualTo(1);
+  }
+
+  @Test
+  void aReplayIsToldOfHooksThatAnOutageKeepsOutOfTheArchive() throws Exception {
+    Archiver archiver = started(path, TAKEOVER_TIMEOUT);
+    submitAndAwaitUpload(path, archiver, "a");
+    var readable =
+        new StorageLocation.Directory(Files.move(location, location.resolveSibling("volume")));
+    long before = path.inspector.stamp();
+    path.advance(Duration.ofSeconds(2));
+    get(path.submit("b"));
+    path.advance(Duration.ofSeconds(2));
+    await().until(() -> archiver.stats().overdueSince(0) < Long.MAX_VALUE);
+
+    try (var reader =
+        new ArchiveReader(
+            readable,
+            ArchiveRig.NO_S3,
+            OutboundProxy.NONE,
+            Keyring.NONE,
+            ArchiveLocations.only(readable),
+            new SegmentFile.Space(directory, () -> Long.MAX_VALUE),
+            () -> archiver.stats().overdueSince(0))) {
+      assertThat(missingUpTo(reader, before)).isEmpty();
+      assertThat(missingUpTo(reader, Long.MAX_VALUE)).contains("archiving is behind since");
+    }
+  }
+
+  private static String missingUpTo(ArchiveReader reader, long until) throws IOException {
+    try (var cursor = reader.hooks(SOURCE, 0, until, ArchivePosition.BEGINNING)) {
+      cursor.fetch();
+      return cursor.missing();
+    }
   }
 
   private void removeOwners() throws IOException {
