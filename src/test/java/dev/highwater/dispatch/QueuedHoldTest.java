@@ -7,6 +7,7 @@ import dev.highwater.queue.ClockHistory;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,33 @@ class QueuedHoldTest extends KeyedOrderFixture {
     consumer.release();
 
     assertThat(scanner.holdOf(sink)).isEqualTo(new SinkHold.Queued(2));
+  }
+
+  @Test
+  void aKeysOldBacklogCountsAsDueWhileANewerHookOfAnotherKeyRuns() throws StoreException {
+    var oldKey = new Semaphore(0);
+    var newKey = new Semaphore(0);
+    ordered()
+        .respondWith(
+            attempt -> {
+              (attempt.hook().seq() < 3 ? oldKey : newKey).acquire();
+              return FakeSink.DELIVERS.on(attempt);
+            });
+    rig.start();
+    long old = rig.stamp.get();
+    accept("a", "a");
+    long newer = rig.stamp.addAndGet(1_000);
+    accept("b");
+    eventually().until(() -> oldKey.hasQueuedThreads() && newKey.hasQueuedThreads());
+
+    oldKey.release();
+    assertDelivered(1);
+    eventually().until(oldKey::hasQueuedThreads);
+    eventually().untilAsserted(() -> assertThat(stats().oldestDue()).hasValue(old));
+
+    oldKey.release();
+    eventually().untilAsserted(() -> assertThat(stats().oldestDue()).hasValue(newer));
+    newKey.release();
   }
 
   @ParameterizedTest

@@ -2,9 +2,12 @@ package dev.highwater.dispatch.scheduling;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LaneRows {
   private static final int MAX_OVERTAKEN = 64;
+  private static final Comparator<DueDelivery> BY_AGE =
+      Comparator.comparingLong(DueDelivery::overdueFrom).thenComparingLong(DueDelivery::seq);
 
   private final Map<Long, DueDelivery> held = new LinkedHashMap<>();
   private final ArrayDeque<DueDelivery> due = new ArrayDeque<>();
@@ -28,6 +33,11 @@ final class LaneRows {
   private final ArrayDeque<DueDelivery> newest = new ArrayDeque<>(0);
 
   private final ArrayDeque<DueDelivery> catchUp = new ArrayDeque<>(0);
+
+  /**
+   * The held rows that came with their key, such as new heads, which can be older than all others.
+   */
+  private final NavigableSet<DueDelivery> keyHeads = new TreeSet<>(BY_AGE);
 
   /** The large due rows that wait for memory. Few lanes ever have one. */
   private final List<DueDelivery> overtaken = new ArrayList<>();
@@ -54,7 +64,10 @@ final class LaneRows {
 
   /** Adds a row that is in flight at once. */
   void add(DueDelivery row) {
-    held.put(row.seq(), row);
+    forgetHead(held.put(row.seq(), row));
+    if (row.orderKey() != null) {
+      keyHeads.add(row);
+    }
   }
 
   void addFirst(DueDelivery row) {
@@ -87,7 +100,13 @@ final class LaneRows {
   }
 
   void drop(DueDelivery row) {
-    held.remove(row.seq());
+    forgetHead(held.remove(row.seq()));
+  }
+
+  private void forgetHead(@Nullable DueDelivery row) {
+    if (row != null) {
+      keyHeads.remove(row);
+    }
   }
 
   /** Removes the matching ready rows from memory and returns them. */
@@ -188,11 +207,12 @@ final class LaneRows {
     return held.values().stream().mapToLong(DueDelivery::firstAt).min().orElse(DeliveryLane.END);
   }
 
-  /** Approximates {@link #firstAt} in constant time. */
+  /** Approximates {@link #firstAt} without that visit. */
   long oldestAt() {
     long longestHeld =
         held.isEmpty() ? DeliveryLane.END : held.values().iterator().next().overdueFrom();
-    return Math.min(longestHeld, oldestReadyAt());
+    long oldestHead = atOf(keyHeads.isEmpty() ? null : keyHeads.first());
+    return Math.min(Math.min(longestHeld, oldestHead), oldestReadyAt());
   }
 
   /** The same without the rows in flight. */
