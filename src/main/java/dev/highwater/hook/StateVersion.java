@@ -63,7 +63,11 @@ public record StateVersion(boolean isTime, BigDecimal value) {
   private static BigDecimal secondsOf(String text) {
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {
-      String mailDate = text.replace(" UTC", " GMT");
+      // The formatter would put RFC 822's two-digit years in the first century.
+      String mailDate =
+          text.replace(" UTC", " GMT")
+              .replaceFirst("(?<=\\p{Alpha} )(?=[0-4]\\d \\d)", "20")
+              .replaceFirst("(?<=\\p{Alpha} )(?=\\d\\d \\d)", "19");
       return BigDecimal.valueOf(
           OffsetDateTime.parse(mailDate, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond());
     }

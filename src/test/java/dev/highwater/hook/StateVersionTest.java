@@ -59,6 +59,7 @@ class StateVersionTest {
         "2024-03-01T12:00:00Z[America/New_York]",
         "20240301T120000Z",
         "Fri, 01 Mar 2024 12:00:00 GMT",
+        "Fri, 01 Mar 24 12:00:00 +0000",
         "Fri, 1 Mar 2024 13:00:00 +0100"
       })
   void spellingsOfOneTimeAreEqual(String text) {
