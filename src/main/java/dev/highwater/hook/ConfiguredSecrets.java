@@ -19,6 +19,10 @@ public final class ConfiguredSecrets {
 
   private static final Pattern URL_PASSWORD = Pattern.compile("://[^/:@]*+:([^/]+)@");
 
+  /** The key is what follows, and senders and consumers may use it alone. */
+  private static final Pattern KEY_PREFIX =
+      Pattern.compile("^(?:(?:v1,)?whsec_|(?i:Basic|Bearer|Token) ++)(?=.{" + MIN_LENGTH + "})");
+
   /** The sender chooses the parameters and their names. */
   private static final int MAX_RECORDED = 4;
 
@@ -46,8 +50,7 @@ public final class ConfiguredSecrets {
         : secrets.stream()
             // A sender may use the secret half of a Basic login alone.
             .flatMap(secret -> Stream.of(secret, secretHalfOf(secret)).distinct())
-            // The key is what follows this prefix, and senders may use it alone.
-            .map(secret -> secret.replaceFirst("^(v1,)?whsec_(?=.{" + MIN_LENGTH + "})", ""))
+            .map(secret -> KEY_PREFIX.matcher(secret).replaceFirst(""))
             .filter(secret -> SecretText.decode(secret.strip()).length() >= MIN_LENGTH)
             .map(secret -> new String(secret.getBytes(UTF_8), ISO_8859_1))
             .toList();

@@ -96,6 +96,17 @@ class RequestSecretsTest {
   }
 
   @Test
+  void aSecretIsMaskedWithoutItsAuthorizationScheme() {
+    var secrets =
+        RequestSecrets.of(
+            CUSTOM,
+            new ConfiguredSecrets(List.of("Bearer 9f2c41d7be0a4c55")),
+            hook(VERIFIED, "/webhooks/shop", "x-acme", TOKEN));
+
+    assertThat(secrets.mask("got 9f2c41d7be0a4c55")).isEqualTo("got (hidden)");
+  }
+
+  @Test
   void aLinkWithAnotherTokenIsForwardedUnlessItHasTheRequestsSecret() {
     String link = "?url=%2Freset%3Faccess_token%3Dabc";
     var secrets =
