@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class PullStats {
   private static final long NEVER = Long.MIN_VALUE;
 
+  /** Long enough to offer withdrawn deliveries again, as after a change of the sink's settings. */
+  private static final long REOFFER_MILLIS = 10_000;
+
   private final AtomicLong expired = new AtomicLong();
   private final AtomicReference<@Nullable Runnable> onUse = new AtomicReference<>();
   private volatile boolean used;
@@ -22,6 +25,7 @@ public final class PullStats {
   private volatile int leased;
   private volatile long unpulledSince;
   private volatile long leasedAt = NEVER;
+  private volatile long withdrawnAt = NEVER;
   private volatile long oldestUnleased;
   private volatile OptionalLong heldSince = OptionalLong.empty();
 
@@ -42,6 +46,17 @@ public final class PullStats {
   /** Since when, on the writer's clock, offers have waited without any being leased. */
   public OptionalLong unpulledSince() {
     return offered == 0 ? OptionalLong.empty() : OptionalLong.of(unpulledSince);
+  }
+
+  /**
+   * Whether an offer has just ended without a lease, which does not end the wait for a consumer.
+   */
+  public boolean mayOfferAgain(long now) {
+    return withdrawnAt > Math.max(leasedAt, now - REOFFER_MILLIS);
+  }
+
+  public void withdrawnAt(long stamp) {
+    withdrawnAt = stamp;
   }
 
   /**

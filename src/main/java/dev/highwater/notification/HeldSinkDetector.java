@@ -81,8 +81,7 @@ public final class HeldSinkDetector implements TroubleDetector {
     Map<SinkStats, ObservedRun> waits = new HashMap<>();
     Map<SinkStats, Lag> behind = new HashMap<>();
     for (SinkStats sink : sinks.get()) {
-      ObservedRun wait =
-          ObservedRun.of(sink.pull().unpulledSince(), waitsForConsumer.get(sink), now);
+      ObservedRun wait = waitForConsumer(sink, now);
       if (wait != null) {
         waits.put(sink, wait);
       }
@@ -137,6 +136,14 @@ public final class HeldSinkDetector implements TroubleDetector {
     waitsForConsumer = waits;
     lags = behind;
     return found;
+  }
+
+  private @Nullable ObservedRun waitForConsumer(SinkStats sink, Moment now) {
+    ObservedRun known = waitsForConsumer.get(sink);
+    OptionalLong since = sink.pull().unpulledSince();
+    return since.isEmpty() && sink.pending() > 0 && sink.pull().mayOfferAgain(stamp.getAsLong())
+        ? known
+        : ObservedRun.of(since, known, now);
   }
 
   /**

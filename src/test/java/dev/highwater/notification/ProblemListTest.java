@@ -377,6 +377,15 @@ class ProblemListTest {
         .extracting(Problem::kind, Problem::since, Problem::count)
         .containsExactly(tuple("not_pulled", Instant.EPOCH, 7L));
 
+    sink.pull().withdrawnAt(now.toEpochMilli());
+    for (int offered : List.of(0, 7)) {
+      sink.pull().update(offered, 0, 0);
+      assertThat(after(SECOND, node))
+          .as("after an edit")
+          .extracting(Problem::kind)
+          .containsExactly("not_pulled");
+    }
+
     sink.pull().update(6, 1, now.toEpochMilli());
     sink.pull().leasedAt(now.toEpochMilli());
     assertThat(after(SECOND, node)).extracting(Problem::kind).containsExactly("behind");

@@ -80,7 +80,7 @@ final class LaneOffers {
   }
 
   void add(Entry entry, long now) {
-    if (unleased() == 0) {
+    if (unleased() == 0 && !entry.row.lane().stats().pull().mayOfferAgain(now)) {
       unpulledSince = now;
     }
     bySeq.put(entry.row.seq(), entry);

@@ -205,6 +205,9 @@ public final class OfferTracker {
   private void leaveDue(LaneOffers.Entry entry) {
     forget(entry);
     DeliveryLane lane = entry.row.lane();
+    if (!entry.isLeased()) {
+      lane.stats().pull().withdrawnAt(stamp.getAsLong());
+    }
     lane.keyOrder().leftLane(entry.row);
     lane.unclaim(entry.row);
   }
