@@ -52,7 +52,11 @@ final class FakeConfiguration implements SourceDirectory, SinkFactory, SinkIds {
 
   /** Adds or replaces a pull sink. */
   void pullSink(String tenant, String source, String name) {
-    sinkOfType("pull", tenant, source, name, "token", "a-token-of-twenty-characters");
+    pullSink(tenant, source, name, "a-token-of-twenty-characters");
+  }
+
+  void pullSink(String tenant, String source, String name, String token) {
+    sinkOfType("pull", tenant, source, name, "token", token);
   }
 
   private FakeSink sinkOfType(

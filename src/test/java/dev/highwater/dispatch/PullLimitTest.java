@@ -86,6 +86,24 @@ class PullLimitTest {
   }
 
   @Test
+  void anEditDoesNotRestartTheWaitForAConsumerButALeaseDoes() throws StoreException {
+    SourceRef sink = addSink("t", "only");
+    accept(sink, 1);
+    long since = stats(sink).unpulledSince().orElseThrow();
+    rig.advance(HOUR);
+
+    rig.configured.pullSink("t", "only", SINK, "another-token-of-the-sink");
+    rig.install("t", "only");
+    settle();
+    assertThat(stats(sink).mayOfferAgain(rig.stamp.get())).as("withdrawn").isTrue();
+    assertThat(stats(sink).unpulledSince()).hasValue(since);
+
+    leaseAll(sink);
+    accept(sink, 1);
+    assertThat(stats(sink).unpulledSince()).hasValue(rig.stamp.get());
+  }
+
+  @Test
   void offersThatNobodyPullsCountToo() {
     List<SourceRef> sinks = addSinks("t", 10);
     sinks.forEach(sink -> accept(sink, 100));
