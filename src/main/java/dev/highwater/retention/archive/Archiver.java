@@ -292,6 +292,11 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
       segmentWriter.savePosition(position);
       OwnerGeneration last = owner.latest();
       hasClaim = last != null && last.id().equals(position.archive());
+      if (last != null && hasClaim) {
+        // Before the wait, during which retention would delete what the location lacks.
+        resumeAfterLastSegment(last.generation());
+        position = segmentWriter.position();
+      }
       if (last != null && owner.detectsActivity(last, takeoverTimeout)) {
         if (Thread.currentThread().isInterrupted()) {
           return null;
@@ -312,9 +317,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
           last != null && last.id().equals(position.archive()) && !isAhead(last, position.upTo())
               ? last
               : claim(position, next);
-      if (mine.equals(last)) {
-        resumeAfterLastSegment(mine.generation());
-      }
+
       segmentWriter.setGeneration(mine.generation());
       ownGeneration = mine;
       hasClaim = true;
@@ -343,9 +346,10 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
             }
           });
       SegmentName end = furthest.get();
-      if (end != null && end.last() < upTo) {
-        // Retention must leave the missing hooks alone from now on.
-        stats.updateAndGet(now -> now.rewound(end.last()));
+      if (end == null && upTo > 0 && lastGeneration() == 0) {
+        startOver();
+      } else if (end != null && end.last() < upTo) {
+
         long from = segmentWriter.rewindToEndOf(end);
         stats.updateAndGet(now -> now.rewound(from));
         log.warn(

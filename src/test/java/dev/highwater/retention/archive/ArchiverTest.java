@@ -249,16 +249,16 @@ class ArchiverTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, a b c d, 0", "2, a c d, 1"})
+  @CsvSource({"1, 0, a b c d, 0", "0, 0, a b c d, 0", "1, 2, a c d, 1"})
   void anOlderCopyGetsTheStoredHooksThatItLacksAndShowsAGapForTheRest(
-      int deleted, String expected, int gaps) throws Exception {
+      int copied, int deleted, String expected, int gaps) throws Exception {
     Archiver first = started(path, TAKEOVER_TIMEOUT);
     for (String body : List.of("a", "b", "c")) {
       submitAndAwaitUpload(path, first, body);
     }
     first.task().stop();
     List<SegmentName> segments = SegmentName.list(objects());
-    for (SegmentName lost : segments.subList(1, 3)) {
+    for (SegmentName lost : segments.subList(copied, 3)) {
       objects().delete(lost.toString());
     }
     var retention = new StoreBatch();
