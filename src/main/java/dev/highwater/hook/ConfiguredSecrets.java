@@ -21,7 +21,7 @@ public final class ConfiguredSecrets {
 
   /** The key is what follows, and senders and consumers may use it alone. */
   private static final Pattern KEY_PREFIX =
-      Pattern.compile("^(?:(?:v1,)?whsec_|(?i:Basic|Bearer|Token) ++)(?=.{" + MIN_LENGTH + "})");
+      Pattern.compile("^(?:(?:v1,)?whsec_|(?i:Basic|Bearer|Token) ++)");
 
   /** The sender chooses the parameters and their names. */
   private static final int MAX_RECORDED = 4;
@@ -50,10 +50,19 @@ public final class ConfiguredSecrets {
         : secrets.stream()
             // A sender may use the secret half of a Basic login alone.
             .flatMap(secret -> Stream.of(secret, secretHalfOf(secret)).distinct())
-            .map(secret -> KEY_PREFIX.matcher(secret).replaceFirst(""))
-            .filter(secret -> SecretText.decode(secret.strip()).length() >= MIN_LENGTH)
+            .map(ConfiguredSecrets::withoutPrefix)
+            .filter(ConfiguredSecrets::isLong)
             .map(secret -> new String(secret.getBytes(UTF_8), ISO_8859_1))
             .toList();
+  }
+
+  private static String withoutPrefix(String secret) {
+    String key = KEY_PREFIX.matcher(secret).replaceFirst("");
+    return isLong(key) ? key : secret;
+  }
+
+  private static boolean isLong(String secret) {
+    return SecretText.decode(secret.strip()).length() >= MIN_LENGTH;
   }
 
   /**

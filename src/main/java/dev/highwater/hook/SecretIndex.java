@@ -49,10 +49,15 @@ public final class SecretIndex {
   void find(String plain, BitSet secret) {
     for (int at = 0; !values.isEmpty() && at + END_LENGTH <= plain.length(); at++) {
       String piece = plain.substring(at, at + END_LENGTH);
+      String longest = "";
       for (String value : values.subSet(piece, piece + Character.MAX_VALUE)) {
-        secret.set(
-            at, plain.startsWith(value, at) ? at + value.length() : endOfRemnant(plain, at, value));
+        if (plain.startsWith(value, at)) {
+          secret.set(at, at + value.length());
+        } else if (value.length() > longest.length()) {
+          longest = value;
+        }
       }
+      secret.set(at, endOfRemnant(plain, at, longest));
       String ended = byEnding.get(piece);
       if (ended != null) {
         secret.set(startOfRemnant(plain, at + END_LENGTH, ended), at + END_LENGTH);
@@ -60,22 +65,26 @@ public final class SecretIndex {
     }
   }
 
-  /**
-   * Where the last mask or the cut within the value's reach ends; {@code start} if there is none.
-   */
+  /** The end of the word that starts like the value, if it is broken; otherwise {@code start}. */
   private static int endOfRemnant(String plain, int start, String value) {
-    int cut =
-        plain.length() - (plain.endsWith(ResponseExcerpt.CUT) ? ResponseExcerpt.CUT.length() : 0);
+    boolean isBroken = false;
     int end = start;
-    for (int at = start; at < start + value.length(); at++) {
-      if (at == cut) {
-        return cut;
+    for (; end < start + value.length(); end++) {
+      if (end == plain.length() || plain.startsWith(ResponseExcerpt.CUT, end)) {
+        return end;
       }
-      if (plain.startsWith(HIDDEN, at)) {
-        end = at + HIDDEN.length();
-      } else if (separates(plain.charAt(at), value)) {
+      if (separates(plain.charAt(end), value)) {
         break;
       }
+      isBroken |= plain.startsWith(HIDDEN, end) || plain.startsWith("**", end);
+    }
+    if (!isBroken) {
+      return start;
+    }
+    // A mask can be longer than what it replaced.
+    int limit = Math.min(plain.length(), end + HIDDEN.length());
+    while (end < limit && !separates(plain.charAt(end), value)) {
+      end++;
     }
     return end;
   }

@@ -80,6 +80,9 @@ class RequestSecretsTest {
     "production-9f(hidden)4c5583e1aa07, (hidden)",
     "KEY=production-9f2c41d7be0a4c5583e1aa0, KEY=(hidden)",
     "KEY=production-9f2c41d7be0a4c5583e1aa0..., KEY=(hidden)...",
+    "production-9f2c41d7(hidden)83e1aa07 set, (hidden) set",
+    "production-9f2c41d7****aa07 is wrong, (hidden) is wrong",
+    "production-9f2c41d7be0a... is wrong, (hidden)... is wrong",
     // A right guess of the next character must look like a wrong one.
     "production-9f, (hidden)",
     "production-90, (hidden)",
@@ -100,10 +103,11 @@ class RequestSecretsTest {
     var secrets =
         RequestSecrets.of(
             CUSTOM,
-            new ConfiguredSecrets(List.of("Bearer 9f2c41d7be0a4c55")),
+            new ConfiguredSecrets(List.of("Bearer 9f2c41d7be0a4c55", "Bearer ab%2Fcd%2Bef%3D")),
             hook(VERIFIED, "/webhooks/shop", "x-acme", TOKEN));
 
     assertThat(secrets.mask("got 9f2c41d7be0a4c55")).isEqualTo("got (hidden)");
+    assertThat(secrets.mask("Bearer ab%2Fcd%2Bef%3D")).as("too short alone").isEqualTo("(hidden)");
   }
 
   @Test
