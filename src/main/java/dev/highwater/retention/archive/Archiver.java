@@ -296,6 +296,8 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
         // Before the wait, during which retention would delete what the location lacks.
         resumeAfterLastSegment(last.generation());
         position = segmentWriter.position();
+        segmentWriter.collect();
+        publishBacklog();
       }
       if (last != null && owner.detectsActivity(last, takeoverTimeout)) {
         if (Thread.currentThread().isInterrupted()) {
@@ -349,7 +351,6 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
       if (end == null && upTo > 0 && lastGeneration() == 0) {
         startOver();
       } else if (end != null && end.last() < upTo) {
-
         long from = segmentWriter.rewindToEndOf(end);
         stats.updateAndGet(now -> now.rewound(from));
         log.warn(

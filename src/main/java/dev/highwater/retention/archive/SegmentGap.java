@@ -45,7 +45,8 @@ record SegmentGap(SegmentName before, SegmentName after) {
   }
 
   private long to() {
-    return Math.max(before.to(), after.from());
+    // A refilled segment can start with old hooks that a replay had restored.
+    return after.from() > before.to() ? after.from() : Math.max(before.to(), after.to());
   }
 
   @Override

@@ -278,6 +278,15 @@ class ArchiverTest {
   }
 
   @Test
+  void aGapBeforeASegmentThatStartsWithOldHooksLastsToItsEnd() {
+    var gap =
+        new SegmentGap(new SegmentName(1, 1, 4, 10, 20, 3), new SegmentName(1, 9, 16, 10, 90, 7));
+
+    assertThat(gap.overlaps(50, 60)).isTrue();
+    assertThat(gap.overlaps(91, 99)).isFalse();
+  }
+
+  @Test
   void aLocationThatWasEmptiedDuringAnUploadGetsTheEarlierHooksInOrder() throws Exception {
     Archiver first = started(path, TAKEOVER_TIMEOUT);
     submitAndAwaitUpload(path, first, "a");
