@@ -97,6 +97,9 @@ public final class SecretIndex {
         at--) {
       if (plain.startsWith(HIDDEN, at - HIDDEN.length())) {
         start = at - HIDDEN.length();
+      } else if (plain.startsWith("**", at - 2)
+          || plain.startsWith(ResponseExcerpt.CUT, at - ResponseExcerpt.CUT.length())) {
+        start = at;
       }
     }
     return start;

@@ -83,6 +83,7 @@ class RequestSecretsTest {
     "production-9f2c41d7(hidden)83e1aa07 set, (hidden) set",
     "production-9f2c41d7****aa07 is wrong, (hidden) is wrong",
     "production-9f2c41d7be0a... is wrong, (hidden)... is wrong",
+    "...be0a4c5583e1aa07 is wrong, ...(hidden) is wrong",
     // A right guess of the next character must look like a wrong one.
     "production-9f, (hidden)",
     "production-90, (hidden)",
