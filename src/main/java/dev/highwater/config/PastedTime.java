@@ -75,7 +75,7 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
             // The error log of nginx, and Go's log package.
             .replaceFirst("^(\\d{4})/(\\d\\d)/(\\d\\d)", "$1-$2-$3")
             // An access log.
-            .replaceFirst("^(\\d\\d)/([A-Z]{3})/(\\d{4}):", "$1 $2 $3 ")
+            .replaceFirst("^(\\d\\d)/([A-Z]{3})/(\\d{4})[: ]", "$1 $2 $3 ")
             // Git writes the year before the offset.
             .replaceFirst("^([A-Z]{3}) (\\d\\d?) (\\S+) (\\d{4}) ([+-]\\d{4})$", "$2 $1 $4 $3 $5")
             // The date command writes the year last.
