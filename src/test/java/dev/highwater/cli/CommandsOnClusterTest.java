@@ -439,13 +439,13 @@ class CommandsOnClusterTest {
     assertThat(outputOf(search + range)).contains(id);
     assertThat(outputOf("replay " + source + " --kind stored" + range)).contains("1 delivered");
     assertThat(run(b.operatorPort(), "replay " + source + " --since 1h --until 2h")).isOne();
-    assertThat(run(b.operatorPort(), "replay " + source + " --until 20260302")).isOne();
+    assertThat(run(b.operatorPort(), "replay " + source + " --until 20261302")).isOne();
     assertThat(run(b.operatorPort(), "replay " + source + " --kind stored --was unsent")).isOne();
     outputOf(search + " --since 2999-01-01");
     assertThat(err.toString())
         .contains(
             "until must not be before since",
-            "20260302 is not a time",
+            "20261302 is not a time",
             "filtered, waiting",
             "--since is in the future: it is 299",
             "the node's time is " + day.substring(0, 2));
