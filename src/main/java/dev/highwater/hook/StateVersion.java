@@ -41,6 +41,8 @@ public record StateVersion(boolean isTime, BigDecimal value) {
           (?: \\[ (?<zone>[\\w/+-]+) \\] )?""",
           Pattern.COMMENTS | Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern SHORT_YEAR = Pattern.compile("(?<=\\p{Alpha} )\\d\\d(?= \\d)");
+
   /**
    * Returns null unless the text is a number or a time. A time without an offset or zone is in UTC.
    */
@@ -65,9 +67,9 @@ public record StateVersion(boolean isTime, BigDecimal value) {
     if (!time.matches()) {
       // The formatter would put RFC 822's two-digit years in the first century.
       String mailDate =
-          text.replace(" UTC", " GMT")
-              .replaceFirst("(?<=\\p{Alpha} )(?=[0-4]\\d \\d)", "20")
-              .replaceFirst("(?<=\\p{Alpha} )(?=\\d\\d \\d)", "19");
+          SHORT_YEAR
+              .matcher(text.replace(" UTC", " GMT"))
+              .replaceFirst(year -> Integer.parseInt(year.group()) < 50 ? "20$0" : "19$0");
       return BigDecimal.valueOf(
           OffsetDateTime.parse(mailDate, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond());
     }

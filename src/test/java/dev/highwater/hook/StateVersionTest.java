@@ -95,4 +95,9 @@ class StateVersionTest {
     assertThat(version("1").isOlderThan(version("2024-03-01"))).isFalse();
     assertThat(version("2024-03-01").isAtLeast(version("1"))).isFalse();
   }
+
+  @Test
+  void aTwoDigitYearFromFiftyIsInTheLastCentury() {
+    assertThat(version("Thu, 01 Jan 70 00:00:01 GMT").value()).isEqualByComparingTo("1");
+  }
 }
