@@ -27,6 +27,17 @@ class ReplayCommandTest extends FakeNodeFixture {
   }
 
   @Test
+  void aDateInDigitsReachesTheNodeAsATime() {
+    responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
+    responses.put("GET /api/v1/replays/7", "{\"id\":\"7\",\"state\":\"done\"}");
+
+    assertThat(run("replay", "shop", "--since=20260302")).isZero();
+
+    // The day starts in the local zone.
+    assertThat(requests.toString()).containsPattern("2026-03-0[12]T").doesNotContain("20260302");
+  }
+
+  @Test
   void aSignedAgeWithAnUnknownUnitIsExplainedByTheCommand() {
     assertThat(run("replay", "shop", "--since=-1mo")).isEqualTo(1);
     assertThat(err.toString()).contains("-1mo is not a time", "expected an age");
