@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the deliveries that this node offers for a pull sink. The dispatch thread writes;
- * any thread may read.
+ * The state of the deliveries that this node offers for a pull sink. The dispatch thread writes,
+ * except that the status thread of a cluster calls {@link #peerLeasedAt}; any thread may read.
  */
 public final class PullStats {
   private static final long NEVER = Long.MIN_VALUE;
@@ -25,6 +25,7 @@ public final class PullStats {
   private volatile int leased;
   private volatile long unpulledSince;
   private volatile long leasedAt = NEVER;
+  private volatile long peerLeasedAt = NEVER;
   private volatile long withdrawnAt = NEVER;
   private volatile long oldestUnleased;
   private volatile OptionalLong heldSince = OptionalLong.empty();
@@ -43,9 +44,11 @@ public final class PullStats {
     return expired.get();
   }
 
-  /** Since when, on the writer's clock, offers have waited without any being leased. */
+  /** Since when, on the writer's clock, offers have waited without a lease at any node. */
   public OptionalLong unpulledSince() {
-    return offered == 0 ? OptionalLong.empty() : OptionalLong.of(unpulledSince);
+    return offered == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(unpulledSince, peerLeasedAt));
   }
 
   /**
@@ -64,7 +67,8 @@ public final class PullStats {
    * it has leased nothing since that timestamp.
    */
   public boolean lacksConsumerSince(long stamp) {
-    return isPull && (leasedAt == NEVER || (offered > 0 && leasedAt < stamp));
+    long latest = Math.max(leasedAt, peerLeasedAt);
+    return isPull && (latest == NEVER || (offered > 0 && latest < stamp));
   }
 
   /** When the oldest delivery that is neither leased nor parked is due, on the writer's clock. */
@@ -83,6 +87,15 @@ public final class PullStats {
 
   public void leasedAt(long stamp) {
     leasedAt = stamp;
+  }
+
+  public boolean hasLeased() {
+    return leasedAt != NEVER;
+  }
+
+  /** Notes that a consumer has leased a delivery of this sink that another node owns. */
+  public void peerLeasedAt(long stamp) {
+    peerLeasedAt = stamp;
   }
 
   /** Since when, on the writer's clock, an order repair has waited for running leases. */

@@ -672,7 +672,7 @@ public abstract class PullConformance extends OperatorConformance {
     await().until(() -> pullStats().mapToInt(PullStats::offered).sum() == count);
   }
 
-  private Stream<PullStats> pullStats() {
+  protected final Stream<PullStats> pullStats() {
     return nodes.stream()
         .map(ConformanceNode::beans)
         .distinct()

@@ -34,6 +34,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
   private final DeliveryTimes times;
   private final MemberReportTable<Report> reports;
   private final IdleBreakerCloser idleBreakers;
+  private final PeerLeaseObserver peerLeases;
   private volatile Map<String, SinkBacklog> bySink = Map.of();
   private volatile Set<String> configured = Set.of();
 
@@ -42,9 +43,12 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
    *
    * @param sinks a member's sinks that have a backlog or an open breaker, by path
    * @param delivered its counts for the sinks whose breaker is open on a peer; 1.0.0 has none
+   * @param leases a mark of the latest lease at each of its pull sinks; 1.0.0 has none
    */
-  record Report(Map<String, SinkBacklog> sinks, Map<String, Long> delivered) {
+  record Report(
+      Map<String, SinkBacklog> sinks, Map<String, Long> delivered, Map<String, Long> leases) {
     Report {
+      leases = Objects.requireNonNullElse(leases, Map.of());
       delivered = Objects.requireNonNullElse(delivered, Map.of());
     }
   }
@@ -54,6 +58,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
     this.session = session;
     this.stats = dispatcher.stats();
     this.idleBreakers = new IdleBreakerCloser(dispatcher);
+    this.peerLeases = new PeerLeaseObserver(dispatcher);
     this.times = times;
     this.reports = new MemberReportTable<>(database, "backlog", Report.class);
   }
@@ -102,12 +107,14 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
       throws StoreException {
     Map<String, SinkBacklog> sums = new HashMap<>(unowned);
     Map<Integer, Map<String, Long>> delivered = new HashMap<>();
+    Map<Integer, Map<String, Long>> leases = new HashMap<>();
     reports
         .exchange(self, localReport())
         .forEach(
             (member, report) -> {
               if (member != self) {
                 delivered.put(member, report.delivered());
+                leases.put(member, report.leases());
                 report
                     .sinks()
                     .forEach((path, backlog) -> sums.merge(path, backlog, SinkBacklog::plus));
@@ -116,6 +123,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
     configured = paths;
     bySink = sums;
     idleBreakers.update(delivered);
+    peerLeases.update(leases);
   }
 
   private Report localReport() {
@@ -131,7 +139,8 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
                 Collectors.toMap(
                     entry -> SinkPath.of(entry.getKey().source(), entry.getKey().sink()),
                     entry -> entry.getValue().withShortReason().earlierBy(lead))),
-        idleBreakers.deliveredTo(openOnPeers()));
+        idleBreakers.deliveredTo(openOnPeers()),
+        peerLeases.latestLeases(MAX_REPORTED_SINKS));
   }
 
   private Set<String> openOnPeers() {

@@ -452,6 +452,22 @@ class ClusterRedeliveryTest extends OperatorConformance {
     }
 
     @Test
+    void aLeaseOfAPeersHookEndsTheWaitForAConsumer() {
+      definePull("");
+      String older = send(0, "1");
+      await().until(() -> rows("true") == 1);
+      send(1, "2");
+      awaitOffers(2);
+      var second = pullStats().toList().getLast();
+      long since = second.unpulledSince().orElseThrow();
+
+      assertThat(lease(1, "").getFirst().path("id").asString()).isEqualTo(older);
+
+      await().until(() -> second.unpulledSince().orElseThrow() > since);
+      assertThat(second.lacksConsumerSince(since)).isFalse();
+    }
+
+    @Test
     void offersThatTheDatabaseLosesAreMadeAgain() {
       definePull("");
       send(0, "1");
