@@ -15,10 +15,7 @@ import dev.highwater.task.BackgroundTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,7 +104,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
 
   /** Whether the location works and has this store's claim, perhaps from before a restart. */
   public boolean ownsLocation() {
-    return worker != null && worker.hasClaim && stats().lastError() == null;
+    return worker != null && worker.claimer.hasClaim() && stats().lastError() == null;
   }
 
   ArchiveStats statsAt(long nanoTime) {
@@ -178,10 +175,8 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
     private final LocationOwnership owner;
     private final SegmentWriter segmentWriter;
 
-    /** The durable seq at startup. A segment beyond it means the store was rolled back. */
-    private final long lastSeq;
+    private final ArchiveLocationClaimer claimer;
 
-    private volatile boolean hasClaim;
     private volatile @Nullable OwnerGeneration ownGeneration;
     private long nextHeartbeat = System.nanoTime();
 
@@ -195,7 +190,7 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
       this.location = location;
       this.takeoverTimeout = takeoverTimeout;
       this.owner = new LocationOwnership(location);
-      this.lastSeq = queue.marks().durableSeq();
+
       this.segmentWriter =
           new SegmentWriter(
               settings,
@@ -205,6 +200,9 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
               location,
               new TransferBandwidthLimiter(BYTES_PER_SECOND, this::heartbeatIfDue),
               position);
+      this.claimer =
+          new ArchiveLocationClaimer(
+              location, owner, segmentWriter, stats, queue.marks().durableSeq(), takeoverTimeout);
     }
 
     Duration step() throws InterruptedException {
@@ -280,132 +278,11 @@ public final class Archiver implements UnarchivedHookGuard, AutoCloseable {
       }
     }
 
-    /**
-     * Claims the location once no other node is seen there.
-     *
-     * @return null if interrupted
-     */
+    /** Returns null if interrupted. */
     private @Nullable OwnerGeneration acquireOwnership()
         throws IOException, StoreException, InterruptedException {
-      ArchivePositionValue position = segmentWriter.position();
-      // Store the archive id first, so that the claim is recognised after a crash.
-      segmentWriter.savePosition(position);
-      OwnerGeneration last = owner.latest();
-      hasClaim = last != null && last.id().equals(position.archive());
-      if (last != null && hasClaim) {
-        // Before the wait, during which retention would delete what the location lacks.
-        resumeAfterLastSegment(last.generation());
-        position = segmentWriter.position();
-        segmentWriter.collect();
-        publishBacklog();
-      }
-      if (last != null && owner.detectsActivity(last, takeoverTimeout)) {
-        if (Thread.currentThread().isInterrupted()) {
-          return null;
-        }
-        throw new StorageLocationTakenException(
-            "another node or a backup is writing to "
-                + location
-                + "; give the archive of each node a highwater.archive.to of its own");
-      }
-      long newest = last == null ? lastGeneration() : last.generation();
-      boolean hasRemnant = last == null && hasOnlyLastSegment(position.upTo());
-      if ((newest == 0 && position.upTo() > 0) || hasRemnant) {
-        startOver();
-      }
-      // Within one generation, readers keep the order and skip the second copy of a hook.
-      long next = hasRemnant ? newest : newest + 1;
-      OwnerGeneration mine =
-          last != null && last.id().equals(position.archive()) && !isAhead(last, position.upTo())
-              ? last
-              : claim(position, next);
-
-      segmentWriter.setGeneration(mine.generation());
-      ownGeneration = mine;
-      hasClaim = true;
-      return mine;
-    }
-
-    /** The location is new or was emptied, so the store may have the only copy of its hooks. */
-    private void startOver() throws IOException, StoreException, InterruptedException {
-      long upTo = segmentWriter.rewindToOldest();
-      if (upTo < stats.getAndUpdate(now -> now.rewound(upTo)).upTo()) {
-        log.warn("{} is empty, so all hooks in the store are archived again", location);
-      }
-    }
-
-    /** The location may be an older copy, or the node may have used another meanwhile. */
-    private void resumeAfterLastSegment(long generation)
-        throws IOException, StoreException, InterruptedException {
-      long upTo = segmentWriter.position().upTo();
-      var furthest = new AtomicReference<SegmentName>();
-      SegmentName.forEach(
-          location,
-          name -> {
-            SegmentName known = furthest.get();
-            if (name.generation() == generation && (known == null || name.last() > known.last())) {
-              furthest.set(name);
-            }
-          });
-      SegmentName end = furthest.get();
-      if (end == null && upTo > 0 && lastGeneration() == 0) {
-        startOver();
-      } else if (end != null && end.last() < upTo) {
-        long from = segmentWriter.rewindToEndOf(end);
-        stats.updateAndGet(now -> now.rewound(from));
-        log.warn(
-            "{} lacks seqs {}-{}, so those that are still in the store are archived again",
-            location,
-            end.last() + 1,
-            upTo);
-      }
-    }
-
-    /** Whether the location was emptied while this store's last segment was on its way. */
-    private boolean hasOnlyLastSegment(long upTo) throws IOException {
-      var segments = new AtomicLong();
-      var isLast = new AtomicBoolean();
-      SegmentName.forEach(
-          location,
-          name -> {
-            segments.incrementAndGet();
-            isLast.set(name.first() > 1 && name.last() == upTo);
-          });
-      return segments.get() == 1 && isLast.get();
-    }
-
-    /** The last generation that has segments; its number must not be reused. */
-    private long lastGeneration() throws IOException {
-      var last = new LongAccumulator(Math::max, 0);
-      SegmentName.forEach(location, name -> last.accumulate(name.generation()));
-      return last.get();
-    }
-
-    private OwnerGeneration claim(ArchivePositionValue position, long generation)
-        throws IOException {
-      var mine = new OwnerGeneration(position.archive(), generation, 1);
-      if (!owner.claim(mine)) {
-        throw new StorageLocationTakenException(
-            "another node has just claimed the archive location " + location);
-      }
-      return mine;
-    }
-
-    /**
-     * Whether the archive is further ahead than a crash explains, which means the store was rolled
-     * back and may reuse seqs. A crash only leaves segments that start at the stored position.
-     */
-    private boolean isAhead(OwnerGeneration previous, long upTo) throws IOException {
-      var isAhead = new AtomicBoolean();
-      SegmentName.forEach(
-          location,
-          name -> {
-            if (name.generation() == previous.generation()
-                && (name.last() > lastSeq || name.first() > upTo + 1)) {
-              isAhead.set(true);
-            }
-          });
-      return isAhead.get();
+      ownGeneration = claimer.acquire(this::publishBacklog);
+      return ownGeneration;
     }
 
     private void checkOwner(OwnerGeneration mine) throws IOException {
