@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Hides known credentials in a consumer's text: whole or in part, in Base64, hex or a list of
@@ -31,16 +30,6 @@ public final class CredentialMasker {
   /** Such a value is hidden only where it is not part of a longer word. */
   private static final Pattern SHORT_WORD = Pattern.compile("\\p{L}{1,7}");
 
-  private static final int ESCAPE_LAYERS = 2;
-
-  /** NUL counts as an escape for nothing, which uncovers undeclared UTF-16. */
-  private static final Pattern ESCAPE =
-      Pattern.compile(
-          "\\\\u(\\p{XDigit}{4})|(?:%|\\\\x)(\\p{XDigit}{2})|&#[xX](\\p{XDigit}{1,4});"
-              + "|&#(\\d{1,5});|&("
-              + HtmlEntities.NAME
-              + ");|\\\\(\\p{Punct})|\\x00");
-
   /** Both alphabets, with line breaks that may be escaped. Six digits hold four bytes. */
   private static final Pattern BASE64 = Pattern.compile("[\\w+/\\r\\n\\\\-]{6,}");
 
@@ -53,9 +42,6 @@ public final class CredentialMasker {
 
   private final Set<String> spellings = new HashSet<>();
   private final Set<String> fragments = new HashSet<>();
-
-  /** Decoded text with, for each character, the range of the original that it stands for. */
-  private record Layer(String text, int[] starts, int[] ends, boolean isCut, boolean isDecoded) {}
 
   public CredentialMasker(Collection<String> credentials) {
     for (String credential : credentials) {
@@ -87,9 +73,7 @@ public final class CredentialMasker {
       return text;
     }
     var hidden = new BitSet();
-    int[] starts = IntStream.range(0, text.length()).toArray();
-    int[] ends = IntStream.rangeClosed(1, text.length()).toArray();
-    Layer plain = markAndUnescape(new Layer(text, starts, ends, isCut, false), hidden);
+    TextLayer plain = markAndUnescape(TextLayer.of(text, isCut), hidden);
     for (Matcher run = BASE64.matcher(plain.text()); run.find(); ) {
       // The encoded text may start at any of four alignments within the run.
       for (int skip = 0; skip < 4; skip++) {
@@ -108,23 +92,17 @@ public final class CredentialMasker {
   }
 
   /** Returns the innermost layer. */
-  private Layer markAndUnescape(Layer outer, BitSet hidden) {
-    Layer layer = outer;
-    mark(layer, hidden);
-    for (int i = 0; i < ESCAPE_LAYERS && ESCAPE.matcher(layer.text()).find(); i++) {
-      layer = unescape(layer);
-      mark(layer, hidden);
-    }
-    return layer;
+  private TextLayer markAndUnescape(TextLayer outer, BitSet hidden) {
+    return outer.forEachLayer(layer -> mark(layer, hidden));
   }
 
-  private void mark(Layer layer, BitSet hidden) {
+  private void mark(TextLayer layer, BitSet hidden) {
     String text = layer.text();
     for (int at = 0; at < text.length(); at++) {
       String run = text.substring(at, Math.min(at + FRAGMENT, text.length()));
       if (fragments.contains(lowerCase(run))
           || (layer.isCut() && run.length() < FRAGMENT && startsCredential(run))) {
-        hidden.set(layer.starts()[at], layer.ends()[at + run.length() - 1]);
+        layer.mark(at, at + run.length(), hidden);
       }
     }
     for (String spelling : spellings) {
@@ -133,7 +111,7 @@ public final class CredentialMasker {
         for (int at = text.indexOf(spelling); at >= 0; at = text.indexOf(spelling, at + 1)) {
           int end = at + spelling.length();
           if (!isShortWord || isWord(text, at, end)) {
-            hidden.set(layer.starts()[at], layer.ends()[end - 1]);
+            layer.mark(at, end, hidden);
           }
         }
       }
@@ -157,31 +135,8 @@ public final class CredentialMasker {
     return spellings.stream().anyMatch(spelling -> spelling.startsWith(text));
   }
 
-  private static Layer unescape(Layer layer) {
-    var text = new StringBuilder();
-    int[] starts = new int[layer.text().length()];
-    int[] ends = new int[starts.length];
-    Matcher escape = ESCAPE.matcher(layer.text());
-    for (int from = 0; from < starts.length; ) {
-      boolean isFound = escape.find();
-      int to = isFound ? escape.start() : starts.length;
-      System.arraycopy(layer.starts(), from, starts, text.length(), to - from);
-      System.arraycopy(layer.ends(), from, ends, text.length(), to - from);
-      text.append(layer.text(), from, to);
-      from = isFound ? escape.end() : to;
-      if (isFound) {
-        starts[text.length()] = layer.starts()[to];
-        text.append(meaningOf(escape));
-        if (!text.isEmpty()) {
-          ends[text.length() - 1] = layer.ends()[from - 1];
-        }
-      }
-    }
-    return new Layer(text.toString(), starts, ends, layer.isCut(), layer.isDecoded());
-  }
-
   /** Gives one character for each byte. */
-  private static Layer decodeBase64(Layer layer, int from, int to) {
+  private static TextLayer decodeBase64(TextLayer layer, int from, int to) {
     var text = new StringBuilder();
     int[] starts = new int[to - from];
     int[] ends = new int[to - from];
@@ -204,11 +159,11 @@ public final class CredentialMasker {
       }
     }
     boolean isCut = layer.isCut() && to == layer.text().length();
-    return new Layer(text.toString(), starts, ends, isCut, true);
+    return new TextLayer(text.toString(), starts, ends, isCut, true);
   }
 
   /** Gives one character for each number, whatever lies between them. */
-  private static Layer decodeListedBytes(Layer layer, int radix) {
+  private static TextLayer decodeListedBytes(TextLayer layer, int radix) {
     var text = new StringBuilder();
     int[] starts = new int[layer.text().length()];
     int[] ends = new int[starts.length];
@@ -224,22 +179,6 @@ public final class CredentialMasker {
         text.append((char) Integer.parseInt(digits, radix));
       }
     }
-    return new Layer(text.toString(), starts, ends, layer.isCut() && end + 2 >= length, true);
-  }
-
-  /** At most one character. */
-  private static String meaningOf(Matcher escape) {
-    for (int group = 1; group <= escape.groupCount(); group++) {
-      String value = escape.group(group);
-      if (value != null) {
-        return switch (group) {
-          case 1, 2, 3 -> String.valueOf((char) Integer.parseInt(value, 16));
-          case 4 -> String.valueOf((char) Integer.parseInt(value));
-          case 5 -> String.valueOf(HtmlEntities.meaningOf(value));
-          default -> value;
-        };
-      }
-    }
-    return "";
+    return new TextLayer(text.toString(), starts, ends, layer.isCut() && end + 2 >= length, true);
   }
 }

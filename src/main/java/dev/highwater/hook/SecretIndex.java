@@ -44,23 +44,30 @@ public final class SecretIndex {
 
   /**
    * Marks where the secrets are in {@linkplain SecretText#normalize normalized} text, also those
-   * that an earlier mask or a length limit has broken.
+   * that are escaped, or that an earlier mask or a length limit has broken.
    */
-  void find(String plain, BitSet secret) {
-    for (int at = 0; !values.isEmpty() && at + END_LENGTH <= plain.length(); at++) {
+  void find(String text, BitSet secret) {
+    if (!values.isEmpty()) {
+      var _ = TextLayer.of(text, false).forEachLayer(layer -> find(layer, secret));
+    }
+  }
+
+  private void find(TextLayer layer, BitSet secret) {
+    String plain = layer.text().replace('+', ' ');
+    for (int at = 0; at + END_LENGTH <= plain.length(); at++) {
       String piece = plain.substring(at, at + END_LENGTH);
       String longest = "";
       for (String value : values.subSet(piece, piece + Character.MAX_VALUE)) {
         if (plain.startsWith(value, at)) {
-          secret.set(at, at + value.length());
+          layer.mark(at, at + value.length(), secret);
         } else if (value.length() > longest.length()) {
           longest = value;
         }
       }
-      secret.set(at, endOfRemnant(plain, at, longest));
+      layer.mark(at, endOfRemnant(plain, at, longest), secret);
       String ended = byEnding.get(piece);
       if (ended != null) {
-        secret.set(startOfRemnant(plain, at + END_LENGTH, ended), at + END_LENGTH);
+        layer.mark(startOfRemnant(plain, at + END_LENGTH, ended), at + END_LENGTH, secret);
       }
     }
   }

@@ -99,6 +99,23 @@ class RequestSecretsTest {
     assertThat(secrets.mask(stored)).isEqualTo(shown);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "whsec_Mf\\/KQ9r+8G&KYqrTwj\\/U=",
+        "whsec_Mf/KQ9r\\u002B8G\\u0026KYqrTwj/U\\u003d",
+        "whsec_Mf&#x2F;KQ9r&#43;8G&amp;KYqrTwj&#x2F;U&#x3D;",
+        "whsec_Mf\\\\\\/KQ9r+8G\\u0026amp;KYqrTwj\\\\\\/U="
+      })
+  void anotherSourcesSecretIsMaskedUnderJsonAndHtmlEscapes(String escaped) {
+    var secrets = RequestSecrets.of(CUSTOM, hook(VERIFIED, "/webhooks/shop", "x-acme", TOKEN));
+    secrets.include(
+        new SecretIndex(Stream.of(new ConfiguredSecrets(List.of("whsec_Mf/KQ9r+8G&KYqrTwj/U=")))));
+
+    assertThat(secrets.mask("a\\/b &quot;" + escaped + "&quot;"))
+        .isEqualTo("a\\/b &quot;whsec_(hidden)&quot;");
+  }
+
   @Test
   void aSecretIsMaskedWithoutItsAuthorizationScheme() {
     var secrets =
