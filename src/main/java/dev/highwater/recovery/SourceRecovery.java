@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -252,6 +253,9 @@ final class SourceRecovery {
         due.add(delivery);
       }
     }
+    if (!refusal.isEmpty()) {
+      preferLeastTried();
+    }
     resumeAfterLastTried();
     if (missed.abandoned() > abandonedBefore) {
       log.warn(
@@ -260,6 +264,13 @@ final class SourceRecovery {
           received.source());
     }
     missed.trim(now);
+  }
+
+  /** A server error ends a run of requests, so repeats must not go before the others. */
+  private void preferLeastTried() {
+    var sorted = due.stream().sorted(Comparator.comparingInt(MissedDelivery::attempts)).toList();
+    due.clear();
+    due.addAll(sorted);
   }
 
   /** A request that always hangs or is forbidden uses no attempt, and must not block later ones. */

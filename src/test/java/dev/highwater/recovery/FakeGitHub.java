@@ -36,6 +36,7 @@ final class FakeGitHub implements ProviderApiClient {
   volatile boolean mayRedeliver = true;
   volatile boolean failsLaterPages;
   volatile Set<String> forbidden = Set.of();
+  volatile Set<String> broken = Set.of();
   final List<String> redelivered = new CopyOnWriteArrayList<>();
   final List<URI> calls = new CopyOnWriteArrayList<>();
 
@@ -84,6 +85,9 @@ final class FakeGitHub implements ProviderApiClient {
     String guid = attempts.get(Math.toIntExact(id - FIRST_ID)).guid();
     if (forbidden.contains(guid)) {
       return new Response(403, Map.of(), new byte[0]);
+    }
+    if (broken.contains(guid)) {
+      return new Response(500, Map.of(), new byte[0]);
     }
     redelivered.add(guid);
     add(guid, Duration.ZERO, true, receiver.applyAsInt(guid));

@@ -332,6 +332,21 @@ class SourceRecoveryTest {
   }
 
   @Test
+  void everyDeliveryIsRequestedOnceBeforeServerErrorsAreRepeated() throws Exception {
+    String[] broken = IntStream.range(0, 60).mapToObj(i -> "g" + i).toArray(String[]::new);
+    github.broken = Set.of(broken);
+    github.failed(broken);
+    github.failed("good");
+
+    for (int i = 0; i < 1_000 && github.redelivered.isEmpty(); i++) {
+      step();
+    }
+
+    assertThat(github.calls).filteredOn(url -> url.getPath().endsWith("/attempts")).hasSize(61);
+    assertThat(github.redelivered).containsExactly("good");
+  }
+
+  @Test
   void oneOfManySourcesRecoversEverythingInSmallerRounds() throws Exception {
     budget.shareAmong(1_000);
     github.failed(IntStream.range(0, 120).mapToObj(i -> "g" + i).toArray(String[]::new));
