@@ -110,7 +110,9 @@ public sealed interface DeadLetterActionResult {
 
     @Override
     public String message() {
-      return "The source " + source + " no longer exists. Configure it again, or erase the hook.";
+      return "The source "
+          + source
+          + " no longer exists, or this node lacks it. Configure it again, use a node that has it, or erase the hook.";
     }
   }
 
