@@ -58,6 +58,13 @@ let answered = 0;
 export async function look() {
   const mine = ++asked;
   const signal = AbortSignal.timeout(TIMEOUT);
+  // A call that waits for a sign-in outlasts its signal.
+  const overdue = setTimeout(() => {
+    if (mine > answered && node.problems) {
+      Object.assign(node, { error: new Error('The status could not be read in time.'), silentSince: node.silentSince ?? Date.now() });
+      watchers.forEach((callback) => callback(node));
+    }
+  }, TIMEOUT);
   try {
     node.about ??= await get('node', {}, signal).catch(aboutNothing);
     const [problems] = await Promise.all([get('problems', {}, signal), measureClock(signal)]);
@@ -69,6 +76,7 @@ export async function look() {
       Object.assign(node, { error, silentSince: node.silentSince ?? Date.now() });
     }
   }
+  clearTimeout(overdue);
   answered = Math.max(answered, mine);
   watchers.forEach((callback) => callback(node));
 }

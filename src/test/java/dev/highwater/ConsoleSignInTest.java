@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -233,6 +234,7 @@ class ConsoleSignInTest {
 
       servers.set(Map.of("roles", Map.of()));
       browser.awaitText("ada has no role in Highwater.");
+      await().atMost(Duration.ofMinutes(1)).until(() -> browser.title().startsWith("(?)"));
     }
   }
 
