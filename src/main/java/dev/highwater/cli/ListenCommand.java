@@ -162,8 +162,7 @@ final class ListenCommand implements Callable<Integer> {
 
   private JsonNode eventsOf(JsonNode hook) {
     try {
-      String path = "/api/v1/hooks/" + hook.path("id").asString() + "/events";
-      return withRetries(() -> node.get(path));
+      return withRetries(() -> node.get(eventsPath(hook)));
     } catch (ApiClientException e) {
       if (e.status() != NOT_FOUND) {
         throw e;
@@ -243,8 +242,11 @@ final class ListenCommand implements Callable<Integer> {
     Stream.of("id", "receivedAt", "eventId", "eventType", "verification")
         .filter(hook::has)
         .forEach(field -> result.put(field, hook.path(field)));
+    boolean isBatch = isBatch(hook);
+    if (isBatch) {
+      result.put("batch", true);
+    }
     out.json(result);
-    boolean isBatch = !eventTypes.isEmpty() && !new EventTypeFilter(eventTypes).matches(hook);
     boolean flagged = hook.path("verification").asString().equals("failed");
     out.println(
         String.join(
@@ -255,6 +257,21 @@ final class ListenCommand implements Callable<Integer> {
                 + (isBatch ? " and others" : "")
                 + (flagged ? " (failed verification)" : ""),
             text.strip()));
+  }
+
+  /** Whether the hook's event id and type stand for only the first of several events. */
+  private boolean isBatch(JsonNode hook) {
+    try {
+      return (hook.has("eventType") || hook.has("eventId"))
+          && node.get(eventsPath(hook)).path("count").asInt(0) > 1;
+    } catch (ApiClientException _) {
+      // The hook has been forwarded, so its line must not wait for the node.
+      return false;
+    }
+  }
+
+  private static String eventsPath(JsonNode hook) {
+    return "/api/v1/hooks/" + hook.path("id").asString() + "/events";
   }
 
   private <T> T withRetries(Supplier<T> call) {

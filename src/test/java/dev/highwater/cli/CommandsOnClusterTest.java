@@ -264,6 +264,17 @@ class CommandsOnClusterTest {
   }
 
   @Test
+  void listenMarksTheLineOfABatch() throws IOException {
+    createSource("\"type\":\"none\",\"event-type\":{\"body\":\"0.type\"}");
+    a.send(source, "[{\"type\":\"open\"},{\"type\":\"bounce\"}]");
+    a.send(source, "[{\"type\":\"click\"}]");
+    listen(a.operatorPort(), "--since 1h --json --forward-to 127.0.0.1:" + startApplication(0));
+
+    String lines = await().until(out::toString, text -> text.contains("click"));
+    assertThat(lines).startsWith("{\"batch\":true,").containsOnlyOnce("batch");
+  }
+
+  @Test
   void retrySendsADeadLetterAgainButNothingThatIsDeliveredOrAmbiguous() {
     createSource("\"type\":\"none\",\"event-id\":{\"header\":\"Event\"}");
     cluster.consumer().respondWith(name, 410);
