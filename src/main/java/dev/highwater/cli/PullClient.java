@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -23,9 +24,6 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -37,15 +35,6 @@ final class PullClient implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Set<Integer> PERMANENT_STATUSES = Set.of(400, 401, 403, 404, 405);
-
-  /** A body is one string, which may be as long as the largest hook. */
-  private static final JsonMapper JSON =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
-                  .build())
-          .build();
 
   private final URI sink;
   private final String token;
@@ -88,12 +77,20 @@ final class PullClient implements AutoCloseable {
       return MissingNode.getInstance();
     }
     try {
-      return send(request, "items").path("items");
+      return send(request, "items", leases -> extend(leases, lease)).path("items");
     } catch (ApiClientException e) {
       if (hasStoppedPulling) {
         return MissingNode.getInstance();
       }
       throw e;
+    }
+  }
+
+  private void extend(JsonNode leases, Duration lease) {
+    try {
+      var _ = settle("extend", Map.of("leases", leases, "lease", text(lease)));
+    } catch (ApiClientException _) {
+      // The next try may still be in time. If not, the acknowledgements are reported as stale.
     }
   }
 
@@ -107,12 +104,14 @@ final class PullClient implements AutoCloseable {
   }
 
   /**
-   * Sends {@code ack} or {@code nack} for one lease.
+   * Sends {@code ack}, {@code nack} or {@code extend}.
    *
-   * @return false if the lease is stale
+   * @return false if a lease is stale
    */
   boolean settle(String action, Map<String, Object> body) {
-    return send(request("/" + action, body, Duration.ZERO), "stale").path("stale").isEmpty();
+    return send(request("/" + action, body, Duration.ZERO), "stale", _ -> {})
+        .path("stale")
+        .isEmpty();
   }
 
   /** Fails if the node refuses the token or the address, but not if it is down. Changes nothing. */
@@ -139,7 +138,8 @@ final class PullClient implements AutoCloseable {
     var request = new HttpPost(sink + suffix);
     request.setHeader("Authorization", "Bearer " + token);
     request.setEntity(
-        new ByteArrayEntity(JSON.writeValueAsBytes(body), ContentType.APPLICATION_JSON));
+        new ByteArrayEntity(
+            JsonMapper.shared().writeValueAsBytes(body), ContentType.APPLICATION_JSON));
     request.setConfig(
         RequestConfig.custom()
             .setResponseTimeout(Timeout.of(wait.plus(TIMEOUT)))
@@ -148,9 +148,9 @@ final class PullClient implements AutoCloseable {
     return request;
   }
 
-  private JsonNode send(HttpPost request, String expectedList) {
+  private JsonNode send(HttpPost request, String expectedList, Consumer<JsonNode> extend) {
     try {
-      return client.execute(request, response -> read(response, expectedList));
+      return client.execute(request, response -> read(response, expectedList, extend));
     } catch (SSLPeerUnverifiedException e) {
       throw new ApiClientException(
           "The certificate is not that of " + sink.getAuthority() + ".", e);
@@ -160,19 +160,14 @@ final class PullClient implements AutoCloseable {
     }
   }
 
-  private JsonNode read(ClassicHttpResponse response, String expectedList) throws IOException {
-    JsonNode body;
-    try {
-      body =
-          response.getEntity() == null
-              ? MissingNode.getInstance()
-              : JSON.readTree(response.getEntity().getContent());
-    } catch (JacksonException e) {
-      if (e.getCause() instanceof IOException cause) {
-        throw cause;
-      }
-      body = MissingNode.getInstance();
-    }
+  private JsonNode read(
+      ClassicHttpResponse response, String expectedList, Consumer<JsonNode> extend)
+      throws IOException {
+    JsonNode body =
+        response.getEntity() == null
+            ? MissingNode.getInstance()
+            : new PullResponseReader(response.getEntity().getContent(), extend, System::nanoTime)
+                .readFields();
     int status = response.getCode();
     if (status < 300 && body.path(expectedList).isArray()) {
       return body;

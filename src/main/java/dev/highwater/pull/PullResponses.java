@@ -64,6 +64,10 @@ final class PullResponses {
     write(
         response,
         json -> {
+          // First, so that a consumer on a slow link can extend them while it reads the bodies.
+          json.writeArrayPropertyStart("leases");
+          items.forEach(item -> json.writeString(item.lease().id().toString()));
+          json.writeEndArray();
           json.writeArrayPropertyStart("items");
           if (!items.isEmpty()) {
             // Fails for an HTTP/2 client that left while it waited, which must use no attempt.

@@ -61,6 +61,7 @@ public abstract class PullConformance extends OperatorConformance {
 
     assertThat(response.path("leaseSeconds").toString()).isEqualTo("30");
     JsonNode item = response.path("items").get(0);
+    assertThat(response.toString()).startsWith("{\"leases\":[" + item.path("lease") + "],");
     assertThat(item.path("id").asString()).isEqualTo(id);
     assertThat(item.path("attempt").asInt()).isOne();
     assertThat(item.path("eventId").asString()).isEqualTo("e1");
