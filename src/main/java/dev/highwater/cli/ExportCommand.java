@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,6 +21,10 @@ import tools.jackson.databind.json.JsonMapper;
     description = "Write stored hooks with their bodies as NDJSON.",
     footer = "%nExample: export --source stripe --state dead > dead.ndjson")
 final class ExportCommand implements Callable<Integer> {
+
+  /** The node sends nothing while it reads hooks that do not match. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(30);
+
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
   @Mixin private HookFilterOptions filter;
@@ -56,7 +61,7 @@ final class ExportCommand implements Callable<Integer> {
    */
   private boolean copy(ApiQuery query) {
     long before = written;
-    try (var lines = new BufferedInputStream(node.openStream(query.target()))) {
+    try (var lines = new BufferedInputStream(node.openStream(query.target(), MAX_SILENCE))) {
       for (var text = ChunkedLine.read(lines); text != null; text = ChunkedLine.read(lines)) {
         Line line = JsonMapper.shared().readValue(text.open(), Line.class);
         if (line.error() == null) {

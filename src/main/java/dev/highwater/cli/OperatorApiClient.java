@@ -7,6 +7,7 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -33,8 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class OperatorApiClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** A request's own timeout ends with the response headers, but a body can stall too. */
-  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(3);
+  /** An export may search for a while before it sends its headers. */
+  private static final Duration STREAM_START_TIMEOUT = Duration.ofMinutes(3);
 
   /** For a call that lists a whole archive before it responds. */
   private static final Duration SLOW_TIMEOUT = Duration.ofMinutes(30);
@@ -72,6 +73,12 @@ final class OperatorApiClient {
 
   /** Created on first use, because every command is constructed at each start. */
   private @Nullable HttpClient client;
+
+  record Response(int statusCode, HttpHeaders headers, byte[] body) {
+    String text() {
+      return new String(body, StandardCharsets.UTF_8);
+    }
+  }
 
   JsonNode get(ApiQuery query) {
     return get(query.target());
@@ -114,48 +121,51 @@ final class OperatorApiClient {
   }
 
   private JsonNode call(String method, String path, @Nullable String body, Duration timeout) {
-    HttpRequest.Builder request = request(path).timeout(timeout);
+    HttpRequest.Builder request = request(path);
     if (body == null) {
       request.method(method, BodyPublishers.noBody());
     } else {
       request.method(method, BodyPublishers.ofString(body));
       request.header("Content-Type", "application/json");
     }
-    HttpResponse<String> response = send(request, BodyHandlers.ofString());
+    Response response = readAll(send(request.build(), timeout));
     if (response.statusCode() >= 300) {
-      ApiClientException error = errorFor(response.statusCode(), response.body());
+      ApiClientException error = errorFor(response.statusCode(), response.text());
       boolean isFromProxy =
           !response.headers().firstValue("Content-Type").orElse("").contains("problem+json");
       throw isFromProxy && !method.equals("GET") && UNKNOWN_OUTCOMES.contains(response.statusCode())
           ? new ApiClientException(error.getMessage() + MAY_HAVE_WORKED)
           : error;
     }
-    return response.statusCode() == NO_CONTENT ? JSON.createObjectNode() : read(response.body());
+    return response.statusCode() == NO_CONTENT ? JSON.createObjectNode() : read(response.text());
   }
 
   /** Returns a response with its body as it was sent, not decompressed. */
-  HttpResponse<byte[]> download(String path) {
-    HttpResponse<byte[]> response =
-        send(request(path).timeout(TIMEOUT), BodyHandlers.ofByteArray());
+  Response download(String path) {
+    Response response = readAll(send(request(path).build(), TIMEOUT));
     if (response.statusCode() >= 300) {
-      throw errorFor(response.statusCode(), new String(response.body(), StandardCharsets.UTF_8));
+      throw errorFor(response.statusCode(), response.text());
     }
     return response;
   }
 
-  /** Opens a response stream that lasts until either side closes it. */
-  InputStream openStream(String path) {
-    HttpResponse<InputStream> response = send(request(path), BodyHandlers.ofInputStream());
+  /**
+   * Opens a response stream that lasts until either side closes it, or it is silent for that long.
+   */
+  InputStream openStream(String path, Duration maxSilence) {
+    HttpResponse<InputStream> response = send(request(path).build(), STREAM_START_TIMEOUT);
     if (response.statusCode() >= 300) {
-      try (InputStream body = response.body()) {
-        throw errorFor(
-            response.statusCode(), new String(body.readAllBytes(), StandardCharsets.UTF_8));
-      } catch (IOException e) {
-        throw new ApiClientException(
-            shownUrl() + " returned HTTP " + response.statusCode() + ".", e);
-      }
+      throw errorFor(response.statusCode(), readAll(response).text());
     }
-    return response.body();
+    return new IdleTimeoutStream(response.body(), maxSilence);
+  }
+
+  private Response readAll(HttpResponse<InputStream> response) {
+    try (var body = new IdleTimeoutStream(response.body(), TIMEOUT)) {
+      return new Response(response.statusCode(), response.headers(), body.readAllBytes());
+    } catch (IOException e) {
+      throw new ApiClientException(describe(e, response.request()), e);
+    }
   }
 
   private HttpRequest.Builder request(String path) {
@@ -192,10 +202,9 @@ final class OperatorApiClient {
     return (local ? "http://" : "") + url.replaceAll("/+$", "");
   }
 
-  private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> into) {
-    HttpRequest built = request.build();
+  private HttpResponse<InputStream> send(HttpRequest request, Duration timeout) {
     try {
-      return exchange(built, into);
+      return awaitHeaders(request, timeout);
     } catch (SSLException e) {
       throw new ApiClientException(
           "TLS connection to "
@@ -207,7 +216,7 @@ final class OperatorApiClient {
               + "a store from keytool also needs -Djavax.net.ssl.trustStorePassword",
           e);
     } catch (IOException e) {
-      throw new ApiClientException(describe(e, built), e);
+      throw new ApiClientException(describe(e, request), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ApiClientException("Interrupted.", e);
@@ -216,8 +225,7 @@ final class OperatorApiClient {
 
   private String describe(IOException failure, HttpRequest request) {
     boolean changes = !request.method().equals("GET");
-    boolean isLate =
-        failure instanceof HttpTimeoutException || failure.getCause() instanceof TimeoutException;
+    boolean isLate = failure instanceof HttpTimeoutException;
     if (failure instanceof ConnectException
         || failure instanceof HttpConnectTimeoutException
         || !(changes || isLate)) {
@@ -228,18 +236,19 @@ final class OperatorApiClient {
         + (changes ? MAY_HAVE_WORKED : "");
   }
 
-  private <T> HttpResponse<T> exchange(HttpRequest request, HttpResponse.BodyHandler<T> into)
+  /** A request's own timeout may also cover its body, depending on the Java version. */
+  private HttpResponse<InputStream> awaitHeaders(HttpRequest request, Duration timeout)
       throws IOException, InterruptedException {
     if (client == null) {
       client = newClient(request.uri());
     }
-    var response = client.sendAsync(request, into);
+    var response = client.sendAsync(request, BodyHandlers.ofInputStream());
     try {
-      return response.get(
-          request.timeout().orElse(Duration.ZERO).plus(TRANSFER_TIMEOUT).toSeconds(),
-          TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
+      return response.get(timeout.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
       response.cancel(true);
+      throw new HttpTimeoutException("no response");
+    } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
     }
   }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
@@ -19,6 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
     name = "tail",
     description = "Print live counts of accepted, delivered and dead-lettered hooks.")
 final class TailCommand implements Callable<Integer> {
+
+  /** The node sends a comment several times a minute. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
+
   private static final String EVENT = "event: ";
   private static final String DATA = "data: ";
 
@@ -37,7 +42,8 @@ final class TailCommand implements Callable<Integer> {
   public Integer call() {
     try (var events =
         new BufferedReader(
-            new InputStreamReader(node.openStream("/api/v1/events"), StandardCharsets.UTF_8))) {
+            new InputStreamReader(
+                node.openStream("/api/v1/events", MAX_SILENCE), StandardCharsets.UTF_8))) {
       String event = "";
       String line = events.readLine();
       while (line != null && !out.hasFailed()) {
