@@ -173,7 +173,7 @@ public final class CliRunner {
             err.println("There are too many arguments. If a header has a space, put it in quotes.");
             return 2;
           }
-          int status = standard.handleParseException(failure, given);
+          int status = standard.handleParseException(withoutValues(failure), given);
           // Last, because the usage may have pushed the error off the screen.
           valueTakenForOption(failure, all)
               .map("If %1$s is not an option, put it last, after two dashes: -- %1$s"::formatted)
@@ -181,6 +181,15 @@ public final class CliRunner {
           return status;
         });
     return line.setOut(out).setErr(err).execute(all.toArray(String[]::new));
+  }
+
+  /** What follows a mistyped option may be a token. */
+  private static ParameterException withoutValues(ParameterException failure) {
+    return failure instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
+        ? new UnmatchedArgumentException(
+            failure.getCommandLine(),
+            List.of(unmatched.getUnmatched().getFirst().replaceFirst("(?s)=.*", "")))
+        : failure;
   }
 
   /** Finds the argument that failed as an unknown option, but may be an id or a search text. */

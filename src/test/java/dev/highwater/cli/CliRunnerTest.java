@@ -51,7 +51,11 @@ class CliRunnerTest extends FakeNodeFixture {
     assertThat(run("status", "--token=canary")).isEqualTo(2);
     assertThat(run("status", "--token-file", "canary-0123456789")).isEqualTo(1);
     assertThat(run("search", "--header", "Authorization:", "Bearer", "canary")).isEqualTo(2);
-    assertThat(err.toString()).contains("--token-file").doesNotContain("canary");
+    assertThat(run("search", "--heder=X:canary")).isEqualTo(2);
+    assertThat(run("status", "--tokn", "canary")).isEqualTo(2);
+    assertThat(err.toString())
+        .contains("--token-file", "'--heder'", "'--tokn'")
+        .doesNotContain("canary");
   }
 
   @ParameterizedTest
