@@ -157,6 +157,11 @@ final class SignInFilter extends HttpFilter {
         log.info(
             "The console session of {} ended: {}", session.user().name(), e.refusal().detail());
         cookies.clearSession(response, session);
+      } else {
+        log.warn(
+            "Could not renew the console session of {}: {}",
+            session.user().name(),
+            e.refusal().detail());
       }
       throw e;
     }
