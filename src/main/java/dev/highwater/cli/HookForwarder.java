@@ -1,5 +1,6 @@
 package dev.highwater.cli;
 
+import dev.highwater.net.TlsErrors;
 import dev.highwater.sink.http.ForwardedPart;
 import dev.highwater.sink.http.ForwardedTarget;
 import dev.highwater.sink.http.RetryAfterParser;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -32,7 +34,9 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.client5.http.routing.RoutingSupport;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
@@ -224,7 +228,8 @@ final class HookForwarder implements AutoCloseable {
     return RoutingSupport.normalize(host, DefaultSchemePortResolver.INSTANCE);
   }
 
-  boolean acceptsConnections() {
+  /** Says why no request could be sent now, or returns null if one could. */
+  @Nullable String connectionProblem() {
     HttpHost host = hostOf(url);
     try {
       for (InetAddress address : InetAddress.getAllByName(host.getHostName())) {
@@ -232,15 +237,24 @@ final class HookForwarder implements AutoCloseable {
           socket.connect(
               new InetSocketAddress(address, host.getPort()),
               CONNECT_TIMEOUT.toMillisecondsIntBound());
-          return true;
+          if (host.getSchemeName().equals("https")) {
+            socket.setSoTimeout(CONNECT_TIMEOUT.toMillisecondsIntBound());
+            DefaultClientTlsStrategy.createDefault()
+                .upgrade(
+                    socket, host.getHostName(), host.getPort(), null, HttpClientContext.create())
+                .close();
+          }
+          return null;
+        } catch (SSLException e) {
+          return TlsErrors.describeWithDefaultTrust(e);
         } catch (IOException _) {
           // An application on localhost often listens on only one of its addresses.
         }
       }
-      return false;
-    } catch (UnknownHostException e) {
-      return false;
+    } catch (UnknownHostException _) {
+      // A container's name is unknown until it runs.
     }
+    return "waiting for it to start";
   }
 
   private Outcome execute(HttpUriRequestBase request, byte[] body) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
@@ -171,6 +173,12 @@ final class PullClient implements AutoCloseable {
     int status = response.getCode();
     if (status < 300 && body.path(expectedList).isArray()) {
       return body;
+    }
+    if (status == HttpStatus.SC_PROXY_AUTHENTICATION_REQUIRED) {
+      throw new ApiClientException(
+          "The proxy answered 407. Check the user and password in "
+              + sink.getScheme().toUpperCase(Locale.ROOT)
+              + "_PROXY.");
     }
     // Without a problem document, it came from a proxy or from another server.
     throw body.has("detail")

@@ -257,16 +257,16 @@ final class PullCommand implements Callable<Integer> {
    * @return false if the command is stopping
    */
   private boolean awaitApplication(HookForwarder application) throws InterruptedException {
-    for (boolean first = true; stop.getCount() > 0; first = false) {
-      if (isApplicationUp || application.acceptsConnections()) {
+    String shown = null;
+    while (stop.getCount() > 0) {
+      String problem = isApplicationUp ? null : application.connectionProblem();
+      if (problem == null) {
         isApplicationUp = true;
         return true;
       }
-      if (first) {
-        out.note(
-            "Cannot connect to "
-                + HookForwarder.shown(applicationUrl)
-                + "; waiting for it to start.");
+      if (!problem.equals(shown)) {
+        shown = problem;
+        out.note("Cannot connect to " + HookForwarder.shown(applicationUrl) + "; " + problem + ".");
       }
       pause();
     }

@@ -40,7 +40,7 @@ record PulledHookForwarder(
     return timeout.plus(TIME_TO_SETTLE);
   }
 
-  /** Returns whether the application accepted a connection. */
+  /** Returns whether the application responded. */
   boolean forward(JsonNode item) {
     long start = System.nanoTime();
     HookForwarder.Outcome outcome = send(item, start + timeout.toNanos());
@@ -67,7 +67,7 @@ record PulledHookForwarder(
     boolean isSettled = settle(isSuccess ? "ack" : "nack", call, start + lease().toNanos());
     result.put("acknowledged", isSuccess && isSettled);
     report(item, text.strip() + (isSuccess && !isSettled ? "  (may come again)" : ""), result);
-    return !(outcome instanceof HookForwarder.Unreachable);
+    return outcome instanceof HookForwarder.Responded;
   }
 
   private static String failed(String error, Map<String, Object> call, Map<String, Object> result) {

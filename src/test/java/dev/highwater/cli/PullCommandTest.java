@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
+import dev.highwater.sink.TestTls;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -33,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerSslBundle;
 import tools.jackson.databind.JsonNode;
 
 /** Runs {@code pull} between a real cluster and an application that misbehaves on request. */
@@ -233,6 +238,28 @@ class PullCommandTest {
     a.api().post(hook + "/give-up", null).is(202);
     assertThat(Instant.parse(delivery.path("due").asString()))
         .isAfter(Instant.now().plusSeconds(300));
+  }
+
+  @Test
+  void usesNoAttemptWhileTheApplicationsCertificateIsUntrusted(@TempDir Path directory)
+      throws Exception {
+    createSource();
+    String hook = a.send(source, "waits");
+    var ssl = new Ssl();
+    ssl.setCertificate(TestTls.writePem(directory));
+    ssl.setCertificatePrivateKey(ssl.getCertificate());
+    var server = HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(WebServerSslBundle.get(ssl).createSslContext()));
+    server.start();
+    resources.add(() -> server.stop(0));
+    startPulling("--forward-to https://127.0.0.1:" + server.getAddress().getPort());
+    await().until(err::toString, notes -> notes.contains("the certificate is not trusted"));
+
+    startPulling("--forward-to 127.0.0.1:" + startApplication(0));
+
+    awaitDelivered(hook);
+    assertThat(received.getFirst().headers().get("highwater-attempt")).containsExactly("1");
   }
 
   @Test
