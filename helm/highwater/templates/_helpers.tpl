@@ -169,7 +169,7 @@ encryption:
 {{- end }}
 {{- end }}
 {{- if $cluster.enabled }}
-{{- if not (or $encryption.secret (dig "highwater" "encryption" "keys" "" (.Values.config | default dict))) }}
+{{- if not (or $encryption.secret (include "highwater.setting" (list .Values.config "highwater.encryption.keys") | trimAll "[]")) }}
 {{- fail "cluster.enabled needs encryption.secret" }}
 {{- end }}
 {{- if eq (empty $cluster.url) (empty $cluster.urlKey) }}
@@ -232,7 +232,10 @@ cluster:
 {{- define "highwater.restartConfig" -}}
 {{- if .Values.reloadConfig -}}
 {{- $config := include "highwater.config" . | fromYaml -}}
-{{- set $config "highwater" (omit $config.highwater "sources" "tenants" "notifications") | toYaml -}}
+{{- range $key := keys $config.highwater -}}
+{{- if regexMatch "^(sources|tenants|notifications)($|[.[])" $key }}{{ $_ := unset $config.highwater $key }}{{ end -}}
+{{- end -}}
+{{- toYaml $config -}}
 {{- else -}}
 {{- include "highwater.config" . -}}
 {{- end -}}

@@ -31,14 +31,11 @@ look it up: they get the defaults and no checks.
 {{/* The MiB of a volume that hooks cannot use. */}}
 {{- define "highwater.storageReserve" -}}
 {{- include "highwater.nestConfig" . -}}
-{{- $store := dig "highwater" "store" dict (.Values.config | default dict) | default dict -}}
-{{- $sizes := dict "minfree" "512MB" "ballast" "192MB" "maxwal" "128MB" -}}
-{{- range $key, $size := $store -}}
-{{- $name := regexReplaceAll "[-_]" (lower $key) "" -}}
-{{- if hasKey $sizes $name }}{{ $_ := set $sizes $name $size }}{{ end -}}
-{{- end -}}
 {{- $sum := 0 -}}
-{{- range $sizes }}{{ $sum = add $sum (include "highwater.settingMebibytes" .) }}{{ end -}}
+{{- range $name, $usual := dict "min-free" "512MB" "ballast" "192MB" "max-wal" "128MB" -}}
+{{- $size := include "highwater.setting" (list $.Values.config (print "highwater.store." $name)) | default $usual -}}
+{{- $sum = add $sum (include "highwater.settingMebibytes" $size) -}}
+{{- end -}}
 {{- $sum -}}
 {{- end }}
 

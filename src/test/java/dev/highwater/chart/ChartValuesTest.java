@@ -159,6 +159,19 @@ class ChartValuesTest {
         .doesNotContain("10001", "runAsUser");
   }
 
+  @Test
+  void dottedKeysBelowHighwaterCountAsSourcesAndEncryptionKeys() throws IOException {
+    String values =
+        """
+        reloadConfig: true
+        cluster: {enabled: true, url: 'postgres://db/x'}
+        config: {highwater: {encryption.keys: ['${KEY}'], sources.shop: {type: github}}}
+        """;
+
+    assertThat(statefulSet(render(chart, values)))
+        .isEqualTo(statefulSet(render(chart, values.replace("github", "stripe"))));
+  }
+
   /** Kubernetes expands only references to variables that are listed earlier. */
   @Test
   void envCanStillReferToTheVariablesThatItReplaces() throws IOException {
