@@ -139,6 +139,27 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
+  void aBatchOfManySmallEventsIsComparedInATurnToo() throws StoreException {
+    FakeSink sink = configure(VERSION);
+    FakeSink other = rig.sink("default", "small", "main");
+    rig.start();
+
+    try (var _ = new TakenTurns()) {
+      for (int version : new int[] {5, 4, 6}) {
+        rig.acceptBodies(
+            "default",
+            "shop",
+            Collections.nCopies(600, "{\"k\":\"a\",\"v\":" + version + "}").toString());
+      }
+      rig.acceptBodies("default", "small", "{}");
+      eventually().until(() -> other.attempts() == 1);
+      assertThat(sink.attempts()).isZero();
+    }
+
+    eventually().untilAsserted(() -> assertThat(sink.seqs()).containsExactly(1L, 3L));
+  }
+
+  @Test
   void ofMoreLargeBatchesThanResultsAreKeptForOnlyTheNewestIsSent() throws StoreException {
     FakeSink sink = start(BOTH);
     IntStream.rangeClosed(1, 200).forEach(version -> sendLargeBatch(version, "a"));

@@ -30,9 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class FilterRunner {
   private static final Logger log = LoggerFactory.getLogger(FilterRunner.class);
 
-  /** Reading each event of a larger batch takes over ten milliseconds. */
-  private static final int MAX_BRIEF_BYTES = 256 << 10;
-
   enum Check {
     SELECTS,
     SPEAKS_FOR_KEY,
@@ -81,7 +78,7 @@ public final class FilterRunner {
     if (effort == Effort.FULL) {
       return state.readAll();
     }
-    if (state.sink().comparesBodies() && state.body().sizeUpTo(MAX_BRIEF_BYTES) > MAX_BRIEF_BYTES) {
+    if (state.sink().comparesBodies() && !state.body().isQuickToRead()) {
       throw new WorkLimitException();
     }
     return state;

@@ -37,8 +37,7 @@ public final class ExpressionSink implements Sink {
   /** Smaller bodies are bounded well enough by the number of attempts. */
   private static final int UNBUDGETED_BYTES = 64 << 10;
 
-  // Each is a few milliseconds of work.
-  private static final int MAX_BRIEF_BYTES = 256 << 10;
+  /** A few milliseconds of work. */
   private static final int MAX_BRIEF_STEPS = 8 * Expression.COSTLY_STEPS;
 
   /** How long the caller of a filter can wait. */
@@ -124,8 +123,7 @@ public final class ExpressionSink implements Sink {
     if (effort == Effort.FULL) {
       return run.apply(input.with(envelopes));
     }
-    if (intakeFilter.averageSteps() > MAX_BRIEF_STEPS
-        || input.body().sizeUpTo(MAX_BRIEF_BYTES) > MAX_BRIEF_BYTES) {
+    if (intakeFilter.averageSteps() > MAX_BRIEF_STEPS || !input.body().isQuickToRead()) {
       throw new WorkLimitException();
     }
     T result =

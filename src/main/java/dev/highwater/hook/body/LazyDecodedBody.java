@@ -41,6 +41,9 @@ public final class LazyDecodedBody implements BodyValues {
   private static final Headers FORM_HEADERS =
       Headers.of("content-type", "application/x-www-form-urlencoded");
 
+  private static final int MAX_QUICK_BYTES = 256 << 10;
+  private static final int MAX_QUICK_VALUES = 2_048;
+
   private final Headers headers;
   private final byte[] raw;
   private BodyDecoder decoder;
@@ -341,6 +344,22 @@ public final class LazyDecodedBody implements BodyValues {
     return encoding == null
         ? raw.length
         : Math.max(raw.length, encoding.inflatedLength(raw, limit));
+  }
+
+  /**
+   * Whether each of its events can be read within a few milliseconds. Parses nothing to find out.
+   */
+  public boolean isQuickToRead() {
+    if (sizeUpTo(MAX_QUICK_BYTES) > MAX_QUICK_BYTES) {
+      return false;
+    }
+    byte[] plain = decoder.inflate();
+    int values = 0;
+    for (byte next : plain == null ? raw : plain) {
+      // An object counts more, because each event is copied and parsed on its own.
+      values += next == ',' ? 1 : next == '{' ? 3 : 0;
+    }
+    return values <= MAX_QUICK_VALUES;
   }
 
   /** Counts events that were read one by one, which takes long even in a small body. */
