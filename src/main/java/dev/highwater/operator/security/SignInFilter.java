@@ -12,6 +12,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -52,6 +53,9 @@ final class SignInFilter extends HttpFilter {
   private final transient SessionCookies cookies;
   private final transient ClusterClock clock;
   private final Semaphore callsToIssuer = new Semaphore(MAX_CALLS_TO_ISSUER);
+
+  /** Each tab retries every few seconds, and an outage is logged once. */
+  private final AtomicBoolean areRenewalsFailing = new AtomicBoolean();
 
   SignInFilter(
       String issuer,
@@ -149,6 +153,7 @@ final class SignInFilter extends HttpFilter {
       ConsoleSession renewed = limited(() -> sessions.renewIfDue(session, keep));
       if (!renewed.equals(session)) {
         keep.accept(renewed);
+        areRenewalsFailing.set(false);
       }
       return null;
     } catch (OperatorAuthenticationException e) {
@@ -157,7 +162,7 @@ final class SignInFilter extends HttpFilter {
         log.info(
             "The console session of {} ended: {}", session.user().name(), e.refusal().detail());
         cookies.clearSession(response, session);
-      } else {
+      } else if (!areRenewalsFailing.getAndSet(true)) {
         log.warn(
             "Could not renew the console session of {}: {}",
             session.user().name(),
