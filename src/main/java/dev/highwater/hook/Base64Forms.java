@@ -21,20 +21,26 @@ public final class Base64Forms {
   private Base64Forms() {}
 
   /**
-   * The secret's whole groups, for each alignment and alphabet. Up to two characters at each end
-   * share their group with other text, and are left out.
+   * The secret's whole groups, for each common escaping, alignment and alphabet. Up to two
+   * characters at each end share their group with other text, and are left out.
    *
    * @param secret has one char for each byte
    */
   public static Set<String> of(String secret) {
-    byte[] bytes = secret.getBytes(ISO_8859_1);
     Set<String> forms = new LinkedHashSet<>();
-    for (int start = 0; start < 3 && bytes.length >= MIN_LENGTH; start++) {
+    if (secret.length() >= MIN_LENGTH) {
+      SecretSpellings.escaped(secret)
+          .forEach(spelling -> add(spelling.getBytes(ISO_8859_1), forms));
+    }
+    return forms;
+  }
+
+  private static void add(byte[] bytes, Set<String> forms) {
+    for (int start = 0; start < 3; start++) {
       byte[] groups = Arrays.copyOfRange(bytes, start, bytes.length - (bytes.length - start) % 3);
       forms.add(Base64.getEncoder().encodeToString(groups));
       forms.add(Base64.getUrlEncoder().encodeToString(groups));
     }
-    return forms;
   }
 
   /** The secret, and also without its padding if it is Base64, because encoders often drop that. */

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -90,13 +91,24 @@ public final class ConfiguredSecrets {
     return password.length() > 1 ? password : parts[0];
   }
 
-  /** Those in the URL of the hook or its source, which a sender may therefore repeat. */
-  public List<String> repeatableIn(Hook.Content hook) {
+  /**
+   * Those in the hook's headers, or in the URL of the hook or its source, which a sender may
+   * therefore repeat.
+   */
+  List<String> repeatableIn(Hook.Content hook) {
     return values.stream()
-        .filter(value -> ofUrls.contains(value) || hook.target().contains(value))
+        .filter(
+            value ->
+                ofUrls.contains(value)
+                    || hook.target().contains(value)
+                    || isIn(hook.headers(), value))
         .flatMap(value -> Stream.of(value, SecretText.decode(value)))
         .distinct()
         .toList();
+  }
+
+  private static boolean isIn(Headers headers, String value) {
+    return IntStream.range(0, headers.size()).anyMatch(i -> headers.value(i).contains(value));
   }
 
   /**

@@ -63,8 +63,7 @@ public final class RequestSecrets {
     var secrets =
         of(source, configured, hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
     // Not for sinks, whose consumers may verify the JWT that has one.
-    RequestTokens.of(hook).forEach(secrets.text::addInBase64);
-    configured.repeatableIn(hook).forEach(secrets.text::addInBase64);
+    RequestTokens.of(source, configured, hook).forEach(secrets.text::addInBase64);
     return secrets;
   }
 

@@ -36,7 +36,19 @@ public final class RequestTokens {
 
   private RequestTokens() {}
 
-  /** Those that no user of the API may see. */
+  /**
+   * Those that no user of the API may see, by the hook's record and its source's current settings.
+   */
+  public static List<String> of(
+      SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {
+    return Stream.concat(
+            of(hook.with(source.recordIn(hook.headers()))).stream(),
+            configured.repeatableIn(hook).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Those of them that the hook alone reveals. */
   public static List<String> of(Hook.Content hook) {
     return of(hook, hook.headers().all(SecretLocations.RECORDED_FOR_API));
   }

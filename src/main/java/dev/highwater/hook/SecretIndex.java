@@ -33,6 +33,7 @@ public final class SecretIndex {
         .flatMap(some -> some.values().stream())
         .map(SecretText::normalize)
         .flatMap(Base64Forms::withUnpadded)
+        .flatMap(SecretSpellings::inAnyCharset)
         .forEach(values::add);
     for (String value : values) {
       byEnding.merge(

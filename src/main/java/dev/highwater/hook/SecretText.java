@@ -2,8 +2,11 @@ package dev.highwater.hook;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +26,8 @@ final class SecretText {
   /** Bounds the work for a request that repeats a secret parameter. */
   private static final int MAX_VALUES = 64;
 
+  private static final int MAX_ENCODED = 512;
+
   /** Shorter values occur in ordinary text, so they count only as the whole text or not at all. */
   private static final int MIN_CONTAINED_LENGTH = 8;
 
@@ -30,7 +35,7 @@ final class SecretText {
 
   private final Predicate<String> isSecretParameter;
   private final List<String> values = new ArrayList<>();
-  private final List<String> encoded = new ArrayList<>();
+  private final Set<String> encoded = new HashSet<>();
   private List<SecretIndex> others = List.of();
   private boolean findsEveryValue = true;
 
@@ -47,7 +52,10 @@ final class SecretText {
         && values.size() < MAX_VALUES
         && !values.contains(value)) {
       values.add(value);
-      Base64Forms.withUnpadded(value).skip(1).forEach(this::addEncoded);
+      Base64Forms.withUnpadded(value)
+          .flatMap(SecretSpellings::inAnyCharset)
+          .skip(1)
+          .forEach(this::addEncoded);
     }
   }
 
@@ -69,7 +77,7 @@ final class SecretText {
   }
 
   private void addEncoded(String value) {
-    if (encoded.size() < MAX_VALUES && !encoded.contains(value)) {
+    if (encoded.size() < MAX_ENCODED) {
       encoded.add(value);
     }
   }
@@ -161,7 +169,7 @@ final class SecretText {
     }
   }
 
-  private static void findAll(List<String> sought, String plain, BitSet secret) {
+  private static void findAll(Collection<String> sought, String plain, BitSet secret) {
     for (String value : sought) {
       if (value.length() >= MIN_CONTAINED_LENGTH || value.length() == plain.length()) {
         for (int at = plain.indexOf(value);

@@ -7,7 +7,6 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookPart;
-import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
@@ -115,13 +114,12 @@ public final class EventRule {
   }
 
   /**
-   * This rule for one hook, whose ids and types may repeat a token of its URL or headers. Masking
-   * those values is far cheaper than masking the body.
+   * This rule for one hook, whose ids and types may repeat one of its own tokens. Masking those
+   * values is far cheaper than masking the body.
    *
    * @param knownId is not masked: the caller has named it, and must be able to find and erase it
    */
-  public EventRule shownFor(Hook.Content hook, @Nullable String knownId) {
-    List<String> own = RequestTokens.of(hook);
+  public EventRule shownFor(List<String> own, @Nullable String knownId) {
     return own.isEmpty() ? this : new EventRule(this, own, knownId);
   }
 

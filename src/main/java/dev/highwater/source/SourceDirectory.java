@@ -71,7 +71,7 @@ public interface SourceDirectory {
 
   /** The same for showing one hook's ids and types. */
   default EventRule eventRuleOf(Hook.Content hook) {
-    return eventRuleOf(hook.source()).shownFor(hook, null);
+    return eventRuleOf(hook.source()).shownFor(tokensOf(hook), null);
   }
 
   /** Returns the hook's secrets, also if its source was deleted. */
@@ -111,8 +111,12 @@ public interface SourceDirectory {
 
   /** Returns the hook's body as the API may show it. */
   default MaskedBody maskedBodyOf(Hook.Content hook) {
-    return MaskedBody.of(secretLocationsOf(hook).fields(), hook)
-        .withoutTokens(configuredSecretsOf(hook));
+    return MaskedBody.of(secretLocationsOf(hook).fields(), hook).without(tokensOf(hook));
+  }
+
+  /** For masking a consumer's response. Needs the body only if it {@link #hasSecretFields}. */
+  default MaskedBody quotableBodyOf(Hook.Content hook) {
+    return MaskedBody.of(secretLocationsOf(hook).fields(), hook).alsoMaskingQuoted(tokensOf(hook));
   }
 
   /** The enclosing fields that a part carries, as the API may show them. Null if it is no part. */
@@ -122,19 +126,20 @@ public interface SourceDirectory {
         ? null
         : MaskedBody.maskValue(
             MaskedBody.maskEnvelope(secretLocationsOf(hook).fields(), hook, part.envelope()).text(),
-            configuredSecretsOf(hook).repeatableIn(hook));
+            tokensOf(hook));
   }
 
   /** Whether {@link #maskedBodyOf} must read the body. */
   default boolean mayHaveSecretsInBody(Hook.Content hook) {
-    return hasSecretFields(hook)
-        || !RequestTokens.of(hook).isEmpty()
-        || !configuredSecretsOf(hook).repeatableIn(hook).isEmpty();
+    return hasSecretFields(hook) || !tokensOf(hook).isEmpty();
   }
 
-  private ConfiguredSecrets configuredSecretsOf(Hook.Content hook) {
+  /** The secrets that the hook's sender may have repeated in the body. */
+  default List<String> tokensOf(Hook.Content hook) {
     Source source = find(hook.source());
-    return source == null ? ConfiguredSecrets.NONE : source.secrets();
+    return source == null
+        ? RequestTokens.of(hook)
+        : RequestTokens.of(source.secretLocations(), source.secrets(), hook);
   }
 
   private SecretLocations secretLocationsOf(Hook.Content hook) {

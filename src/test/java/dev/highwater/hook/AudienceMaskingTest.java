@@ -40,7 +40,10 @@ class AudienceMaskingTest {
             "",
             null);
 
-    byte[] shown = MaskedBody.of(Set.of(), hook).withoutTokens(secrets).encoded();
+    byte[] shown =
+        MaskedBody.of(Set.of(), hook)
+            .without(RequestTokens.of(SecretLocations.NONE, secrets, hook))
+            .encoded();
 
     assertThat(Base64.getUrlDecoder().decode(shown))
         .asString(UTF_8)

@@ -247,6 +247,22 @@ abstract class SecretLeakConformance {
   }
 
   @Test
+  void aPasswordThatOnlyTheSourcesOwnUrlHasIsMaskedInIds() {
+    source = "leak-url-password";
+    String url = "https://u:" + plant() + "@example.com/a";
+    String document =
+        document("\"type\":\"trello\",\"external-url\":\"" + url + '"', "a-token")
+            .replace("\"header\": \"x-original-uri\"", "\"body\": \"callback\"");
+    api().post(sourcePath(), document).is(201);
+
+    ApiResponse response =
+        provider().call("POST", "/webhooks/" + source, "{\"callback\":\"" + url + "\"}");
+
+    assertNothingShows(
+        List.of(response.response().headers().firstValue("webhook-id").orElseThrow()));
+  }
+
+  @Test
   void aCatchUrlThatASenderRepeatsInTheBodyIsMasked() {
     source = "leak-ping";
     api().post(sourcePath(), document("\"type\":\"gitlab\"", "a-token")).is(201);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.ConfiguredSecrets;
 import dev.highwater.hook.CredentialMasker;
+import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
@@ -143,21 +144,20 @@ public final class MaskedBody {
   }
 
   /**
-   * Also masks the tokens of the hook's URL and headers, since senders repeat their URL in the
-   * body, as GitHub's ping does. Call after {@link #of}, with the whole body.
+   * Also masks the hook's {@link RequestTokens}, since senders repeat their URL in the body, as
+   * GitHub's ping does. Call after {@link #of}, with the whole body.
    */
-  public MaskedBody withoutTokens() {
-    return withoutTokens(ConfiguredSecrets.NONE);
+  public MaskedBody without(List<String> tokens) {
+    HookPart part = tokens.isEmpty() ? null : HookPart.of(hook.headers());
+    if (part == null) {
+      return withoutInBody(tokens);
+    }
+    Headers headers =
+        part.withEnvelope(maskValue(part.envelope(), tokens)).recordIn(hook.headers());
+    return new MaskedBody(fields, hook.with(headers), extent, plain, values).withoutInBody(tokens);
   }
 
-  /** The same, with those of the source's secrets that are in the hook's URL. */
-  public MaskedBody withoutTokens(ConfiguredSecrets configured) {
-    return without(
-        Stream.concat(RequestTokens.of(hook).stream(), configured.repeatableIn(hook).stream())
-            .toList());
-  }
-
-  private MaskedBody without(List<String> tokens) {
+  private MaskedBody withoutInBody(List<String> tokens) {
     if (extent == Extent.WHOLE || tokens.isEmpty()) {
       return this;
     }
@@ -203,6 +203,7 @@ public final class MaskedBody {
     }
     var spans = new SecretSpans(shown.getBytes(UTF_8));
     spans.addCopiesInAnySpelling(tokens);
+    spans.addEncodedCopies(tokens);
     if (spans.isEmpty()) {
       return shown;
     }
@@ -332,15 +333,21 @@ public final class MaskedBody {
     return !fields.isEmpty();
   }
 
+  /** Lets {@link #maskQuoted} mask these tokens too. Does not read the body. */
+  public MaskedBody alsoMaskingQuoted(List<String> tokens) {
+    return new MaskedBody(
+        fields, hook, extent, plain, Stream.concat(values.stream(), tokens.stream()).toList());
+  }
+
   /**
    * Masks the body's secrets and tokens in a consumer's text, which may quote them in any format.
    */
   public String maskQuoted(String text, boolean isCutOff) {
     List<String> tokens = RequestTokens.of(hook);
-    if (fields.isEmpty() && tokens.isEmpty()) {
+    if (fields.isEmpty() && tokens.isEmpty() && values.isEmpty()) {
       return text;
     }
-    List<String> secrets = Stream.concat(tokens.stream(), values.stream()).toList();
+    List<String> secrets = Stream.concat(tokens.stream(), values.stream()).distinct().toList();
     var spans = new SecretSpans(text.getBytes(UTF_8));
     new SecretFieldFinder(spans, fields, true).findAfterNames();
     spans.addCopies(secrets, isCutOff);
@@ -351,6 +358,7 @@ public final class MaskedBody {
                 .filter(value -> value.length() <= MAX_ENCODED_VALUE_LENGTH)
                 .distinct()
                 .limit(MAX_ENCODED_VALUES + tokens.size())
+                .map(HeaderCharsetConverter::text)
                 .toList());
     if (extent == Extent.WHOLE) {
       return RequestSecrets.HIDDEN;

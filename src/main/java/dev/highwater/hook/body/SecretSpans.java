@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.Base64Forms;
 import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.SecretSpellings;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -148,10 +149,10 @@ final class SecretSpans {
   }
 
   /**
-   * Adds each occurrence of these values, also with its punctuation escaped for a URL, JSON or
-   * HTML.
+   * Adds each occurrence of these values, also in ISO-8859-1 or escaped for a URL, JSON or HTML.
    */
-  void addCopiesInAnySpelling(Collection<String> values) {
+  void addCopiesInAnySpelling(Collection<String> sent) {
+    List<String> values = sent.stream().flatMap(SecretSpellings::inAnyCharset).distinct().toList();
     addCopies(values, false);
     if (text.indexOf('%') >= 0 || text.indexOf('&') >= 0 || text.indexOf('\\') >= 0) {
       boolean escapesAll = text.contains("&lowbar;") || text.contains("&period;");
@@ -168,7 +169,7 @@ final class SecretSpans {
 
   private void addEscapedCopies(String plain) {
     String value = UnescapingCursor.unescape(plain);
-    if (value.length() < MIN_COPY_LENGTH) {
+    if (value.getBytes(UTF_8).length < MIN_COPY_LENGTH) {
       return;
     }
     int[] fallback = fallbackOf(value);

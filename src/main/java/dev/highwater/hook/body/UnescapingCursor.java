@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class UnescapingCursor {
   /** What follows the ampersand. */
   private static final Pattern ENTITY =
-      Pattern.compile("(?:#[xX](\\p{XDigit}{1,4})|#(\\d{1,4})|(" + HtmlEntities.NAME + "));");
+      Pattern.compile("(?:#[xX](\\p{XDigit}{1,4})|#(\\d{1,5})|(" + HtmlEntities.NAME + "));");
 
   private final String text;
   private final Matcher entity;
@@ -49,9 +49,11 @@ final class UnescapingCursor {
         next = meaningOfEntity();
       } else if (next != '\\') {
         break;
-      } else if (text.startsWith("u00", position) && isHexPair(position + 3)) {
-        position += 3;
-        next = nextHexPair();
+      } else if (text.charAt(position) == 'u'
+          && isHexPair(position + 1)
+          && isHexPair(position + 3)) {
+        position++;
+        next = (char) (nextHexPair() << 8 | nextHexPair());
       } else {
         next = nextPercentDecoded();
       }

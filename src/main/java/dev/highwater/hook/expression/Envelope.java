@@ -8,6 +8,7 @@ import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class Envelope {
   private final List<FieldSelection> selected = new ArrayList<>();
   private @Nullable Envelope masked;
   private Set<String> maskedFields = Set.of();
+  private List<String> maskedTokens = List.of();
 
   public Envelope(Hook.Content hook) {
     this.hook = hook;
@@ -46,21 +48,21 @@ public final class Envelope {
   }
 
   /** The JSON, also without the secret fields that the source has named since it was stored. */
-  public String text(Set<String> secretFields, Hook.Content part) {
-    return new String(masked(secretFields, part).hook.body(), UTF_8);
+  public String text(Set<String> secretFields, Hook.Content part, List<String> tokens) {
+    return new String(masked(secretFields, part, tokens).hook.body(), UTF_8);
   }
 
-  /** For the API. Any of its parts has the tokens that were left in for the sinks. */
-  synchronized Envelope masked(Set<String> secretFields, Hook.Content part) {
-    boolean hasTokens = RequestTokens.hasTokenForApi(part);
-    if (secretFields.isEmpty() && !hasTokens) {
+  /** For the API. Takes the tokens of any of its parts, since some were left in for the sinks. */
+  synchronized Envelope masked(Set<String> secretFields, Hook.Content part, List<String> tokens) {
+    if (secretFields.isEmpty() && RequestTokens.forSinks(part).containsAll(tokens)) {
       return this;
     }
-    if (masked == null || !maskedFields.equals(secretFields)) {
+    if (masked == null || !maskedFields.equals(secretFields) || !maskedTokens.equals(tokens)) {
       String text =
           MaskedBody.maskEnvelope(secretFields, hook, new String(hook.body(), UTF_8)).text();
-      String shown = hasTokens ? MaskedBody.maskValue(text, RequestTokens.of(part)) : text;
-      masked = new Envelope(hook.with(shown.getBytes(UTF_8)));
+      byte[] shown = MaskedBody.maskValue(text, tokens).getBytes(UTF_8);
+      masked = Arrays.equals(shown, hook.body()) ? this : new Envelope(hook.with(shown));
+      maskedTokens = tokens;
       maskedFields = secretFields;
     }
     return masked;

@@ -5,6 +5,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
@@ -68,7 +69,8 @@ public final class ExpressionInput {
   /** The hook as the API shows it, for rules and expressions that a caller of the API wrote. */
   public ExpressionInput masked() {
     SecretLocations locations = scope.secretLocations();
-    MaskedBody shown = MaskedBody.of(locations.fields(), hook).withoutTokens(scope.secrets());
+    List<String> tokens = RequestTokens.of(locations, scope.secrets(), hook);
+    MaskedBody shown = MaskedBody.of(locations.fields(), hook).without(tokens);
     Hook.Content masked = MaskedBody.secretsOf(locations, scope.secrets(), hook).masked();
     // The event of a GET is in its query.
     Hook.Content readable =
@@ -77,7 +79,7 @@ public final class ExpressionInput {
             : shown.readable();
     return new ExpressionInput(
             scope, masked, readable.equals(hook) ? body : LazyDecodedBody.of(readable))
-        .with(id -> envelopes.load(id).masked(locations.fields(), hook));
+        .with(id -> envelopes.load(id).masked(locations.fields(), hook, tokens));
   }
 
   /**

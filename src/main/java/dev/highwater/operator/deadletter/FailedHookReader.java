@@ -19,7 +19,6 @@ import dev.highwater.store.StoreException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +107,7 @@ record FailedHookReader(
       ReadBudget.requireToParse(hook);
     }
     RequestSecrets secrets = sources.quotableSecretsOf(hook, notifications.credentials());
-    MaskedBody sent = needsBody ? sources.maskedBodyOf(hook) : MaskedBody.of(Set.of(), hook);
+    MaskedBody sent = sources.quotableBodyOf(hook);
     String body =
         secrets.mask(sent.maskQuoted(new String(response.body(), UTF_8), response.isTruncated()));
     return secrets.mask(sent.maskQuoted(ConsumerMessage.in(body), false));

@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -168,7 +167,7 @@ final class AttemptsController {
       ReadBudget.requireToParse(hook);
     }
     RequestSecrets secrets = sources.quotableSecretsOf(hook, notifications.credentials());
-    MaskedBody sent = needsBody ? sources.maskedBodyOf(hook) : MaskedBody.of(Set.of(), hook);
+    MaskedBody sent = sources.quotableBodyOf(hook);
     var deliveries =
         found.deliveries().stream().filter(to -> sink == null || sink.equals(to.sink())).toList();
     if (sink != null && deliveries.isEmpty()) {

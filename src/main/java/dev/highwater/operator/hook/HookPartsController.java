@@ -6,8 +6,6 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
-import dev.highwater.hook.RequestSecrets;
-import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.expression.Envelope;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.hook.expression.ExpressionException;
@@ -26,6 +24,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -101,9 +100,7 @@ final class HookPartsController {
     Source source = sources.find(hook.source());
     Set<String> secretFields = source == null ? Set.of() : source.secretLocations().fields();
     String envelope = ReadBudget.retrying(() -> envelopeOf(hook, part, secretFields));
-    for (String token : source == null ? List.<String>of() : source.secrets().repeatableIn(hook)) {
-      envelope = envelope.replace(token, RequestSecrets.HIDDEN);
-    }
+
     return new PartList(envelope, items, next <= part.count() ? Long.toString(next) : null);
   }
 
@@ -115,14 +112,14 @@ final class HookPartsController {
       try {
         Envelope envelope = envelopes.load(stored);
         ReadBudget.require((long) COPIES * envelope.length());
-        return envelope.text(secretFields, hook);
+        return envelope.text(secretFields, hook, sources.tokensOf(hook));
       } catch (ExpressionException e) {
         if (e.isTransient()) {
           throw new StoreUnavailableException(String.valueOf(e.getMessage()));
         }
       }
     }
-    return MaskedBody.maskEnvelope(secretFields, hook, part.envelope()).text();
+    return Objects.requireNonNull(sources.maskedEnvelopeOf(hook));
   }
 
   private Sibling sibling(int number, HookId id) throws StoreException {

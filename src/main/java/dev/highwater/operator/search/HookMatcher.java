@@ -102,7 +102,7 @@ public final class HookMatcher {
   }
 
   private EventRule ruleFor(Hook.Content hook) {
-    return sources.eventRuleOf(hook.source()).shownFor(hook, query.eventId());
+    return sources.eventRuleOf(hook.source()).shownFor(sources.tokensOf(hook), query.eventId());
   }
 
   /** Whether the query has an event id or type. */

@@ -214,7 +214,7 @@ class MaskedBodyTest {
     byte[] sent = "{\"é\":\"a-token-of-some-length\"}".getBytes(charset);
     var hook = hook(VERIFIED, sent, "authorization", "Bearer a-token-of-some-length");
 
-    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .isEqualTo("{\"é\":\"(hidden)\"}".getBytes(charset));
   }
 
@@ -237,7 +237,7 @@ class MaskedBodyTest {
     byte[] sent = ("{\"a\":\"100% " + copy + "\"}").getBytes(UTF_8);
     var hook = hook(VERIFIED, sent, "authorization", "Bearer /n4Bq+7xKp/L2m=");
 
-    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .asString(UTF_8)
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
     assertThat(MaskedBody.maskValue("u?t=" + copy, RequestTokens.of(hook)))
@@ -255,9 +255,9 @@ class MaskedBodyTest {
     var with = hook(VERIFIED, gzip(around.formatted("a-token-of-some-length")), headers);
     var without = hook(VERIFIED, gzip(around.formatted("other")), headers);
 
-    assertThat(MaskedBody.of(Set.of(), with).withoutTokens().extent())
+    assertThat(MaskedBody.of(Set.of(), with).without(RequestTokens.of(with)).extent())
         .isEqualTo(MaskedBody.Extent.WHOLE);
-    assertThat(MaskedBody.of(Set.of(), without).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), without).without(RequestTokens.of(without)).encoded())
         .isEqualTo(without.body());
   }
 
@@ -272,7 +272,9 @@ class MaskedBodyTest {
             + ".c2ln";
     var hook = hook(VERIFIED, jwt.getBytes(UTF_8), "x-jwt", jwt).withTarget(url);
 
-    var shown = LazyDecodedBody.of(MaskedBody.of(Set.of(), hook).withoutTokens().readable());
+    var shown =
+        LazyDecodedBody.of(
+            MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).readable());
 
     assertThat(shown.select(List.of("aud")).text())
         .matches("https://\\w+/in/\\w{0,2}-\\(hidden\\).{0,2}");
@@ -308,7 +310,8 @@ class MaskedBodyTest {
             .withTarget(target.replace("TOKEN", token));
 
     var shown =
-        MaskedBody.of(source.fields(), sent.with(source.recordIn(sent.headers()))).withoutTokens();
+        MaskedBody.of(source.fields(), sent.with(source.recordIn(sent.headers())))
+            .without(RequestTokens.of(source, ConfiguredSecrets.NONE, sent));
 
     assertThat(shown.encoded())
         .asString(UTF_8)
@@ -320,7 +323,7 @@ class MaskedBodyTest {
     String copy = "tok&lowbar;n4Bq&period;7xKpL2m";
     var hook = hook(VERIFIED, copy.getBytes(UTF_8), "authorization", "Bearer tok_n4Bq.7xKpL2m");
 
-    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .asString(UTF_8)
         .isEqualTo("(hidden)");
     assertThat(new CredentialMasker(List.of("tok_n4Bq.7xKpL2m")).mask(copy, false))
@@ -333,7 +336,7 @@ class MaskedBodyTest {
     byte[] sent = ("https://hook:p%40ss%3Aw0rd!Longer@h/ Basic " + encoded).getBytes(UTF_8);
     var hook = hook(VERIFIED, sent, "authorization", "Basic " + encoded);
 
-    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .asString(UTF_8)
         .isEqualTo("https://hook:(hidden)@h/ Basic (hidden)");
   }
@@ -372,7 +375,8 @@ class MaskedBodyTest {
                     "/webhooks/shop?access_token=" + (place.equals("parameter") ? secret : ""));
 
         String shown =
-            LazyDecodedBody.of(MaskedBody.of(FIELDS, hook).withoutTokens().readable())
+            LazyDecodedBody.of(
+                    MaskedBody.of(FIELDS, hook).without(RequestTokens.of(hook)).readable())
                 .select(List.of("copy"))
                 .text();
 
@@ -402,7 +406,7 @@ class MaskedBodyTest {
   void masksTheTextOfATokenThatWasSentEncoded(String sent) {
     var hook = hook(VERIFIED, "t=ZQenc12345678".getBytes(UTF_8), "x-gitlab-token", sent);
 
-    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .asString(UTF_8)
         .isEqualTo("t=(hidden)");
   }
@@ -418,8 +422,80 @@ class MaskedBodyTest {
     byte[] sent = "[\"a-token-of-some-length\",\"nonce-of-the-event\"]".getBytes(UTF_8);
     var hook = hook(VERIFIED, sent, "authorization", header.formatted("a-token-of-some-length"));
 
-    assertThat(MaskedBody.of(Set.of(), hook).withoutTokens().encoded())
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .asString(UTF_8)
         .isEqualTo("[\"(hidden)\",\"nonce-of-the-event\"]");
+  }
+
+  private static Hook.Content withPassword(String password, byte[] body) {
+    return hook(
+        VERIFIED,
+        body,
+        "authorization",
+        "Basic " + Base64.getEncoder().encodeToString(("u:" + password).getBytes(UTF_8)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Grüne-Xk29fjw81h, Grüne-Xk29fjw81h, ISO-8859-1",
+    "Grüne-Xk29fjw81h, Gr\\u00fcne-Xk29fjw81h, UTF-8",
+    "Grüne-Xk29fjw81h, Gr%FCne-Xk29fjw81h, UTF-8",
+    "Grüße-Xk29fjw81€, Gr&uuml;&szlig;e-Xk29fjw81&euro;, UTF-8",
+    "密-Xk29fjw81h, &#23494;-Xk29fjw81h, UTF-8",
+    "ж😀-Xk29fjw81h, \\u0436\\ud83d\\uDE00-Xk29fjw81h, UTF-8"
+  })
+  void masksAPasswordOutsideAscii(String password, String copy, Charset charset) {
+    var hook = withPassword(password, ("got " + copy).getBytes(charset));
+    var body = MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook));
+
+    assertThat(body.encoded()).asString(UTF_8).isEqualTo("got (hidden)");
+    assertThat(body.maskQuoted("got " + copy, false)).isEqualTo("got (hidden)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Xk29\\/fjw81h&Q=\\u00fc!4R",
+        "Xk29/fjw81h\\u0026Q=ü!4R",
+        "Xk29/fjw81h\\u0026Q\\u003dü!4R",
+        "Xk29%2Ffjw81h%26Q%3D%C3%BC!4R",
+        "Xk29/fjw81h%26Q%3D%C3%BC%214R"
+      })
+  void masksAPasswordThatIsEscapedWithinBase64(String copy) {
+    var hook =
+        withPassword(
+            "Xk29/fjw81h&Q=ü!4R", Base64.getUrlEncoder().encode(("aud " + copy).getBytes(UTF_8)));
+
+    byte[] shown = MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded();
+
+    assertThat(Base64.getUrlDecoder().decode(shown))
+        .asString(UTF_8)
+        .matches("aud Xk-\\(hidden\\).{0,2}");
+  }
+
+  @Test
+  void aTokenCountsIfTheSourceNowNamesItsHeaderOrItsValue() {
+    String token = "a-token-of-some-length";
+    var hook = hook(VERIFIED, new byte[0], "x-api-key", token);
+    var named = new SecretLocations(Set.of("x-api-key"), Set.of(), Set.of(), true);
+
+    assertThat(RequestTokens.of(named, ConfiguredSecrets.NONE, hook)).containsExactly(token);
+    assertThat(
+            RequestTokens.of(
+                SecretLocations.NONE,
+                new ConfiguredSecrets(List.of(token, "a-key-that-is-never-sent")),
+                hook))
+        .containsExactly(token);
+  }
+
+  @Test
+  void aTokenIsMaskedInTheEnvelopeThatAPartCarries() {
+    var part = new HookPart(1, 2, List.of("items"), "{\"url\":\"u:a-token\\/of-length@h\"}", null);
+    var hook = hook(VERIFIED, "{}".getBytes(UTF_8)).with(part.recordIn(Headers.none()));
+
+    var shown = MaskedBody.of(Set.of(), hook).without(List.of("a-token/of-length")).readable();
+
+    assertThat(HookPart.of(shown.headers()))
+        .isEqualTo(part.withEnvelope("{\"url\":\"u:(hidden)@h\"}"));
   }
 }
