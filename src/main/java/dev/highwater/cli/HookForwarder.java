@@ -4,11 +4,14 @@ import dev.highwater.net.TlsErrors;
 import dev.highwater.sink.http.ForwardedPart;
 import dev.highwater.sink.http.ForwardedTarget;
 import dev.highwater.sink.http.RetryAfterParser;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
@@ -62,6 +65,7 @@ final class HookForwarder implements AutoCloseable {
   private static final int MAX_READ_BYTES = 1024 * 1024;
 
   private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(5);
+  private static final int REFUSAL_WAIT_MILLIS = 250;
 
   /** Leaves time for a breakpoint. */
   private static final Timeout RESPONSE_TIMEOUT = Timeout.ofMinutes(5);
@@ -238,11 +242,7 @@ final class HookForwarder implements AutoCloseable {
               new InetSocketAddress(address, host.getPort()),
               CONNECT_TIMEOUT.toMillisecondsIntBound());
           if (host.getSchemeName().equals("https")) {
-            socket.setSoTimeout(CONNECT_TIMEOUT.toMillisecondsIntBound());
-            DefaultClientTlsStrategy.createDefault()
-                .upgrade(
-                    socket, host.getHostName(), host.getPort(), null, HttpClientContext.create())
-                .close();
+            checkTls(socket, host);
           }
           return null;
         } catch (SSLException e) {
@@ -257,6 +257,25 @@ final class HookForwarder implements AutoCloseable {
     return "waiting for it to start";
   }
 
+  private static void checkTls(Socket plain, HttpHost host) throws IOException {
+    plain.setSoTimeout(CONNECT_TIMEOUT.toMillisecondsIntBound());
+    try (var socket =
+        DefaultClientTlsStrategy.createDefault()
+            .upgrade(plain, host.getHostName(), host.getPort(), null, HttpClientContext.create())) {
+      // With TLS 1.3, a server that requires a client certificate refuses only after the handshake.
+      socket.setSoTimeout(REFUSAL_WAIT_MILLIS);
+      try {
+        if (socket.getInputStream().read() < 0) {
+          throw new EOFException();
+        }
+      } catch (SocketTimeoutException _) {
+        // It waits for a request.
+      } catch (SocketException | EOFException e) {
+        throw TlsErrors.cutOff(e);
+      }
+    }
+  }
+
   private Outcome execute(HttpUriRequestBase request, byte[] body) {
     request.setEntity(new ByteArrayEntity(body, null));
     try {
@@ -268,6 +287,8 @@ final class HookForwarder implements AutoCloseable {
           RetryAfterParser.parse(response, clock.instant()));
     } catch (ConnectException | ConnectTimeoutException | UnknownHostException e) {
       return new Unreachable();
+    } catch (SSLException e) {
+      return new Failed(TlsErrors.describe(e));
     } catch (IOException e) {
       return new Failed(Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName()));
     } finally {

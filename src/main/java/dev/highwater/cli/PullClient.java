@@ -42,6 +42,7 @@ final class PullClient implements AutoCloseable {
   private final String token;
   private final CloseableHttpClient client;
   private volatile @Nullable HttpPost waiting;
+  private volatile @Nullable HttpPost ended;
   private volatile boolean hasStoppedPulling;
 
   PullClient(URI sink, String token, OutboundProxy proxy, int connections) {
@@ -81,7 +82,7 @@ final class PullClient implements AutoCloseable {
     try {
       return send(request, "items", leases -> extend(leases, lease)).path("items");
     } catch (ApiClientException e) {
-      if (hasStoppedPulling) {
+      if (hasStoppedPulling || request == ended) {
         return MissingNode.getInstance();
       }
       throw e;
@@ -96,10 +97,16 @@ final class PullClient implements AutoCloseable {
     }
   }
 
-  /** Ends the call that waits for hooks. Leases can still be settled. */
+  /** Leases can still be settled. */
   void stopPulling() {
     hasStoppedPulling = true;
+    endWait();
+  }
+
+  /** Ends the call that waits for hooks. */
+  void endWait() {
     HttpPost request = waiting;
+    ended = request;
     if (request != null) {
       request.cancel();
     }

@@ -238,8 +238,10 @@ final class PullCommand implements Callable<Integer> {
 
   private void forward(PulledHookForwarder forwarder, JsonNode item, Semaphore free) {
     try {
-      if (!forwarder.forward(item)) {
+      if (!forwarder.forward(item) && forwarder.application().connectionProblem() != null) {
         isApplicationUp = false;
+        // A call that is already waiting would take the retry.
+        forwarder.sink().endWait();
       }
     } finally {
       heldChars.addAndGet(-charsOf(item));
