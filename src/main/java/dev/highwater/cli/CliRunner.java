@@ -176,6 +176,7 @@ public final class CliRunner {
           int status = standard.handleParseException(withoutValues(failure), given);
           // Last, because the usage may have pushed the error off the screen.
           valueTakenForOption(failure, all)
+              .map(CliRunner::withoutValue)
               .map("If %1$s is not an option, put it last, after two dashes: -- %1$s"::formatted)
               .ifPresent(hint -> err.println(TerminalText.escape(hint)));
           return status;
@@ -185,11 +186,21 @@ public final class CliRunner {
 
   /** What follows a mistyped option may be a token. */
   private static ParameterException withoutValues(ParameterException failure) {
-    return failure instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
-        ? new UnmatchedArgumentException(
-            failure.getCommandLine(),
-            List.of(unmatched.getUnmatched().getFirst().replaceFirst("(?s)=.*", "")))
-        : failure;
+    if (failure instanceof UnmatchedArgumentException unmatched) {
+      List<String> shown = new ArrayList<>();
+      for (String argument : unmatched.getUnmatched()) {
+        shown.add(withoutValue(argument));
+        if (argument.startsWith("-")) {
+          return new UnmatchedArgumentException(failure.getCommandLine(), shown);
+        }
+      }
+    }
+    return failure;
+  }
+
+  /** The padding of a Base64 id is no value. */
+  private static String withoutValue(String option) {
+    return option.replaceFirst("(?s)=[^=].*", "=...");
   }
 
   /** Finds the argument that failed as an unknown option, but may be an id or a search text. */

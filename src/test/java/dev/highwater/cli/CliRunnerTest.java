@@ -52,9 +52,10 @@ class CliRunnerTest extends FakeNodeFixture {
     assertThat(run("status", "--token-file", "canary-0123456789")).isEqualTo(1);
     assertThat(run("search", "--header", "Authorization:", "Bearer", "canary")).isEqualTo(2);
     assertThat(run("search", "--heder=X:canary")).isEqualTo(2);
-    assertThat(run("status", "--tokn", "canary")).isEqualTo(2);
+    assertThat(run("status", "extra", "--tokn", "canary")).isEqualTo(2);
+    assertThat(run("retry", "--tokn=canary")).isEqualTo(2);
     assertThat(err.toString())
-        .contains("--token-file", "'--heder'", "'--tokn'")
+        .contains("--token-file", "'--heder=...'", "'--tokn'")
         .doesNotContain("canary");
   }
 
