@@ -265,8 +265,8 @@ final class ListenCommand implements Callable<Integer> {
       return (hook.has("eventType") || hook.has("eventId"))
           && node.get(eventsPath(hook)).path("count").asInt(0) > 1;
     } catch (ApiClientException _) {
-      // The hook has been forwarded, so its line must not wait for the node.
-      return false;
+      // The hook has been forwarded, so its line does not wait for the node to come back.
+      return !eventTypes.isEmpty() && !new EventTypeFilter(eventTypes).matches(hook);
     }
   }
 

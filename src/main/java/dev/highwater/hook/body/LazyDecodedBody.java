@@ -354,10 +354,11 @@ public final class LazyDecodedBody implements BodyValues {
       return false;
     }
     byte[] plain = decoder.inflate();
+    boolean hasLines = hasLinesType();
     int values = 0;
     for (byte next : plain == null ? raw : plain) {
       // An object counts more, because each event is copied and parsed on its own.
-      values += next == ',' ? 1 : next == '{' ? 3 : 0;
+      values += next == ',' || next == '&' || (hasLines && next == '\n') ? 1 : next == '{' ? 3 : 0;
     }
     return values <= MAX_QUICK_VALUES;
   }
