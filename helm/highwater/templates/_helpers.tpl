@@ -78,7 +78,7 @@ For a group of settings, some text if any of them is set.
 {{- $wanted := replace "-" "" (last .) -}}
 {{- $found := "" -}}
 {{- range $key, $value := first . -}}
-{{- $name := regexReplaceAll "[-_]" (lower $key) "" -}}
+{{- $name := regexReplaceAll "[-_]" (lower $key) "" | replace "[" "." -}}
 {{- if kindIs "invalid" $value -}}
 {{- else if not (kindIs "map" $value) -}}
 {{- if hasPrefix (print $wanted ".") (print $name ".") }}{{ $found = toString $value }}{{ end -}}
