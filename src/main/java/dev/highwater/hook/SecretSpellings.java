@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 public final class SecretSpellings {
 
   /** The further punctuation that PHP, Java, Go, Python and JavaScript leave as it is. */
-  private static final List<String> KEPT_IN_URLS = List.of("", "*", "~", "~/", "~*!'()");
+  private static final List<String> KEPT_IN_URLS = List.of("", "*", "~", "~/", "~$&+,;=", "~*!'()");
+
+  private static final HexFormat LOWER = HexFormat.of();
+  private static final HexFormat UPPER = LOWER.withUpperCase();
 
   private SecretSpellings() {}
 
@@ -29,13 +32,17 @@ public final class SecretSpellings {
       return Stream.of(secret);
     }
     String json = secret.replace("\\", "\\\\").replace("\"", "\\\"");
-    String ascii = escape(HeaderCharsetConverter.text(json), c -> c > '~');
+    String text = HeaderCharsetConverter.text(json);
+    String ascii = escape(text, c -> c > '~', LOWER);
+    String jackson = escape(text, c -> c > '~', UPPER);
     String php = ascii.replace("/", "\\/");
-    String go = escape(json, c -> "<>&".indexOf(c) >= 0);
-    String gson = escape(go, c -> "='".indexOf(c) >= 0);
+    String go = escape(json, c -> "<>&".indexOf(c) >= 0, LOWER);
+    String gson = escape(go, c -> "='".indexOf(c) >= 0, LOWER);
     return Stream.concat(
-            Stream.of(secret, json, ascii, php, go, gson),
-            KEPT_IN_URLS.stream().map(kept -> percentEncode(secret, kept)))
+            Stream.of(secret, json, ascii, jackson, php, go, gson),
+            KEPT_IN_URLS.stream()
+                .map(kept -> percentEncode(secret, kept))
+                .flatMap(url -> Stream.of(url, url.replace("%20", "+"))))
         .distinct();
   }
 
@@ -48,18 +55,18 @@ public final class SecretSpellings {
           || kept.indexOf(c) >= 0) {
         encoded.append(c);
       } else {
-        encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits((byte) c));
+        encoded.append('%').append(UPPER.toHexDigits((byte) c));
       }
     }
     return encoded.toString();
   }
 
-  private static String escape(String json, IntPredicate isEscaped) {
+  private static String escape(String json, IntPredicate isEscaped, HexFormat hex) {
     var escaped = new StringBuilder();
     for (int i = 0; i < json.length(); i++) {
       char c = json.charAt(i);
       if (isEscaped.test(c)) {
-        escaped.append("\\u").append(HexFormat.of().toHexDigits(c));
+        escaped.append("\\u").append(hex.toHexDigits(c));
       } else {
         escaped.append(c);
       }

@@ -1,5 +1,6 @@
 package dev.highwater.hook;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -14,8 +15,8 @@ record TextLayer(String text, int[] starts, int[] ends, boolean isCut, boolean i
   /** NUL counts as an escape for nothing, which uncovers undeclared UTF-16. */
   private static final Pattern ESCAPE =
       Pattern.compile(
-          "\\\\u(\\p{XDigit}{4})|(?:%|\\\\x)(\\p{XDigit}{2})|&#[xX](\\p{XDigit}{1,4});"
-              + "|&#(\\d{1,5});|&("
+          "\\\\u(\\p{XDigit}{4})|(?:%|\\\\x)(\\p{XDigit}{2})|&#[xX](\\p{XDigit}{1,5});"
+              + "|&#(\\d{1,6});|&("
               + HtmlEntities.NAME
               + ");|\\\\(\\p{Punct})|\\x00");
 
@@ -56,8 +57,10 @@ record TextLayer(String text, int[] starts, int[] ends, boolean isCut, boolean i
       text.append(layer.text(), from, to);
       from = isFound ? escape.end() : to;
       if (isFound) {
-        starts[text.length()] = layer.starts()[to];
+        int first = text.length();
         text.append(meaningOf(escape));
+        Arrays.fill(starts, first, text.length(), layer.starts()[to]);
+        Arrays.fill(ends, first, text.length(), layer.ends()[from - 1]);
         if (!text.isEmpty()) {
           ends[text.length() - 1] = layer.ends()[from - 1];
         }
@@ -66,14 +69,14 @@ record TextLayer(String text, int[] starts, int[] ends, boolean isCut, boolean i
     return new TextLayer(text.toString(), starts, ends, layer.isCut(), layer.isDecoded());
   }
 
-  /** At most one character. */
+  /** At most one code point. */
   private static String meaningOf(Matcher escape) {
     for (int group = 1; group <= escape.groupCount(); group++) {
       String value = escape.group(group);
       if (value != null) {
         return switch (group) {
-          case 1, 2, 3 -> String.valueOf((char) Integer.parseInt(value, 16));
-          case 4 -> String.valueOf((char) Integer.parseInt(value));
+          case 1, 2, 3 -> Character.toString(Integer.parseInt(value, 16));
+          case 4 -> Character.toString(Integer.parseInt(value));
           case 5 -> String.valueOf(HtmlEntities.meaningOf(value));
           default -> value;
         };

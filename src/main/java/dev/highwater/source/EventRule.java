@@ -13,6 +13,7 @@ import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
 import dev.highwater.hook.body.SiblingLists;
+import dev.highwater.hook.body.TokenMasker;
 import dev.highwater.hook.filter.BodyPath;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class EventRule {
   private final int fingerprint;
 
   /** Masked in ids and types; see {@link #shownFor}. */
-  private final List<String> tokens;
+  private final TokenMasker tokens;
 
   private final @Nullable String knownId;
 
@@ -95,11 +96,11 @@ public final class EventRule {
     // It also read ids from the unmasked body.
     indexed += secretFields.isEmpty() ? "" : " without " + new TreeSet<>(secretFields);
     this.fingerprint = id.equals(EventField.NONE) ? 0 : (int) EventKey.hashOf(indexed);
-    this.tokens = List.of();
+    this.tokens = TokenMasker.NONE;
     this.knownId = null;
   }
 
-  private EventRule(EventRule rule, List<String> tokens, @Nullable String knownId) {
+  private EventRule(EventRule rule, TokenMasker tokens, @Nullable String knownId) {
     this.id = rule.id;
     this.type = rule.type;
     this.lists = rule.lists;
@@ -120,11 +121,7 @@ public final class EventRule {
    * @param knownId is not masked: the caller has named it, and must be able to find and erase it
    */
   public EventRule shownFor(List<String> own, @Nullable String knownId) {
-    return own.isEmpty() ? this : new EventRule(this, own, knownId);
-  }
-
-  private String withoutTokens(String value) {
-    return tokens.isEmpty() ? value : MaskedBody.maskValue(value, tokens);
+    return own.isEmpty() ? this : new EventRule(this, new TokenMasker(own), knownId);
   }
 
   /** Of a whole body, this and {@link #typeOf} give the first event's. */
@@ -135,12 +132,12 @@ public final class EventRule {
     }
     return knownId != null && knownId.equals(EventIds.normalize(value))
         ? knownId
-        : EventIds.normalize(withoutTokens(value));
+        : EventIds.normalize(tokens.maskValue(value));
   }
 
   public @Nullable String typeOf(Headers headers, BodyValues body) {
     String value = type.read(headers, body);
-    return value == null ? null : EventIds.cut(withoutTokens(value));
+    return value == null ? null : EventIds.cut(tokens.maskValue(value));
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.highwater.hook.SecretIndex;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.MaskedBody;
+import dev.highwater.hook.body.TokenMasker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -114,9 +115,13 @@ public interface SourceDirectory {
     return MaskedBody.of(secretLocationsOf(hook).fields(), hook).without(tokensOf(hook));
   }
 
-  /** For masking a consumer's response. Needs the body only if it {@link #hasSecretFields}. */
+  /**
+   * For masking a consumer's response. Needs the body only if it {@link #hasSecretFields}. It
+   * matches parts of secrets, so it must get none that the sender lacks and could guess piece by
+   * piece.
+   */
   default MaskedBody quotableBodyOf(Hook.Content hook) {
-    return MaskedBody.of(secretLocationsOf(hook).fields(), hook).alsoMaskingQuoted(tokensOf(hook));
+    return MaskedBody.of(secretLocationsOf(hook).fields(), hook);
   }
 
   /** The enclosing fields that a part carries, as the API may show them. Null if it is no part. */
@@ -124,9 +129,10 @@ public interface SourceDirectory {
     HookPart part = HookPart.of(hook.headers());
     return part == null
         ? null
-        : MaskedBody.maskValue(
-            MaskedBody.maskEnvelope(secretLocationsOf(hook).fields(), hook, part.envelope()).text(),
-            tokensOf(hook));
+        : new TokenMasker(tokensOf(hook))
+            .maskJson(
+                MaskedBody.maskEnvelope(secretLocationsOf(hook).fields(), hook, part.envelope())
+                    .text());
   }
 
   /** Whether {@link #maskedBodyOf} must read the body. */

@@ -153,7 +153,8 @@ public final class MaskedBody {
       return withoutInBody(tokens);
     }
     Headers headers =
-        part.withEnvelope(maskValue(part.envelope(), tokens)).recordIn(hook.headers());
+        part.withEnvelope(new TokenMasker(tokens).maskJson(part.envelope()))
+            .recordIn(hook.headers());
     return new MaskedBody(fields, hook.with(headers), extent, plain, values).withoutInBody(tokens);
   }
 
@@ -193,21 +194,6 @@ public final class MaskedBody {
     return encoding != null
         && InflatedWindows.mayHave(
             encoding, hook.body(), window -> !SecretSpans.ofCopies(window, tokens).isEmpty());
-  }
-
-  /** Masks a hook's {@linkplain RequestTokens#of tokens} in one value from its body. */
-  public static String maskValue(String value, List<String> tokens) {
-    String shown = value;
-    for (String token : tokens) {
-      shown = shown.replace(token, RequestSecrets.HIDDEN);
-    }
-    var spans = new SecretSpans(shown.getBytes(UTF_8));
-    spans.addCopiesInAnySpelling(tokens);
-    spans.addEncodedCopies(tokens);
-    if (spans.isEmpty()) {
-      return shown;
-    }
-    return spans.isOverBound() ? RequestSecrets.HIDDEN : new String(spans.masked(), UTF_8);
   }
 
   /** The secrets of a hook's target and headers, which may repeat one from its body's start. */
@@ -333,18 +319,12 @@ public final class MaskedBody {
     return !fields.isEmpty();
   }
 
-  /** Lets {@link #maskQuoted} mask these tokens too. Does not read the body. */
-  public MaskedBody alsoMaskingQuoted(List<String> tokens) {
-    return new MaskedBody(
-        fields, hook, extent, plain, Stream.concat(values.stream(), tokens.stream()).toList());
-  }
-
   /**
    * Masks the body's secrets and tokens in a consumer's text, which may quote them in any format.
    */
   public String maskQuoted(String text, boolean isCutOff) {
     List<String> tokens = RequestTokens.of(hook);
-    if (fields.isEmpty() && tokens.isEmpty() && values.isEmpty()) {
+    if (fields.isEmpty() && tokens.isEmpty()) {
       return text;
     }
     List<String> secrets = Stream.concat(tokens.stream(), values.stream()).distinct().toList();

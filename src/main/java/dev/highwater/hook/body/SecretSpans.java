@@ -98,13 +98,14 @@ final class SecretSpans {
 
   /** Adds each occurrence of these values within Base64. */
   void addEncodedCopies(Collection<String> values) {
-    values.stream()
-        .flatMap(value -> Base64Forms.of(value).stream())
-        .distinct()
-        .forEach(this::addEncodedCopy);
+    base64FormsOf(values).forEach(this::addEncodedCopy);
   }
 
-  private void addEncodedCopy(String form) {
+  static List<String> base64FormsOf(Collection<String> values) {
+    return values.stream().flatMap(value -> Base64Forms.of(value).stream()).distinct().toList();
+  }
+
+  void addEncodedCopy(String form) {
     // Few bodies have one, and the JDK's search is much faster for so short a text.
     int first = text.indexOf(form.substring(0, Base64Forms.MIN_LENGTH));
     if (first < 0) {

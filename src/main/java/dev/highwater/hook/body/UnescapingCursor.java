@@ -13,11 +13,14 @@ import java.util.regex.Pattern;
 final class UnescapingCursor {
   /** What follows the ampersand. */
   private static final Pattern ENTITY =
-      Pattern.compile("(?:#[xX](\\p{XDigit}{1,4})|#(\\d{1,5})|(" + HtmlEntities.NAME + "));");
+      Pattern.compile("(?:#[xX](\\p{XDigit}{1,5})|#(\\d{1,6})|(" + HtmlEntities.NAME + "));");
 
   private final String text;
   private final Matcher entity;
   private int position;
+
+  /** The second half of the character that was read last; 0 if there is none. */
+  private char lowSurrogate;
 
   UnescapingCursor(String text) {
     this.text = text;
@@ -38,11 +41,18 @@ final class UnescapingCursor {
   }
 
   boolean hasNext() {
-    return position < text.length();
+    return position < text.length() || lowSurrogate != 0;
   }
 
   char next() {
-    char next = nextPercentDecoded();
+    int next = lowSurrogate == 0 ? nextCodePoint() : lowSurrogate;
+    boolean isPair = Character.isSupplementaryCodePoint(next);
+    lowSurrogate = isPair ? Character.lowSurrogate(next) : 0;
+    return isPair ? Character.highSurrogate(next) : (char) next;
+  }
+
+  private int nextCodePoint() {
+    int next = nextUtf8Decoded();
     while (hasNext()) {
       if (next == '&' && entity.region(position, text.length()).lookingAt()) {
         position = entity.end();
@@ -53,22 +63,43 @@ final class UnescapingCursor {
           && isHexPair(position + 1)
           && isHexPair(position + 3)) {
         position++;
-        next = (char) (nextHexPair() << 8 | nextHexPair());
+        next = (nextHexPair() << 8) | nextHexPair();
       } else {
-        next = nextPercentDecoded();
+        next = nextUtf8Decoded();
       }
     }
     return next == ' ' ? '+' : next;
   }
 
-  private char meaningOfEntity() {
+  private int meaningOfEntity() {
     if (entity.group(3) != null) {
       return HtmlEntities.meaningOf(entity.group(3));
     }
-    return (char)
-        (entity.group(1) != null
-            ? Integer.parseInt(entity.group(1), 16)
-            : Integer.parseInt(entity.group(2)));
+    return entity.group(1) != null
+        ? Integer.parseInt(entity.group(1), 16)
+        : Integer.parseInt(entity.group(2));
+  }
+
+  /**
+   * An encoder may escape only some characters. A byte that starts no sequence stands for itself.
+   */
+  private int nextUtf8Decoded() {
+    char first = nextPercentDecoded();
+    if (first < 0xC2 || first > 0xF4) {
+      return first;
+    }
+    int afterFirst = position;
+    int missing = first < 0xE0 ? 1 : first < 0xF0 ? 2 : 3;
+    int codePoint = first & (0x3F >> missing);
+    for (; missing > 0; missing--) {
+      char next = hasNext() ? nextPercentDecoded() : 0;
+      if (next < 0x80 || next > 0xBF) {
+        position = afterFirst;
+        return first;
+      }
+      codePoint = (codePoint << 6) | (next & 0x3F);
+    }
+    return codePoint;
   }
 
   private char nextPercentDecoded() {

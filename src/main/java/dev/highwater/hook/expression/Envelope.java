@@ -7,6 +7,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.RequestTokens;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.MaskedBody;
+import dev.highwater.hook.body.TokenMasker;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class Envelope {
     if (masked == null || !maskedFields.equals(secretFields) || !maskedTokens.equals(tokens)) {
       String text =
           MaskedBody.maskEnvelope(secretFields, hook, new String(hook.body(), UTF_8)).text();
-      byte[] shown = MaskedBody.maskValue(text, tokens).getBytes(UTF_8);
+      byte[] shown = new TokenMasker(tokens).maskJson(text).getBytes(UTF_8);
       masked = Arrays.equals(shown, hook.body()) ? this : new Envelope(hook.with(shown));
       maskedTokens = tokens;
       maskedFields = secretFields;

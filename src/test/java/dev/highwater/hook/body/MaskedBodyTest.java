@@ -240,7 +240,7 @@ class MaskedBodyTest {
     assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
         .asString(UTF_8)
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
-    assertThat(MaskedBody.maskValue("u?t=" + copy, RequestTokens.of(hook)))
+    assertThat(new TokenMasker(RequestTokens.of(hook)).maskValue("u?t=" + copy))
         .isEqualTo("u?t=(hidden)");
   }
 
@@ -441,6 +441,8 @@ class MaskedBodyTest {
     "Grüne-Xk29fjw81h, Gr\\u00fcne-Xk29fjw81h, UTF-8",
     "Grüne-Xk29fjw81h, Gr%FCne-Xk29fjw81h, UTF-8",
     "Grüße-Xk29fjw81€, Gr&uuml;&szlig;e-Xk29fjw81&euro;, UTF-8",
+    "😀-Xk29fjw81h😀, &#128512;-Xk29fjw81h&#x1F600;, UTF-8",
+    "ä-Xk29fjw81hж😀, &auml;-Xk29fjw81hж😀, UTF-8",
     "密-Xk29fjw81h, &#23494;-Xk29fjw81h, UTF-8",
     "ж😀-Xk29fjw81h, \\u0436\\ud83d\\uDE00-Xk29fjw81h, UTF-8"
   })
@@ -459,6 +461,8 @@ class MaskedBodyTest {
         "Xk29/fjw81h\\u0026Q=ü!4R",
         "Xk29/fjw81h\\u0026Q\\u003dü!4R",
         "Xk29%2Ffjw81h%26Q%3D%C3%BC!4R",
+        "Xk29%2Ffjw81h&Q=%C3%BC%214R",
+        "Xk29/fjw81h&Q=\\u00FC!4R",
         "Xk29/fjw81h%26Q%3D%C3%BC%214R"
       })
   void masksAPasswordThatIsEscapedWithinBase64(String copy) {
@@ -497,5 +501,11 @@ class MaskedBodyTest {
 
     assertThat(HookPart.of(shown.headers()))
         .isEqualTo(part.withEnvelope("{\"url\":\"u:(hidden)@h\"}"));
+  }
+
+  @Test
+  void aNumericTokenLeavesAnEnvelopeValid() {
+    assertThat(new TokenMasker(List.of("123456789012")).maskJson("[123456789012,\"123456789012\"]"))
+        .isEqualTo("[123456789012,\"(hidden)\"]");
   }
 }
