@@ -81,8 +81,9 @@ final class PullClient implements AutoCloseable {
     }
     try {
       return send(request, "items", leases -> extend(leases, lease)).path("items");
-    } catch (ApiClientException e) {
-      if (hasStoppedPulling || request == ended) {
+    } catch (ApiClientException | IllegalStateException e) {
+      // A call that is cancelled before it has its connection can fail with either.
+      if (hasStoppedPulling || request.equals(ended)) {
         return MissingNode.getInstance();
       }
       throw e;
