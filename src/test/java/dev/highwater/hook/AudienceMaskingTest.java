@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.body.MaskedBody;
+import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.source.config.YamlSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,5 +59,42 @@ class AudienceMaskingTest {
                 .headers()
                 .first("x-jwt"))
         .isEqualTo(RequestSecrets.HIDDEN);
+  }
+
+  private record OneSource(Source source) implements SourceDirectory {
+    @Override
+    public Source find(String tenant, String name) {
+      return source;
+    }
+
+    @Override
+    public List<Source> all() {
+      return List.of(source);
+    }
+  }
+
+  @Test
+  void aCutOffResponseConfirmsNoStartOfAPasswordThatTheHookLacks() {
+    Source source =
+        YamlSource.of(
+            "type: trello, secrets: [a], external-url: 'https://u:" + TOKEN + "@example.com/a'");
+    var sources = new OneSource(source);
+    var hook =
+        new Hook.Content(
+            HookId.of(1, 2, 3),
+            source.ref(),
+            "POST",
+            "/webhooks/shop",
+            Headers.none(),
+            new byte[0],
+            1,
+            VerificationStatus.VERIFIED,
+            "",
+            null);
+
+    String quoted = sources.quotableBodyOf(hook).maskQuoted(TOKEN + " guess 012", true);
+
+    assertThat(sources.quotableSecretsOf(hook, SecretIndex.NONE).mask(quoted))
+        .isEqualTo("(hidden) guess 012");
   }
 }
