@@ -106,10 +106,9 @@ final class PublicPortValve extends ValveBase {
     Http2HostHeader.addTo(raw);
     LenientQueryParser.escapeNonAscii(raw.queryString());
     if (RequestSmugglingCheck.isAmbiguous(raw)) {
-      closeAfterResponse(request, response);
-      ProblemResponse problem = ProblemResponse.of(IngestErrorCode.BAD_REQUEST);
-      refusals.recordHook(request, problem);
-      problem.writeTo(response);
+      refuseFraming(request, response, IngestErrorCode.BAD_REQUEST);
+    } else if (!response.isError() && UnframedBodyCheck.hasUnframedBody(raw)) {
+      refuseFraming(request, response, IngestErrorCode.LENGTH_REQUIRED);
     } else {
       trimSlashesBeforeContextPath(request);
       ProbeRequests.adapt(request);
@@ -119,6 +118,14 @@ final class PublicPortValve extends ValveBase {
       UnreadBodies.discard(request, response);
       VirtualThreadTimeSlice.of(raw).chargeRequest();
     }
+  }
+
+  private void refuseFraming(Request request, Response response, IngestErrorCode code)
+      throws IOException {
+    closeAfterResponse(request, response);
+    ProblemResponse problem = ProblemResponse.of(code);
+    refusals.recordHook(request, problem);
+    problem.writeTo(response);
   }
 
   /** Tomcat maps {@code //hooks/…} to {@code /hooks}, but Spring then throws on the mismatch. */

@@ -206,6 +206,27 @@ class Http1ProtocolTest extends PublicPortFixture {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"1.0\r\n\r\n{\"a\":1}", "1.1\r\nHost: h\r\n\r\nTEMP=21", "1.0\r\n\r\n\r\n<a/>"})
+  void aBodyWithoutALengthIsRefusedInsteadOfLost(String rest) throws IOException {
+    try (RawHttpClient wire = connect()) {
+      assertProblem(wire.send("POST /webhooks/open HTTP/" + rest).read(), 411, "length_required");
+      assertThat(wire.isClosedByServer()).isTrue();
+    }
+    assertThat(queue.submitted).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\r\n", "PO", "POST /webhooks/open HTTP/1.1\r\n"})
+  void anEmptyHookNeedsNoLength(String next) throws IOException {
+    try (RawHttpClient wire = connect()) {
+      wire.send("POST /webhooks/open HTTP/1.1\r\nHost: h\r\n\r\n" + next);
+      assertThat(wire.read().status()).isEqualTo(201);
+      assertThat(queue.only().body()).isEmpty();
+    }
+  }
+
   @Test
   void traceIsRefused() throws IOException {
     try (RawHttpClient wire = connect()) {

@@ -1,0 +1,38 @@
+package dev.highwater.ingest.tomcat;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.coyote.Request;
+import org.apache.coyote.http11.Http11InputBuffer;
+
+/**
+ * Detects a body that is sent with neither a length nor chunks, as hand-written clients do. By RFC
+ * 9112, 6.3 such a request is empty, so its hook would be acknowledged without its body.
+ */
+final class UnframedBodyCheck {
+  private static final Set<String> METHODS = Set.of("POST", "PUT", "PATCH");
+  private static final int MAX_PEEKED_BYTES = 16;
+
+  /** What may follow an empty request: blank lines, then the start of a pipelined request. */
+  private static final Pattern NEXT_REQUEST =
+      Pattern.compile("[\\s\\x00]*+[A-Z]*+( .*)?", Pattern.DOTALL);
+
+  private UnframedBodyCheck() {}
+
+  /** Sees only what arrived with the headers, because a request that is empty must not wait. */
+  static boolean hasUnframedBody(Request request) {
+    if (request.getMimeHeaders().getValue("content-length") != null
+        || request.getMimeHeaders().getValue("transfer-encoding") != null
+        || request.getMethod() == null
+        || !METHODS.contains(request.getMethod())
+        || !(request.getInputBuffer() instanceof Http11InputBuffer input)) {
+      return false;
+    }
+    ByteBuffer unread = input.getByteBuffer();
+    ByteBuffer start =
+        unread.slice(unread.position(), Math.min(unread.remaining(), MAX_PEEKED_BYTES));
+    return !NEXT_REQUEST.matcher(StandardCharsets.ISO_8859_1.decode(start)).matches();
+  }
+}
