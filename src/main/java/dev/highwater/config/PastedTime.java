@@ -76,6 +76,9 @@ public record PastedTime(LocalDate date, @Nullable LocalTime time, @Nullable Zon
             .replaceFirst("^(\\d{4})/(\\d\\d)/(\\d\\d)", "$1-$2-$3")
             // An access log.
             .replaceFirst("^(\\d\\d)/([A-Z]{3})/(\\d{4})[: ]", "$1 $2 $3 ")
+            // JavaScript writes the zone's name last.
+            .replaceFirst(
+                "^([A-Z]{3}) (\\d\\d) (\\d{4} \\S+ GMT[+-]\\d{4})( \\(.+\\))?$", "$2 $1 $3")
             // Git writes the year before the offset.
             .replaceFirst("^([A-Z]{3}) (\\d\\d?) (\\S+) (\\d{4}) ([+-]\\d{4})$", "$2 $1 $4 $3 $5")
             // The date command writes the year last.
