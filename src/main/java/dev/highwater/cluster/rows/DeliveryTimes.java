@@ -29,9 +29,9 @@ public record DeliveryTimes(LongSupplier stamp, ClusterClock clock) {
 
   /** A retry from before a step back stays as far ahead as its attempt, which a claim corrects. */
   public Delivery toCluster(Delivery local) {
-    long lead = lead();
+
     long ahead = awaitsRetry(local) ? local.lastAttemptAt() - clock.millis() : 0;
-    return local.shifted(Math.clamp(ahead, 0, lead) - lead);
+    return local.shifted(Math.max(0, ahead) - lead());
   }
 
   /**

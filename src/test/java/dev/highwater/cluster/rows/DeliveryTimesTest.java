@@ -6,6 +6,7 @@ import dev.highwater.hook.Delivery;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,5 +34,14 @@ class DeliveryTimesTest {
     var retry = new Delivery(1, 1, Delivery.State.PENDING, 1, 5300, at, "503", null, List.of(), 0);
 
     assertThat(times.toLocal(times.toCluster(retry)).due()).as(attempted).isEqualTo(5300);
+  }
+
+  @Test
+  void aClaimedRetryKeepsItsWaitWhenItIsUploadedAgain() {
+    var times = new DeliveryTimes(() -> 1000, () -> () -> Instant.ofEpochMilli(1000));
+    var stored =
+        new Delivery(1, 1, Delivery.State.PENDING, 1, 5300, 5000, "503", null, List.of(), 0);
+
+    assertThat(times.toLocal(times.toCluster(times.toLocal(stored))).due()).isEqualTo(1300);
   }
 }
