@@ -146,7 +146,7 @@ public final class Expression {
   }
 
   /** Whether it reads an event's id or type that is unreadable, or a masked enclosing field. */
-  public boolean readsUnknownEventOf(ExpressionInput input) {
+  public boolean readsUnknownValueOf(ExpressionInput input) {
     try {
       return readsUnknownIdOrType(input) || readsMask(input);
     } catch (ExpressionException _) {

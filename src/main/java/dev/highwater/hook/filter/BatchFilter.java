@@ -174,7 +174,7 @@ final class BatchFilter {
                 List.of(
                     expression,
                     expression.eventValuesIn(current),
-                    expression.readsUnknownEventOf(current)),
+                    expression.readsUnknownValueOf(current)),
                 _ -> test(expression));
         if (!holds.orElse(true)) {
           return false;

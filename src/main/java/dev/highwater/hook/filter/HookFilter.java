@@ -231,7 +231,7 @@ public record HookFilter(List<Rule> rules) {
     return switch (rule) {
       case HeaderRule _ -> false;
       case BodyRule body -> body.path().selectOfFirstEvent(hook.body()).isUnreadable();
-      case WhenRule when -> when.expression().readsUnknownEventOf(hook);
+      case WhenRule when -> when.expression().readsUnknownValueOf(hook);
     };
   }
 
