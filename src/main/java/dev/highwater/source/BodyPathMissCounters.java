@@ -84,6 +84,7 @@ public final class BodyPathMissCounters {
   }
 
   private final List<PathCounter> counters;
+  private final List<List<String>> paths;
 
   public BodyPathMissCounters(
       List<BodyPath> dedupePaths,
@@ -92,6 +93,14 @@ public final class BodyPathMissCounters {
       Map<String, List<DedupeKeySpec>> eventParts,
       List<SinkDefinition> sinks) {
     List<PathCounter> all = new ArrayList<>();
+    List<BodyPath> named = new ArrayList<>(dedupePaths);
+    for (List<DedupeKeySpec> parts : eventParts.values()) {
+      for (DedupeKeySpec part : parts) {
+        if (part instanceof DedupeKeySpec.Field(var path)) {
+          named.add(path);
+        }
+      }
+    }
     for (BodyPath path : dedupePaths) {
       all.add(
           new PathCounter(
@@ -106,6 +115,7 @@ public final class BodyPathMissCounters {
     eventParts.forEach((field, parts) -> all.addAll(ofEventField(field, parts, split, sinks)));
     for (SinkDefinition sink : sinks) {
       HookFilter filter = sink.filter();
+      named.addAll(filter.paths());
       for (BodyPath path : filter.paths()) {
         all.add(
             new PathCounter(
@@ -120,6 +130,7 @@ public final class BodyPathMissCounters {
       }
       BodyPath order = pathIn(sink.common().orderBy());
       if (order != null) {
+        named.add(order);
         all.add(
             new PathCounter(
                 new Rule(ORDER_BY, sink.name()),
@@ -128,6 +139,7 @@ public final class BodyPathMissCounters {
       }
       BodyPath version = pathIn(sink.common().version());
       if (version != null) {
+        named.add(version);
         all.add(
             new PathCounter(
                 new Rule(VERSION, sink.name()),
@@ -138,6 +150,7 @@ public final class BodyPathMissCounters {
       }
     }
     counters = List.copyOf(all);
+    paths = named.stream().flatMap(path -> path.scanOrder().stream()).distinct().toList();
   }
 
   /** Only where a filter tests the field, so that counting makes intake decode no further body. */
@@ -185,6 +198,11 @@ public final class BodyPathMissCounters {
 
   public List<PathCounter> counters() {
     return counters;
+  }
+
+  /** The steps of each configured path to a value, whether or not its misses are counted. */
+  public List<List<String>> paths() {
+    return paths;
   }
 
   /** The same as the other {@code missedBy}, for a part or where nothing is split. */

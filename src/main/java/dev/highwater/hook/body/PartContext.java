@@ -6,6 +6,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.RequestSecrets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -60,7 +61,7 @@ final class PartContext {
     if (own.isNull()) {
       return own;
     }
-    return storedEnvelope() != null && EnvelopeTrimmer.omits(envelope(), path)
+    return storedEnvelope() != null && meetsMarker(envelope(), path, EnvelopeTrimmer.OMITTED)
         ? BodyPathResult.UNREADABLE
         : unlessMasked(inEnvelope.apply(envelope(), path), path);
   }
@@ -70,20 +71,30 @@ final class PartContext {
     if (value.scalar() instanceof String text && MaskedEnvelope.hasMask(text)) {
       return BodyPathResult.masked(text);
     }
-    return part.envelope().isEmpty() || (value.isAbsent() && endsAtMaskedName(path))
+    return part.envelope().isEmpty()
+            || (value.isAbsent()
+                && isMasked()
+                && meetsMarker(envelope(), path, RequestSecrets.HIDDEN))
         ? BodyPathResult.masked(null)
         : value;
   }
 
-  /** Whether the object that lacks the path's next step has a member whose name was a secret. */
-  private boolean endsAtMaskedName(List<String> path) {
-    if (!isMasked()) {
-      return false;
-    }
+  /**
+   * Whether a path leads to or through a value that is the marker, or finds nothing in an object
+   * where the marker stands for a name and does not rule that one out.
+   */
+  static boolean meetsMarker(LazyDecodedBody envelope, List<String> path, String marker) {
     for (int steps = 0; steps < path.size(); steps++) {
-      if (envelope().select(path.subList(0, steps + 1)).isAbsent()) {
-        var masked = Stream.concat(path.stream().limit(steps), Stream.of(RequestSecrets.HIDDEN));
-        return envelope().select(masked.toList()).isPresent();
+      BodyPathResult found = envelope.select(path.subList(0, steps + 1));
+      if (found.state() == BodyPathResult.State.ABSENT) {
+        List<String> beside = new ArrayList<>(path.subList(0, steps));
+        beside.add(marker);
+        boolean isMarked = envelope.select(beside).isPresent();
+        beside.add(path.get(steps));
+        return isMarked && !Boolean.FALSE.equals(envelope.select(beside).scalar());
+      }
+      if (marker.equals(found.scalar())) {
+        return true;
       }
     }
     return false;

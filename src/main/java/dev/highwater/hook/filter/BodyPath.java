@@ -255,7 +255,8 @@ public final class BodyPath {
   /** Whether it leads to an enclosing value that was masked, or that the part does not carry. */
   private boolean isUnknownToPart(LazyDecodedBody part) {
     return (part.hasMaskedEnvelope() || part.storedEnvelope() != null)
-        && select(part).isUnreadable();
+        && select(part).isUnreadable()
+        && read(part.withoutEnvelope()) == null;
   }
 
   /** The string or number as it was sent, or null; see {@link LazyDecodedBody#scan}. */

@@ -188,8 +188,7 @@ public final class RequestSplitter {
       return new Whole(UnsplitReason.HEADERS_TOO_LARGE);
     }
     List<String> inHead = envelope.secretsIn(headOf(headers), UTF_8);
-    List<String> paths = source.pathMisses().counters().stream().map(PathCounter::path).toList();
-    String carried = EnvelopeTrimmer.trim(envelope.text(), paths);
+    String carried = EnvelopeTrimmer.trim(envelope.text(), source.pathMisses().paths());
     if (!HeapBodyLimit.PROCESS.fitsRepeated((shared + carried.length()) * count)) {
       return new Whole(UnsplitReason.HEADERS_TOO_LARGE);
     }

@@ -22,16 +22,47 @@ class EnvelopeTrimmerTest {
   void everyValueIsEitherCarriedUnchangedOrKnownToBeOmitted() {
     for (int round = 0; round < 300; round++) {
       values.clear();
-      byte[] trimmed =
-          EnvelopeTrimmer.trim(" " + container(List.of()), List.of("né2")).getBytes(UTF_8);
+      String envelope = " " + container(List.of());
+      List<List<String>> wanted =
+          values.keySet().stream().filter(_ -> random.nextBoolean()).toList();
+      byte[] trimmed = EnvelopeTrimmer.trim(envelope, wanted).getBytes(UTF_8);
       var carried = new LazyDecodedBody(Headers.none(), trimmed);
 
-      assertThat(trimmed).hasSizeLessThanOrEqualTo(EnvelopeTrimmer.MAX_BYTES);
+      assertThat(trimmed)
+          .hasSizeLessThanOrEqualTo(EnvelopeTrimmer.MAX_BYTES + EnvelopeTrimmer.RESERVE_BYTES);
       values.forEach(
           (path, value) ->
-              assertThat(EnvelopeTrimmer.omits(carried, path))
+              assertThat(PartContext.meetsMarker(carried, path, EnvelopeTrimmer.OMITTED))
                   .as("%s", path)
                   .isNotEqualTo(value.equals(carried.select(path).text())));
+    }
+  }
+
+  @Test
+  void otherFieldsNeverChangeWhatARuleFinds() {
+    for (int round = 0; round < 1_000; round++) {
+      values.clear();
+      String envelope = container(List.of());
+      List<List<String>> inObjects =
+          values.keySet().stream()
+              .filter(path -> path.stream().allMatch(step -> step.startsWith("né")))
+              .toList();
+      if (inObjects.isEmpty()) {
+        continue;
+      }
+      List<String> path = inObjects.get(random.nextInt(inObjects.size()));
+      List<String> rival = inObjects.get(random.nextInt(inObjects.size()));
+      List<String> missing =
+          Stream.concat(path.stream().limit(random.nextInt(path.size())), Stream.of("\"")).toList();
+
+      String trimmed = EnvelopeTrimmer.trim(envelope, List.of(rival, path, missing));
+
+      var carried = new LazyDecodedBody(Headers.none(), trimmed.getBytes(UTF_8));
+      assertThat(PartContext.meetsMarker(carried, missing, EnvelopeTrimmer.OMITTED)).isFalse();
+      String value = values.getOrDefault(path, "");
+      if (value.length() < 300) {
+        assertThat(carried.select(path).text()).as("%s", path).isEqualTo(value);
+      }
     }
   }
 

@@ -835,6 +835,39 @@ class RequestSplitterTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"level", "$.level", "$.a[0].level", "group.level"})
+  void aRuleOnAMissingFieldFailsAmongAnyNumberOfOthers(String path) {
+    Source source = source("a", "sinks[0].filter[0].body", path, "sinks[0].filter[0].in", "high");
+    String body = "{%s'a':[{'id':1}],'group':{%<s'n':1}}".formatted(manyFields());
+
+    assertThat(hooks(source, json(body)).getFirst().sinkIds()).isEmpty();
+  }
+
+  @Test
+  void anEventTypeIsCarriedThoughNoFilterTestsIt() {
+    Source source = source("a", "event-type.body", "notification.kind");
+    String body = "{%s'a':[1],'notification':{'kind':'order.created'}}".formatted(manyFields());
+
+    LazyDecodedBody part = LazyDecodedBody.of(parts(source, json(body)).getFirst());
+
+    assertThat(part.select(List.of("notification", "kind")).text()).isEqualTo("order.created");
+  }
+
+  @Test
+  void aDeepElementKeepsItsOwnKeyUnderAStoredEnvelope() {
+    Source source = source("a", "dedupe.body", "id");
+    String rest = manyFields() + "'a':[{'id':1,'d':" + "[".repeat(70) + "]".repeat(70) + "}]}";
+
+    assertThat(requireNonNull(parts(source, json("{'n':1," + rest)).getFirst().dedupe()).bytes())
+        .isEqualTo(
+            requireNonNull(parts(source, json("{'n':2," + rest)).getFirst().dedupe()).bytes());
+  }
+
+  private static String manyFields() {
+    return String.join("", IntStream.range(0, 300).mapToObj("'f%d':1,"::formatted).toList());
+  }
+
   @Test
   void anOmittedValueInADedupeKeyStillTellsRequestsApart() {
     Source source = source("a", "dedupe.join[0].body", "a.0.id", "dedupe.join[1].body", "of.0");
