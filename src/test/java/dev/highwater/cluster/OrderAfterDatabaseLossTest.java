@@ -1,5 +1,6 @@
 package dev.highwater.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,8 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.rows.VersionRows;
+import dev.highwater.retention.ErasureService;
+import dev.highwater.retention.ProviderEventId;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import java.nio.file.Files;
@@ -395,6 +398,41 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
 
     awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", old);
     assertThat(consumer.attemptsOf(old)).isEmpty();
+  }
+
+  @Test
+  void aRetryThatWasAcceptedInAnOutageReplacesNoNewerState() {
+    disconnect(a);
+    revoke("a");
+    String original = b.send("debounced", "old", "x-id", "retried");
+    String newest = b.send("debounced", "new");
+    awaitCount(1, "hw_version WHERE hook_id = ?::uuid", newest);
+    await()
+        .until(() -> a.bean(ClusterClock.class).millis() > HookId.parse(newest).unixMillis() + 100);
+    String retry = a.send("debounced", "old", "x-id", "retried");
+
+    reconnect(a);
+
+    awaitCount(1, "hw_delivery WHERE hook_id = ?::uuid AND state = 3", retry);
+    consumer.awaitDelivery(a.send("debounced", "next"));
+    assertThat(consumer.attemptsOf(retry)).isEmpty();
+    assertThat(retry).isNotEqualTo(original);
+  }
+
+  @Test
+  void anErasureByKeyFindsARetryThatWasAcceptedInAnOutage() throws StoreException {
+    disconnect(a);
+    String original = b.send("impatient", "twice", "x-id", "twice");
+    String retry = a.send("impatient", "twice", "x-id", "twice");
+    reconnect(a);
+    awaitCount(2, "hw_hook WHERE id IN (?::uuid, ?::uuid)", original, retry);
+
+    b.bean(ErasureService.class)
+        .eraseByEventId(
+            new ProviderEventId(SourceRef.of("impatient"), "twice".getBytes(UTF_8), false));
+
+    awaitCount(0, "hw_hook WHERE id IN (?::uuid, ?::uuid)", original, retry);
+    awaitCount(0, "hw_dedupe_key WHERE hook_id IN (?::uuid, ?::uuid)", original, retry);
   }
 
   @Test

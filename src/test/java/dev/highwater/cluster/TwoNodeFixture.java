@@ -96,6 +96,7 @@ abstract class TwoNodeFixture {
               "highwater.sources.versioned.sinks[0].order-by=body:k",
               "highwater.sources.versioned.sinks[0].version=body:v",
               "highwater.sources.debounced.on-outage=local",
+              "highwater.sources.debounced.dedupe.header=x-id",
               "highwater.sources.debounced.sinks[0].order-by=source",
               "highwater.sources.debounced.sinks[0].debounce.quiet=50ms",
               "highwater.sources.delayed.sinks[0].delay=1h",

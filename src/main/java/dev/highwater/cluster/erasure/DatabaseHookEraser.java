@@ -80,7 +80,9 @@ final class DatabaseHookEraser {
             "SELECT id FROM hw_hook WHERE id = ANY (?)", DatabaseHookEraser::id, all)) {
       Hook.Content hook = readOrNull(transaction, id, false);
       if (hook != null && hook.dedupe() != null) {
-        digests.add(DedupeKeyTable.digest(hook.source(), hook.dedupe().bytes()));
+        UUID digest = DedupeKeyTable.digest(hook.source(), hook.dedupe().bytes());
+        digests.add(digest);
+        digests.add(DedupeKeyTable.digestBeside(digest, id));
       }
       byte[] mark = hook == null ? null : RecoveryKeyCodec.erasedMark(hook);
       if (mark != null) {
@@ -142,17 +144,15 @@ final class DatabaseHookEraser {
 
   static List<HookId> withExactKey(Transaction transaction, ProviderEventId event)
       throws SQLException {
-    return transaction.query(
-        "SELECT hook_id AS id FROM hw_dedupe_key WHERE digest = ?",
-        DatabaseHookEraser::id,
-        DedupeKeyTable.digest(event.source(), event.bytes()));
+    return DedupeKeyTable.hooksWith(
+        transaction, event.source(), event.bytes(), TombstoneTable.PAGE_SIZE);
   }
 
   /** Finds an event's hooks, stopping after about a page of them. */
   Set<HookId> find(ProviderEventId event) throws StoreException {
     Set<HookId> found =
         new HashSet<>(database.transaction(transaction -> withExactKey(transaction, event)));
-    if (!found.isEmpty() && !event.scoped() && isWholeRequest(found.iterator().next())) {
+    if (found.size() == 1 && !event.scoped() && isWholeRequest(found.iterator().next())) {
       return found;
     }
     // Longer keys take a table scan, because an index for them would slow intake.

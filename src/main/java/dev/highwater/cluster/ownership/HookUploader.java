@@ -60,7 +60,7 @@ final class HookUploader {
   /** No hook below this seq is marked as unreplicated. */
   private volatile long floor;
 
-  private record LocalHook(HookRow row, List<DeliveryRow> deliveries) {}
+  private record LocalHook(HookRow row, List<DeliveryRow> deliveries, boolean isUnreplicated) {}
 
   HookUploader(
       MemberSession session,
@@ -186,8 +186,7 @@ final class HookUploader {
             transaction, unfinished.stream().map(hook -> hook.content().id()).toList());
     try (StoreHandle handle = store.acquire()) {
       for (Hook hook : unfinished) {
-        if (!present.contains(hook.content().id())
-            && handle.get(RowKind.UNREPLICATED, ClusterKeyCodec.unreplicated(hook.seq())) == null) {
+        if (!present.contains(hook.content().id()) && !isUnreplicated(handle, hook)) {
           throw new StoreException(
               "this store has undelivered hooks that the database lacks, and is too old to know whether they were"
                   + " erased; to deliver them, start once with wal: local and highwater.cluster.force-leave,"
@@ -213,6 +212,7 @@ final class HookUploader {
             table.lockExisting(transaction, contents.stream().map(Hook.Content::id).toList()));
     List<HookTable.NewHook> missing = new ArrayList<>();
     List<Long> arrivals = new ArrayList<>();
+    Set<HookId> fromOutage = new HashSet<>();
     List<DeliveryRow> deliveries = new ArrayList<>();
     for (Hook hook : hooks) {
       Hook.Content content = hook.content();
@@ -231,6 +231,9 @@ final class HookUploader {
         var row = new HookRow(content.with(key), local.row().sinks());
         missing.add(new HookTable.NewHook(row, encode(hook), List.of()));
         arrivals.add(arrivedAt);
+        if (local.isUnreplicated()) {
+          fromOutage.add(content.id());
+        }
       }
       deliveries.addAll(local.deliveries());
     }
@@ -244,15 +247,19 @@ final class HookUploader {
         WHERE NOT EXISTS (SELECT FROM hw_delivery WHERE hook_id = h.id)""",
         missing.stream().map(hook -> hook.row().id()).toArray(HookId[]::new),
         arrivals.stream().mapToLong(Long::longValue).toArray());
-    // Where another hook has taken a key meanwhile, both stay.
     long now = updates.times().clock().millis();
-    DedupeKeyTable.claimAll(
-        transaction,
-        hooks.stream()
-            .filter(hook -> !erased.contains(hook.content().id()))
-            .map(hook -> hook.content().withDedupeWindowFrom(now - clock.idLagOf(hook.seq())))
-            .flatMap(content -> Stream.ofNullable(DedupeKeyTable.KeyClaim.of(content)))
-            .toList());
+    Map<HookId, HookId> holders =
+        DedupeKeyTable.claimOrListBeside(transaction, claimsOf(hooks, erased, now));
+    holders.keySet().retainAll(fromOutage);
+    LateRetries.skip(transaction, sinks, holders, deliveries, position, now);
+  }
+
+  private List<DedupeKeyTable.KeyClaim> claimsOf(List<Hook> hooks, Set<HookId> erased, long now) {
+    return hooks.stream()
+        .filter(hook -> !erased.contains(hook.content().id()))
+        .map(hook -> hook.content().withDedupeWindowFrom(now - clock.idLagOf(hook.seq())))
+        .flatMap(content -> Stream.ofNullable(DedupeKeyTable.KeyClaim.of(content)))
+        .toList();
   }
 
   private boolean isNeededEnvelope(HookId id) throws StoreException {
@@ -277,7 +284,14 @@ final class HookUploader {
                   updates.times().toCluster(delivery, clock.stampLagOf(hook.seq()))));
         }
       }
-      return new LocalHook(updates.names().rowOf(handle, hook.content(), hook.sinkIds()), rows);
+      return new LocalHook(
+          updates.names().rowOf(handle, hook.content(), hook.sinkIds()),
+          rows,
+          isUnreplicated(handle, hook));
     }
+  }
+
+  private static boolean isUnreplicated(StoreHandle handle, Hook hook) throws StoreException {
+    return handle.get(RowKind.UNREPLICATED, ClusterKeyCodec.unreplicated(hook.seq())) != null;
   }
 }

@@ -1,5 +1,7 @@
 package dev.highwater.cluster.rows;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Hook;
@@ -40,6 +42,29 @@ public final class DedupeKeyTable {
   }
 
   /**
+   * Where a hook is listed whose key another hook holds: beside that one, so that one index lookup
+   * finds both, while no claim meets it.
+   */
+  public static UUID digestBeside(UUID digest, HookId hookId) {
+    return new UUID(
+        digest.getMostSignificantBits(),
+        digest(hookId.toString().getBytes(UTF_8)).getLeastSignificantBits());
+  }
+
+  /** The hook that holds a key, and those that were uploaded with it too. */
+  public static List<HookId> hooksWith(
+      Transaction transaction, SourceRef source, byte[] key, int limit) throws SQLException {
+    long start = digest(source, key).getMostSignificantBits();
+    return transaction.query(
+        "SELECT hook_id FROM hw_dedupe_key WHERE digest BETWEEN ? AND ? AND key = ? LIMIT ?",
+        row -> Transaction.hookId(row, "hook_id"),
+        new UUID(start, 0),
+        new UUID(start, -1),
+        HookKeyCodec.dedupe(source, key),
+        limit);
+  }
+
+  /**
    * A key and the hook that wants it.
    *
    * @param key as {@link HookKeyCodec#dedupe} makes it
@@ -52,6 +77,10 @@ public final class DedupeKeyTable {
     /** The lowest id of a hook that arrived less than a window before this one. */
     private HookId oldestOriginal() {
       return HookId.of(Math.max(0, hookId.unixMillis() - windowMillis + 1), 0, 0);
+    }
+
+    private KeyClaim besideHolder() {
+      return new KeyClaim(key, digestBeside(digest, hookId), hookId, windowMillis);
     }
 
     /** Null if the hook has no key. */
@@ -130,6 +159,24 @@ public final class DedupeKeyTable {
     if (!claims.stream().map(KeyClaim::hookId).allMatch(holders::containsKey)) {
       throw new SQLException("another transaction holds a dedupe key", "55P03");
     }
+    return holders;
+  }
+
+  /**
+   * Claims the keys of hooks that stay even if another has taken their key meanwhile.
+   *
+   * @return the holder for each hook that did not get its key
+   */
+  public static Map<HookId, HookId> claimOrListBeside(
+      Transaction transaction, List<KeyClaim> claims) throws SQLException {
+    Map<HookId, HookId> holders = claimAll(transaction, claims);
+    holders.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+    claimAll(
+        transaction,
+        claims.stream()
+            .filter(claim -> holders.containsKey(claim.hookId()))
+            .map(KeyClaim::besideHolder)
+            .toList());
     return holders;
   }
 }

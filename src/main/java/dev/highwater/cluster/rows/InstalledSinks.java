@@ -1,5 +1,6 @@
 package dev.highwater.cluster.rows;
 
+import dev.highwater.hook.DeliveryNote;
 import dev.highwater.retention.UnarchivedHookGuard;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -21,6 +22,18 @@ public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archiv
   public boolean isVersioned(String path) {
     return !path.equals(SinkPath.ARCHIVE)
         && find(path).filter(SinkDefinition::remembersVersions).isPresent();
+  }
+
+  /** The setting by which the sink skips older state, if it has one. */
+  public Optional<DeliveryNote.Rule> skipRuleOf(String path) {
+    return isVersioned(path)
+        ? find(path)
+            .map(
+                sink ->
+                    sink.common().debounce() == null
+                        ? DeliveryNote.Rule.VERSION
+                        : DeliveryNote.Rule.DEBOUNCE)
+        : Optional.empty();
   }
 
   public List<String> versioned() {

@@ -213,8 +213,8 @@ final class BurstReader {
   }
 
   private @Nullable Hook waitingHook(DeliveryLane lane, long seq) throws StoreException {
-    Delivery delivery = pending(store, lane, seq);
-    if (delivery == null || delivery.isReplay() || isUnknownToPeers(seq)) {
+    Delivery delivery = pendingAndUploaded(lane, seq);
+    if (delivery == null || delivery.isReplay()) {
       return null;
     }
     try (var handle = store.acquire()) {
@@ -241,8 +241,13 @@ final class BurstReader {
     }
   }
 
+  /** Reads the delivery last, because the write that records an upload may also end it. */
+  @Nullable Delivery pendingAndUploaded(DeliveryLane lane, long seq) throws StoreException {
+    return isUnknownToPeers(seq) ? null : pending(store, lane, seq);
+  }
+
   /** Whether a cluster's node has accepted the hook without the database, and not uploaded it. */
-  boolean isUnknownToPeers(long seq) throws StoreException {
+  private boolean isUnknownToPeers(long seq) throws StoreException {
     try (var handle = store.acquire()) {
       return handle.get(RowKind.UNREPLICATED, ClusterKeyCodec.unreplicated(seq)) != null;
     }

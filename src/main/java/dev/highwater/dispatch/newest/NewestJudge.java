@@ -98,7 +98,9 @@ public final class NewestJudge {
       confirmRaise(row, sink, hook);
       return null;
     }
-    if (key != null && policy.remembersVersions() && bursts.isUnknownToPeers(hook.seq())) {
+    if (key != null
+        && policy.remembersVersions()
+        && bursts.pendingAndUploaded(row.lane(), hook.seq()) == null) {
       // A peer that takes over would send its older hooks afterwards, and nothing would follow.
       return new DeliveryStateChange.Postponed(now + UPLOAD_WAIT_MILLIS);
     }
