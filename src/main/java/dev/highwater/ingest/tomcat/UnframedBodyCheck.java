@@ -3,6 +3,7 @@ package dev.highwater.ingest.tomcat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.coyote.Request;
 import org.apache.coyote.http11.Http11InputBuffer;
@@ -17,7 +18,7 @@ final class UnframedBodyCheck {
 
   /** What may follow an empty request: blank lines, then the start of a pipelined request. */
   private static final Pattern NEXT_REQUEST =
-      Pattern.compile("[\\s\\x00]*+[A-Z]*+( .*)?", Pattern.DOTALL);
+      Pattern.compile("[\\s\\x00]*+(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE) (/|\\*|http)");
 
   private UnframedBodyCheck() {}
 
@@ -33,6 +34,7 @@ final class UnframedBodyCheck {
     ByteBuffer unread = input.getByteBuffer();
     ByteBuffer start =
         unread.slice(unread.position(), Math.min(unread.remaining(), MAX_PEEKED_BYTES));
-    return !NEXT_REQUEST.matcher(StandardCharsets.ISO_8859_1.decode(start)).matches();
+    Matcher next = NEXT_REQUEST.matcher(StandardCharsets.ISO_8859_1.decode(start));
+    return !next.lookingAt() && !next.hitEnd();
   }
 }

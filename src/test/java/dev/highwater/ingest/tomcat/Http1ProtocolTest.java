@@ -208,7 +208,13 @@ class Http1ProtocolTest extends PublicPortFixture {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"1.0\r\n\r\n{\"a\":1}", "1.1\r\nHost: h\r\n\r\nTEMP=21", "1.0\r\n\r\n\r\n<a/>"})
+      strings = {
+        "1.0\r\n\r\n{\"a\":1}",
+        "1.1\r\nHost: h\r\n\r\nTEMP=21",
+        "1.0\r\n\r\nDOWN",
+        "1.0\r\n\r\nPUT SPY 400",
+        "1.0\r\n\r\n\r\n<a/>"
+      })
   void aBodyWithoutALengthIsRefusedInsteadOfLost(String rest) throws IOException {
     try (RawHttpClient wire = connect()) {
       assertProblem(wire.send("POST /webhooks/open HTTP/" + rest).read(), 411, "length_required");
