@@ -6,13 +6,14 @@ import java.io.Reader;
 import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -38,8 +39,8 @@ public final class EnvelopeTrimmer {
   /** Each level reads its text again, so this bounds the passes over an envelope. */
   private static final int MAX_DEPTH = 12;
 
-  /** Bounds the memory for an object. Far more than fit. */
-  private static final int MAX_FIELDS = 4096;
+  /** Bounds the memory for an object. Beyond half of it, only names in rules are read. */
+  private static final int MAX_FIELDS = 8192;
 
   static final String OMITTED = "(omitted)";
   private static final String OMITTED_VALUE = '"' + OMITTED + '"';
@@ -111,14 +112,12 @@ public final class EnvelopeTrimmer {
 
   private String lackedNames(List<Field> fields, List<List<String>> wanted) {
     var lacked = new StringJoiner(",", "{", "}");
-    Set<@Nullable String> seen = new HashSet<>();
-    fields.forEach(field -> seen.add(field.name()));
-    for (List<String> path : wanted) {
-      if (fields.size() < MAX_FIELDS && !path.isEmpty() && seen.add(path.getFirst())) {
-        String member = JsonMapper.shared().writeValueAsString(path.getFirst()) + ":false";
-        if (takeFromReserve(member.getBytes(UTF_8).length + 1)) {
-          lacked.add(member);
-        }
+    Set<String> names = firstSteps(fields.size() < MAX_FIELDS ? wanted : List.of());
+    fields.forEach(field -> names.remove(field.name()));
+    for (String name : names) {
+      String member = JsonMapper.shared().writeValueAsString(name) + ":false";
+      if (takeFromReserve(member.getBytes(UTF_8).length + 1)) {
+        lacked.add(member);
       }
     }
     return lacked.toString();
@@ -152,8 +151,7 @@ public final class EnvelopeTrimmer {
   private @Nullable String shrink(Field field, int share, int depth) {
     int bytes = bytesBetween(field.value(), field.end());
     // A short list is needed whole, because its items are kept all or none.
-    boolean isShortList =
-        envelope.charAt(field.value()) == '[' && bytes - share <= MAX_RESERVE_PER_FIELD / 2;
+    boolean isShortList = envelope.charAt(field.value()) == '[' && bytes - share <= available();
     int needed = isContainer(field) && !isShortList ? LEAST_OBJECT_BYTES : bytes;
     int budget =
         needed > share && !field.wanted().isEmpty() && takeFromReserve(needed - share)
@@ -165,8 +163,12 @@ public final class EnvelopeTrimmer {
     return isContainer(field) ? trimAt(field.value(), field.wanted(), budget, depth + 1) : null;
   }
 
+  private int available() {
+    return Math.min(reserve, MAX_RESERVE_PER_FIELD);
+  }
+
   private boolean takeFromReserve(int bytes) {
-    if (bytes > Math.min(reserve, MAX_RESERVE_PER_FIELD)) {
+    if (bytes > available()) {
       return false;
     }
     reserve -= bytes;
@@ -187,6 +189,7 @@ public final class EnvelopeTrimmer {
    */
   private List<Field> fieldsAt(int offset, List<List<String>> wanted) {
     List<Field> fields = new ArrayList<>();
+    Set<String> names = firstSteps(wanted);
     Reader text = Reader.of(CharBuffer.wrap(envelope, offset, envelope.length()));
     try (JsonParser json = ListSplitter.JSON.createParser(ObjectReadContext.empty(), text)) {
       json.nextToken();
@@ -200,7 +203,9 @@ public final class EnvelopeTrimmer {
         }
         int value = offset + ListSplitter.startOf(json);
         int end = offset + ListSplitter.endOfValue(json);
-        fields.add(new Field(start, value, end, name, below(name, wanted)));
+        if (fields.size() < MAX_FIELDS / 2 || names.contains(name)) {
+          fields.add(new Field(start, value, end, name, below(name, wanted)));
+        }
         if (name == null && fields.size() > 1) {
           break;
         }
@@ -209,6 +214,12 @@ public final class EnvelopeTrimmer {
       fields.clear();
     }
     return fields;
+  }
+
+  private static Set<String> firstSteps(List<List<String>> paths) {
+    return paths.stream()
+        .flatMap(path -> path.stream().limit(1))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** A path may enter a list without an index, as an {@link ItemPath} does. */

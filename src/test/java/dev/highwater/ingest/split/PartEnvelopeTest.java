@@ -282,7 +282,7 @@ class PartEnvelopeTest {
   }
 
   private static String manyFields() {
-    return String.join("", IntStream.range(0, 300).mapToObj("'f%d':1,"::formatted).toList());
+    return String.join("", IntStream.range(0, 9_000).mapToObj("'f%d':1,"::formatted).toList());
   }
 
   private static byte[] keyOf(Source source, String body) {
