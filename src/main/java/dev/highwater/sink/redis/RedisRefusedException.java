@@ -70,7 +70,9 @@ final class RedisRefusedException extends IOException {
       case READ_ONLY -> "the server is a replica";
       case "MOVED" ->
           "this cluster node does not serve the stream's key; check that cluster is true";
-      case "ASK", CLUSTER_DOWN, "TRYAGAIN" -> "this cluster node does not serve the stream's key";
+      case "ASK" ->
+          "the stream's slot is being migrated; finish the resharding, or run redis-cli --cluster fix";
+      case CLUSTER_DOWN, "TRYAGAIN" -> "this cluster node does not serve the stream's key";
       case "LOADING", "MASTERDOWN", "BUSY" -> "the server is not ready";
       case "MISCONF" -> "the server cannot write to its disk";
       case "NOREPLICAS" -> "the server has too few replicas";

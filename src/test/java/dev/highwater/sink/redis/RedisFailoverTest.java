@@ -15,6 +15,7 @@ import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.TestPort;
 import dev.highwater.sink.TestTls;
 import dev.highwater.sink.egress.EgressPolicy;
+import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -222,6 +223,40 @@ class RedisFailoverTest {
 
     deliver(sink, 2);
     assertArrived(promoted, 2);
+  }
+
+  @Test
+  void namesAnOpenMigrationAndDeliversOnceItEnds() throws Exception {
+    Server owner = server("cluster-enabled yes");
+    Server target = server("cluster-enabled yes");
+    owner.client.execute("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+    owner.client.execute(
+        "CLUSTER", "MEET", "127.0.0.1", target.port(), Integer.toString(target.busPort));
+    owner.awaitInfo("cluster_state:ok", "CLUSTER", "INFO");
+    String slot = Integer.toString(SlotHash.getSlot("moving"));
+    owner.awaitInfo(
+        "OK",
+        "CLUSTER",
+        "SETSLOT",
+        slot,
+        "MIGRATING",
+        target.client.executeForText("CLUSTER", "MYID"));
+    Sink sink =
+        sink(
+            EgressPolicy.ANY,
+            "url",
+            owner.url(),
+            "cluster",
+            "true",
+            "stream",
+            "moving",
+            "timeout",
+            "1s");
+
+    await().untilAsserted(() -> assertThat(detail(sink)).contains("slot is being migrated"));
+
+    owner.client.execute("CLUSTER", "SETSLOT", slot, "STABLE");
+    await().untilAsserted(() -> assertThat(detail(sink)).isEqualTo("appended to the stream"));
   }
 
   @Test
