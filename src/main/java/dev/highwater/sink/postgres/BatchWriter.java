@@ -57,6 +57,10 @@ final class BatchWriter {
   private boolean isTableChecked;
 
   private long checkedAt;
+  private final long openedAt = System.nanoTime();
+
+  /** Whether a name or privilege has failed since the last commit. */
+  private boolean isSchemaInDoubt;
 
   private record Pending(
       InboxRow row,
@@ -111,6 +115,10 @@ final class BatchWriter {
     try {
       while (true) {
         takeBatch(batch);
+        if (needsNewLogin()) {
+          table.logOut();
+          return;
+        }
         write(batch);
         batch.clear();
       }
@@ -130,6 +138,11 @@ final class BatchWriter {
         // Nothing else could release it.
       }
     }
+  }
+
+  /** A corrected {@code search_path} of the role or database applies only to a new session. */
+  private boolean needsNewLogin() {
+    return isSchemaInDoubt && System.nanoTime() - openedAt > RECHECK_AFTER.toNanos();
   }
 
   private void takeBatch(List<Pending> batch) throws InterruptedException {
@@ -157,10 +170,13 @@ final class BatchWriter {
       requireHostInUse();
       insert(batch);
       requireHostInUse();
+      isSchemaInDoubt = false;
       complete(batch, COMMITTED);
     } catch (UnusableTableException e) {
+      isSchemaInDoubt = true;
       complete(batch, e.outcome());
     } catch (SQLException e) {
+      isSchemaInDoubt |= PostgresErrors.mayConcernTheSchema(e);
       if (PostgresErrors.needsNewConnection(e)) {
         throw e;
       } else if (PostgresErrors.isTimeout(e) && !batch.getFirst().isSlow) {

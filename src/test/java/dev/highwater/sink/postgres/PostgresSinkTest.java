@@ -392,6 +392,22 @@ class PostgresSinkTest {
   }
 
   @Test
+  void aCorrectedSearchPathOfTheRoleTakesEffect() throws Exception {
+    String role = database.name() + "_astray";
+    database.execute(
+        "CREATE ROLE %1$s LOGIN PASSWORD 'p'; ALTER ROLE %1$s SET search_path = nowhere"
+            .formatted(role));
+    database.execute(InboxTable.DDL.formatted(table) + "GRANT ALL ON " + table + " TO " + role);
+    try (Sink sink = sink(settings(database, table, "username", role, "password", "p"))) {
+      assertThat(sink.deliver(attempt(1, "{}"))).isInstanceOf(Transient.class);
+
+      database.execute("ALTER ROLE " + role + " SET search_path = public");
+
+      await().untilAsserted(() -> assertDelivered(sink.deliver(attempt(1, "{}"))));
+    }
+  }
+
+  @Test
   void theUrlsOptionsGoToTheServer() throws Exception {
     database.execute("CREATE SCHEMA " + table);
     String url = database.url() + "?options=-c%20";
