@@ -1,24 +1,35 @@
 package dev.highwater.ingest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.rejection.RejectionLog;
 import dev.highwater.source.signature.TestCertificates;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.security.KeyStore;
 import java.time.Duration;
+import org.apache.coyote.ProtocolHandler;
+import org.apache.tomcat.util.net.SSLHostConfig;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.tomcat.TomcatWebServer;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -148,6 +159,52 @@ class ClientCertificateReaderTest extends PublicPortFixture {
         assertThat(client.send(request("open"), BodyHandlers.ofString()).statusCode())
             .isEqualTo(201);
       }
+    }
+  }
+
+  @Test
+  void aReloadClosesOnlyConnectionsThatAreNoLongerTrusted(
+      @Autowired WebServerApplicationContext context) throws Exception {
+    var server = (TomcatWebServer) requireNonNull(context.getWebServer());
+    ProtocolHandler protocol = server.getTomcat().getConnector().getProtocolHandler();
+    try (Socket partner =
+            CERTIFICATES
+                .client("ca", "partner")
+                .getSocketFactory()
+                .createSocket("localhost", port);
+        Socket anonymous =
+            CERTIFICATES.client("ca", null).getSocketFactory().createSocket("localhost", port)) {
+      assertThat(isServed(partner) && isServed(anonymous)).isTrue();
+
+      reload(protocol, "ca");
+      assertThat(isServed(partner)).isTrue();
+
+      reload(protocol, "stranger-ca");
+      assertThat(isServed(partner)).isFalse();
+      assertThat(isServed(anonymous)).isTrue();
+    } finally {
+      reload(protocol, "ca");
+    }
+  }
+
+  private static void reload(ProtocolHandler protocol, String authority) throws Exception {
+    SSLHostConfig host = protocol.findSslHostConfigs()[0];
+    host.setTrustStore(
+        KeyStore.getInstance(
+            CERTIFICATES.trusting(authority).toFile(), TestCertificates.PASSWORD.toCharArray()));
+    protocol.addSslHostConfig(host, true);
+  }
+
+  private static boolean isServed(Socket socket) {
+    try {
+      socket
+          .getOutputStream()
+          .write("HEAD /webhooks/open HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+      return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+          .lines()
+          .anyMatch(String::isEmpty);
+    } catch (IOException | UncheckedIOException _) {
+      return false;
     }
   }
 

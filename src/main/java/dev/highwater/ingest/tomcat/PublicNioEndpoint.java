@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.coyote.Processor;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
+import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SSLHostConfig.CertificateVerification;
 import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketProcessorBase;
@@ -85,6 +86,19 @@ final class PublicNioEndpoint extends NioEndpoint {
         .anyMatch(host -> host.getCertificateVerification() != CertificateVerification.NONE)) {
       refusals = to;
       setSslImplementationName(ReportingTrustManager.Implementation.class.getName());
+    }
+  }
+
+  /**
+   * Spring calls this when a bundle is reloaded. With several host names, each has its own trust.
+   */
+  @Override
+  public void addSslHostConfig(SSLHostConfig host, boolean replace) {
+    super.addSslHostConfig(host, replace);
+    if (isRunning()
+        && findSslHostConfigs().length == 1
+        && host.getCertificateVerification() != CertificateVerification.NONE) {
+      DistrustedConnections.close(getConnections(), host);
     }
   }
 

@@ -1,0 +1,71 @@
+package dev.highwater.ingest.tomcat;
+
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.apache.tomcat.util.net.NioChannel;
+import org.apache.tomcat.util.net.SSLHostConfig;
+import org.apache.tomcat.util.net.SecureNioChannel;
+import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.apache.tomcat.util.net.jsse.JSSEUtil;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes the connections whose client certificate a reloaded trust store refuses, because only a
+ * handshake checks it and a connection can last for days.
+ */
+final class DistrustedConnections {
+  private static final Logger log = LoggerFactory.getLogger(DistrustedConnections.class);
+
+  private DistrustedConnections() {}
+
+  static void close(Set<SocketWrapperBase<NioChannel>> connections, SSLHostConfig reloaded) {
+    X509TrustManager trust = trustOf(reloaded);
+    if (trust == null) {
+      return;
+    }
+    for (SocketWrapperBase<NioChannel> connection : connections) {
+      if (connection.getSocket() instanceof SecureNioChannel tls
+          && tls.getSslEngine() instanceof SSLEngine engine
+          && isRefused(engine.getSession(), trust)) {
+        log.warn(
+            "Closing a connection from {} because its certificate is no longer trusted",
+            connection.getRemoteAddr());
+        connection.close();
+      }
+    }
+  }
+
+  private static @Nullable X509TrustManager trustOf(SSLHostConfig host) {
+    try {
+      TrustManager[] all =
+          new JSSEUtil(host.getCertificates().iterator().next(), false).getTrustManagers();
+      return all != null && all[0] instanceof X509TrustManager trust ? trust : null;
+    } catch (Exception e) {
+      throw new IllegalStateException("cannot read the reloaded trust store", e);
+    }
+  }
+
+  private static boolean isRefused(SSLSession session, X509TrustManager trust) {
+    try {
+      X509Certificate[] chain =
+          Stream.of(session.getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toArray(X509Certificate[]::new);
+      trust.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+      return false;
+    } catch (SSLPeerUnverifiedException _) {
+      return false;
+    } catch (CertificateException _) {
+      return true;
+    }
+  }
+}
