@@ -35,7 +35,6 @@ class BrokerSslBundleTest {
   private static final TestPki.Identity SERVER =
       TestPki.issue(TestTls.AUTHORITY, "broker", "localhost");
   private static final TestPki.Identity CLIENT = TestPki.issue(TestTls.AUTHORITY, "client");
-  private static final String RABBITMQ = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 
   private final DefaultSslBundleRegistry registry = new DefaultSslBundleRegistry();
   private final TlsBundles bundles =
@@ -162,10 +161,6 @@ class BrokerSslBundleTest {
   }
 
   private void withRabbitMq(String config, ThrowingConsumer<Integer> test) throws Throwable {
-    if (!Files.isExecutable(Path.of(RABBITMQ))) {
-      TestBroker.missing(
-          "RabbitMQ is not installed. Install it with: apt-get install rabbitmq-server");
-    }
     int port = TestPort.choose();
     Files.writeString(
         directory.resolve("rabbitmq.conf"),
@@ -180,35 +175,7 @@ class BrokerSslBundleTest {
         """
                 .formatted(port, directory)
             + config);
-    Files.writeString(directory.resolve("plugins"), "[rabbitmq_auth_mechanism_ssl].");
-    String epmdPort = Integer.toString(TestPort.choose());
-    // RabbitMQ would otherwise start a port mapper that outlives the test.
-    try (var _ =
-            new ServerProcess(
-                Integer.parseInt(epmdPort),
-                directory,
-                "epmd",
-                "-address",
-                "127.0.0.1",
-                "-port",
-                "PORT");
-        var _ =
-            new ServerProcess(
-                port,
-                directory,
-                "env",
-                "HOME=" + directory,
-                "ERL_EPMD_PORT=" + epmdPort,
-                "RABBITMQ_NODENAME=tls" + port + "@localhost",
-                "RABBITMQ_DIST_PORT=" + TestPort.choose(),
-                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
-                "RABBITMQ_MNESIA_BASE=" + directory,
-                "RABBITMQ_LOG_BASE=" + directory,
-                "RABBITMQ_ENABLED_PLUGINS_FILE=" + directory.resolve("plugins"),
-                "RABBITMQ_CONFIG_FILE=" + directory.resolve("rabbitmq.conf"),
-                RABBITMQ)) {
-      test.accept(port);
-    }
+    OwnRabbitMq.run(directory, port, _ -> test.accept(port));
   }
 
   private void check(SinkFactory factory, String url, Map<String, String> target)

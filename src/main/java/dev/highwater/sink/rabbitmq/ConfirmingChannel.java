@@ -20,6 +20,9 @@ final class ConfirmingChannel {
   /** The usual cause is a queue at its length limit. */
   static final String NACKED = "the broker nacked the message";
 
+  static final DeliveryOutcome TOO_LARGE =
+      DeliveryOutcome.Permanent.tooLarge("the body exceeds the broker's maximum message size");
+
   private final Channel channel;
   private volatile @Nullable Message current;
 
@@ -124,8 +127,7 @@ final class ConfirmingChannel {
       case AMQP.PRECONDITION_FAILED ->
           // Only the reply text tells these apart. It is matched but never quoted.
           close.getReplyText().contains("larger than")
-              ? DeliveryOutcome.Permanent.tooLarge(
-                  "the body exceeds the broker's maximum message size")
+              ? TOO_LARGE
               : DeliveryOutcome.Transient.refusal("the broker refuses the message");
       default -> failed("the broker closed the channel");
     };

@@ -219,6 +219,7 @@ final class RabbitConnection {
       String routingKey,
       AMQP.BasicProperties properties,
       byte[] body,
+      boolean needsNewChannel,
       long deadline)
       throws InterruptedException {
     if (!freeChannels.tryAcquire(sink, deadline - System.nanoTime())) {
@@ -234,7 +235,8 @@ final class RabbitConnection {
         .start(
             () -> {
               try {
-                publish(exchange, routingKey, properties, body, publishing.outcome());
+                publish(
+                    exchange, routingKey, properties, body, needsNewChannel, publishing.outcome());
               } finally {
                 publishing.written().complete(null);
               }
@@ -247,10 +249,11 @@ final class RabbitConnection {
       String routingKey,
       AMQP.BasicProperties properties,
       byte[] body,
+      boolean needsNewChannel,
       CompletableFuture<DeliveryOutcome> outcome) {
     var confirmation = new CompletableFuture<DeliveryOutcome>();
     try {
-      ConfirmingChannel channel = channel();
+      ConfirmingChannel channel = channel(needsNewChannel);
       try {
         channel.publish(exchange, routingKey, properties, body, confirmation);
       } catch (IllegalArgumentException e) {
@@ -279,13 +282,17 @@ final class RabbitConnection {
     }
   }
 
-  private ConfirmingChannel channel() throws IOException {
+  private ConfirmingChannel channel(boolean mustBeNew) throws IOException {
     ConfirmingChannel used = idleChannels.pollFirst();
     while (used != null && !used.isOpen()) {
       used = idleChannels.pollFirst();
     }
     if (used != null) {
-      return used;
+      if (!mustBeNew) {
+        return used;
+      }
+      // An idle channel counts towards the limit too.
+      used.abandon();
     }
     Channel opened = connection.createChannel();
     if (opened == null) {

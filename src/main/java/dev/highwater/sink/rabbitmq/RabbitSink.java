@@ -69,8 +69,12 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
       if (loan.connection().isBlocked()) {
         return blocked();
       }
-      DeliveryOutcome outcome =
-          room.classify(publish(loan, event, timeout, deadline), event.body().length);
+      DeliveryOutcome outcome = publish(loan, event, false, timeout, deadline);
+      if (outcome.equals(ConfirmingChannel.TOO_LARGE)) {
+        // A channel keeps the limit that applied when it was opened.
+        outcome = publish(loan, event, true, timeout, deadline);
+      }
+      outcome = room.classify(outcome, event.body().length);
       if (loan.connection()
           .broker()
           .seemsCutOffAfter(outcome, outcome.detail().equals(ConfirmingChannel.NACKED))) {
@@ -88,6 +92,7 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
   private DeliveryOutcome publish(
       SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan,
       CloudEvent event,
+      boolean needsNewChannel,
       Duration timeout,
       long deadline)
       throws InterruptedException, TimeoutException, ExecutionException {
@@ -99,6 +104,7 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
                 settings.routingKey(),
                 properties(event),
                 event.body(),
+                needsNewChannel,
                 deadline);
     if (publishing == null) {
       return loan.connection().isBlocked()

@@ -11,10 +11,12 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.BrokerProxy;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.OwnRabbitMq;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TestAttempts;
+import dev.highwater.sink.TestPort;
 import dev.highwater.sink.TestTls;
 import dev.highwater.sink.egress.EgressDialer;
 import dev.highwater.sink.egress.EgressPolicy;
@@ -22,6 +24,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +36,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -166,6 +171,32 @@ class RabbitSinkTest {
       assertThat(deliver(sink, 3)).isInstanceOf(DeliveryOutcome.Delivered.class);
       assertThat(proxy.accepted()).isEqualTo(1);
     }
+  }
+
+  @Test
+  void aRaisedSizeLimitAppliesThoughOlderChannelsAreOpen(@TempDir Path directory) throws Throwable {
+    int port = TestPort.choose();
+    Files.writeString(
+        directory.resolve("rabbitmq.conf"),
+        "listeners.tcp.1 = 127.0.0.1:" + port + "\nmax_message_size = 1000\n");
+    OwnRabbitMq.run(
+        directory,
+        port,
+        broker -> {
+          DeliveryOutcome accepted = transientBecause("no queue is bound for the message");
+          try (Sink sink = sink("url", "amqp://127.0.0.1:" + port, "routing-key", "none")) {
+            await()
+                .until(
+                    () -> sink.deliver(TestAttempts.of(1, new byte[2000])),
+                    ConfirmingChannel.TOO_LARGE::equals);
+            assertThat(deliver(sink, 2)).isEqualTo(accepted);
+
+            broker.eval(
+                "application:set_env(rabbit, max_message_size, 9000), persistent_term:put(max_message_size, 9000).");
+
+            assertThat(sink.deliver(TestAttempts.of(3, new byte[2000]))).isEqualTo(accepted);
+          }
+        });
   }
 
   @Test
