@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * looks the same as a dead one.
  */
 final class NatsSink implements Sink {
+  private static final String NO_ACK =
+      "not a JetStream ack; check that no other subscriber of the subject replies";
   private static final String FULL = "the stream is full, or cannot write";
   private static final String NO_STREAM = "no stream matches the subject, or it has no leader";
 
@@ -122,7 +124,7 @@ final class NatsSink implements Sink {
     } catch (JetStreamApiException e) {
       return refused(e.getApiErrorCode());
     } catch (IOException | RuntimeException e) {
-      return failed("not a JetStream ack");
+      return failed(NO_ACK);
     }
   }
 
@@ -136,8 +138,7 @@ final class NatsSink implements Sink {
       // The limit of the account, the server or the stream.
       case 10002, 10023, 10077 -> failed(FULL);
       case 10097 -> new DeliveryOutcome.Permanent("the headers exceed the stream's limit");
-      default ->
-          failed(code > 0 ? "refused by the stream (error " + code + ")" : "not a JetStream ack");
+      default -> failed(code > 0 ? "refused by the stream (error " + code + ")" : NO_ACK);
     };
   }
 

@@ -277,9 +277,9 @@ class NatsSinkTest {
             + " stream (error 10008)",
         "{\"stream\":\"S\",\"seq\":0,\"duplicate\": true} | the stream knows the id, but has no"
             + " such message",
-        "canary | not a JetStream ack",
-        "{} | not a JetStream ack",
-        "'' | not a JetStream ack"
+        "canary | not a JetStream ack; check that no other subscriber of the subject replies",
+        "{} | not a JetStream ack; check that no other subscriber of the subject replies",
+        "'' | not a JetStream ack; check that no other subscriber of the subject replies"
       })
   void onlyTheAckOfAStreamCounts(String response, String detail) throws Exception {
     try (FakeServer server = fake((subject, reply) -> message(reply, response));
