@@ -145,7 +145,7 @@ For a group of settings, some text if any of them is set.
 {{- end }}
 
 {{- define "highwater.needsClientCertificate" -}}
-{{- eq (lower (include "highwater.setting" (list .Values.config "server.ssl.client-auth"))) "need" -}}
+{{- and (eq (include "highwater.publicScheme" .) "HTTPS") (eq (lower (include "highwater.setting" (list .Values.config "server.ssl.client-auth"))) "need") -}}
 {{- end }}
 
 {{/* Settings from `cluster` and `encryption`. Both are absent after `helm upgrade --reuse-values` from an older chart. */}}

@@ -1,6 +1,7 @@
 package dev.highwater.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -281,5 +282,19 @@ class ChartTest {
     assertThat(version.find()).isTrue();
     assertThat(Chart.read(copy.resolve("Chart.yaml")).path("appVersion").asString())
         .isEqualTo(Objects.requireNonNull(version.group(1)));
+  }
+
+  @Test
+  void clientAuthDoesNotConcernProbesWithoutTls() {
+    assertThatCode(
+            () ->
+                chart.render(
+                    DEFAULTS,
+                    Map.of(
+                        "config.server.ssl.client-auth",
+                        "need",
+                        "config.server.ssl.enabled",
+                        "false")))
+        .doesNotThrowAnyException();
   }
 }
