@@ -55,10 +55,10 @@ final class SourcesBinder {
           String map = MapKeyEscaper.mapThatAlters(name);
           if (map != null) {
             log.warn(
-                "{}{} has a name with a space or another character that it cannot have. Until that"
-                    + " is corrected, it is sent under a wrong name",
+                "{}{}{}",
                 map,
-                SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name)));
+                SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name)),
+                MapKeyEscaper.ALTERED_NAME);
           }
         }
       }

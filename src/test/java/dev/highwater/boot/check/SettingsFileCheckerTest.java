@@ -334,4 +334,24 @@ class SettingsFileCheckerTest {
 
     assertThat(check(text, Map.of()).errors()).singleElement().asString().contains("max-body");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[Authorization Bearer canary]", "{X Key: canary}"})
+  void aMalformedHeaderGetsAWarningAsAtAStart(String headers) throws IOException {
+    Report report =
+        check(
+            """
+        highwater.sources.s:
+          type: none
+          sinks: [{name: a, type: http, url: 'http://localhost/', headers: %s}]
+        """
+                .formatted(headers),
+            Map.of());
+
+    assertThat(report.warnings())
+        .singleElement()
+        .asString()
+        .contains("headers")
+        .doesNotContain("canary");
+  }
 }
