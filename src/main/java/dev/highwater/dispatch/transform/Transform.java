@@ -71,6 +71,10 @@ public record Transform(@Nullable Expression body, Map<String, Expression> heade
 
   /** Applies the transform to a hook of this source. Every expression sees the hook as received. */
   public Result apply(Source source, ExpressionInput input) throws ExpressionException {
+    if (body != null && UnsplitTransformCheck.losesEvents(body, input)) {
+      throw new ExpressionException(
+          "transform.body is written for one part, but this request was not split, so its events would be lost; make it read the list as well");
+    }
     var secrets = source.secretLocations();
     Expression.Body computed = body == null ? null : body.body(input);
     Headers received = input.headersWithoutSecrets();

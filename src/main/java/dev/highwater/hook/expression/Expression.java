@@ -96,6 +96,21 @@ public final class Expression {
     return tree.nodes().stream().anyMatch(node -> node.isVariable("body"));
   }
 
+  /**
+   * Whether it reads an event or fields of the body, and nothing that would hold a whole list.
+   *
+   * @param lists the paths of the lists in a request
+   */
+  public boolean readsOneElementOf(List<List<String>> lists) {
+    return (readsBody() || readsEvent())
+        && tree.nodes().stream()
+            .filter(node -> node.isVariable("body") || node.isVariable("envelope"))
+            .noneMatch(
+                node ->
+                    node.fieldTaken() == null
+                        || lists.stream().anyMatch(list -> list.indexOf(node.fieldTaken()) == 0));
+  }
+
   /** Whether the expression names {@code query}. */
   public boolean readsQuery() {
     return tree.nodes().stream().anyMatch(node -> node.isVariable("query"));

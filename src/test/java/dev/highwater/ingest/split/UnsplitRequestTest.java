@@ -2,13 +2,16 @@ package dev.highwater.ingest.split;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.highwater.dispatch.transform.Transform;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.Source;
@@ -169,5 +172,39 @@ class UnsplitRequestTest {
 
     assertThat(isSelected(meta, "{'entry':[{'changes':[{'value':" + value + "}]}]}"))
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | event.id                | true
+          e.0.m | {'e':[{},{'m':[{}]}]}         | body.?t.orValue('')     | true
+          e     | [{'e':[]},{'e':[{}]}]         | event.id                | true
+          $     | [{},{},]                      | event.id                | true
+          e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body]        | false
+          e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | body.?e.orValue([1])    | false
+          e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | 'changed'               | false
+          e.0.m | {'e':[{'m':[]}]}              | event.id                | false
+          e.0.m | {'e':[{'other':1}]}           | event.id                | false
+          $     | {'t':'ping'}                  | body.t                  | false
+          """)
+  void aTransformForOnePartFailsInsteadOfDroppingEvents(
+      String split, String body, String expression, boolean fails) {
+    Source source = source(split);
+    var transform =
+        new Transform(
+            Expression.compile("transform.body", expression, Expression.Kind.BODY), Map.of());
+
+    Throwable failure =
+        catchThrowable(() -> transform.apply(source, new ExpressionInput(source, whole(body))));
+
+    if (fails) {
+      assertThat(failure).hasMessageContaining("was not split");
+    } else {
+      assertThat(failure).isNull();
+    }
   }
 }
