@@ -9,7 +9,9 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionInput;
+import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.source.signature.UnverifiedRequest;
@@ -270,5 +272,17 @@ class EncodedBatchTest {
     Hook.Content hook = hook(Headers.none(), json.replace('\'', '"').getBytes(UTF_8));
 
     assertThat(BY_TYPE.matches(new ExpressionInput(source, hook))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, ALL", "2, NONE"})
+  void aBatchThatMayHavePassedByAnotherKeySpeaksForNone(int secondKey, HookFilter.Share share) {
+    String body = "{\"e\":[{\"k\":1,\"t\":\"b\"},{\"k\":" + secondKey + ",\"t\":\"a\"}]}";
+    var filter =
+        HookFilter.when(
+            Expression.compile("when", "body.e.exists(e, e.t == 'a')", Expression.Kind.CONDITION));
+    var input = new ExpressionInput(source, hook(Headers.none(), body.getBytes(UTF_8)));
+
+    assertThat(filter.shareOf(input, BodyPath.parse("e.0.k"))).isEqualTo(share);
   }
 }

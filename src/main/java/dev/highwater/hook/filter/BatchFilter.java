@@ -73,6 +73,21 @@ final class BatchFilter {
   /** See {@link HookFilter#shareOf}. */
   static HookFilter.Share shareOf(
       List<Rule> rules, ExpressionInput hook, @Nullable BodyPath orderBy) {
+    HookFilter.Share share = shareByEventRules(rules, hook, orderBy);
+    if (share == HookFilter.Share.NONE
+        || orderBy == null
+        || rules.stream()
+            .noneMatch(rule -> rule instanceof WhenRule(var when) && when.readsBody())) {
+      return share;
+    }
+    // An expression on the whole body does not tell by which event it passed.
+    return orderBy.in(hook.body()).differsWithin(hook.body(), List.of())
+        ? HookFilter.Share.NONE
+        : share;
+  }
+
+  private static HookFilter.Share shareByEventRules(
+      List<Rule> rules, ExpressionInput hook, @Nullable BodyPath orderBy) {
     var filter = new BatchFilter(hook);
     Batch batch = hook.batch();
     var _ = filter.sort(rules, batch);
