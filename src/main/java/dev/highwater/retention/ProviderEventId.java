@@ -6,6 +6,7 @@ import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.queue.rows.HookRows;
 import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
@@ -32,10 +33,10 @@ public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
 
   /** The ids that match a hook. */
   public static List<ProviderEventId> allOf(Hook.Content hook) {
-    if (hook.dedupe() == null) {
-      return List.of();
-    }
-    byte[] key = hook.dedupe().bytes();
+    return hook.dedupe() == null ? List.of() : allOf(hook, hook.dedupe().bytes());
+  }
+
+  private static List<ProviderEventId> allOf(Hook.Content hook, byte[] key) {
     List<ProviderEventId> ids = new ArrayList<>();
     ids.add(new ProviderEventId(hook.source(), key, false));
     ids.add(new ProviderEventId(hook.source(), key, true));
@@ -77,9 +78,20 @@ public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
   }
 
   public boolean matches(Hook.Content hook) {
-    return source.equals(hook.source())
-        && allOf(hook).stream()
-            .anyMatch(id -> id.scoped == scoped && Arrays.equals(id.bytes, bytes));
+    return isAmong(allOf(hook));
+  }
+
+  /** Takes the key from the hook's dedupe row, since one restored from the archive has none. */
+  public boolean matches(Hook.Content hook, byte[] row) {
+    int start = HookKeyCodec.dedupe(source, new byte[1]).length - 1;
+    return isAmong(allOf(hook, Arrays.copyOfRange(row, start, row.length)));
+  }
+
+  private boolean isAmong(List<ProviderEventId> ids) {
+    return ids.stream()
+        .anyMatch(
+            id ->
+                id.source.equals(source) && id.scoped == scoped && Arrays.equals(id.bytes, bytes));
   }
 
   /** The starts of the dedupe rows with longer keys. Check their hooks with {@link #matches}. */
@@ -115,24 +127,36 @@ public record ProviderEventId(SourceRef source, byte[] bytes, boolean scoped) {
   public List<DedupeValue> findIn(StoreHandle handle, int limit) throws StoreException {
     List<DedupeValue> found = new ArrayList<>();
     DedupeValue exact =
-        DedupeValue.decodeOrNull(handle.get(RowKind.DEDUPE, HookKeyCodec.dedupe(source, bytes)));
-    // A dedupe key can outlive its hook, which is no reason to search the index.
-    if (exact != null
-        && (handle.get(RowKind.BY_SOURCE, HookKeyCodec.bySource(source, exact.seq())) != null
-            || HookReader.prefix(handle, exact.seq()) != null)) {
+        ofStoredHook(handle, handle.get(RowKind.DEDUPE, HookKeyCodec.dedupe(source, bytes)));
+    if (exact != null) {
       found.add(exact);
     }
     for (byte[] prefix : rowPrefixes()) {
       try (var rows = handle.rows(RowKind.DEDUPE).startingWith(prefix).open()) {
         while (found.size() < limit && rows.next()) {
-          DedupeValue row = DedupeValue.decodeOrNull(rows.value());
+          DedupeValue row = ofStoredHook(handle, rows.value());
           Hook hook = row == null ? null : HookEraser.readOrNull(handle, row.seq());
-          if (row != null && hook != null && matches(hook.content())) {
+          if (row != null && hook != null && matches(hook.content(), rows.key())) {
             found.add(row);
           }
         }
       }
     }
     return found;
+  }
+
+  /** A dedupe key can outlive its hook, which the archive may then restore under a new seq. */
+  private @Nullable DedupeValue ofStoredHook(StoreHandle handle, byte @Nullable [] value)
+      throws StoreException {
+    DedupeValue row = DedupeValue.decodeOrNull(value);
+    if (row == null
+        || handle.get(RowKind.BY_SOURCE, HookKeyCodec.bySource(source, row.seq())) != null
+        || HookReader.prefix(handle, row.seq()) != null) {
+      return row;
+    }
+    byte[] byId = HookKeyCodec.byId(row.id());
+    byte[] restored = handle.get(RowKind.BY_ID, byId);
+    long seq = restored == null ? 0 : HookRows.seqOf(RowKind.BY_ID, byId, restored);
+    return seq == 0 ? null : new DedupeValue(row.expiresAt(), seq, row.id());
   }
 }

@@ -73,13 +73,7 @@ abstract class ArchiveReplayFixture {
 
   /** Deletes all hooks, as retention eventually would. */
   void removeAll() throws StoreException {
-    var erasure =
-        new HookEraser(
-            rig.path.store,
-            rig.path.inspector,
-            rig.path.writer,
-            rig.erasures,
-            rig.dispatcher::erased);
+    HookEraser erasure = eraser();
     for (Hook hook : rig.path.hooks()) {
       erasure.eraseById(hook.content().id());
     }
@@ -110,5 +104,10 @@ abstract class ArchiveReplayFixture {
         0,
         Long.MAX_VALUE,
         perSecond);
+  }
+
+  HookEraser eraser() {
+    return new HookEraser(
+        rig.path.store, rig.path.inspector, rig.path.writer, rig.erasures, rig.dispatcher::erased);
   }
 }

@@ -3,6 +3,7 @@ package dev.highwater.replay;
 import static dev.highwater.replay.ReplayRig.MAIN;
 import static dev.highwater.replay.ReplayRig.OTHER;
 import static dev.highwater.replay.ReplayRig.SOURCE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.EnvelopeIds;
@@ -14,6 +15,7 @@ import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.WritePathRig;
 import dev.highwater.replay.job.ArchiveReplayer;
+import dev.highwater.retention.ProviderEventId;
 import dev.highwater.retention.archive.ArchiveRig;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.RowKind;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -518,5 +521,31 @@ class ArchiveReplaysTest extends ArchiveReplayFixture {
         .isInstanceOfSatisfying(
             ReplayOperationResult.NoArchive.class,
             declined -> assertThat(declined.message()).contains("archive does not exist"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anErasureByKeyFindsARestoredHook(boolean scoped) throws StoreException {
+    String key = scoped ? "\0\0\0\3evt\0\0\0\2v1" : "evt";
+    rig.path.submit(rig.path.content(SOURCE, "a", key, "POST"), MAIN).join();
+    rig.settle();
+    ArchiveRig.archive(rig.path);
+    byte[] row = HookKeyCodec.dedupe(SOURCE, key.getBytes(UTF_8));
+    var batch = new StoreBatch();
+    try (var handle = rig.path.store.acquire()) {
+      // Unlike an erasure, retention leaves the key.
+      batch.put(RowKind.DEDUPE, row, Objects.requireNonNull(handle.get(RowKind.DEDUPE, row)));
+    }
+    removeAll();
+    try (var handle = rig.path.store.acquire()) {
+      handle.write(batch);
+    }
+    created(List.of("other"), Map.of());
+    rig.runToTheEnd();
+    assertThat(rig.path.bodies()).containsExactly("a");
+
+    eraser().eraseByEventId(new ProviderEventId(SOURCE, "evt".getBytes(UTF_8), scoped));
+
+    assertThat(rig.path.bodies()).isEmpty();
   }
 }

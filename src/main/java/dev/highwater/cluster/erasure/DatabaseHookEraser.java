@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -167,12 +168,13 @@ final class DatabaseHookEraser {
     for (long page = 0;
         page < pages && found.size() < TombstoneTable.PAGE_SIZE;
         page += PAGES_PER_SCAN) {
-      for (HookId id : scanKeys(event, page)) {
+      for (Map.Entry<HookId, byte[]> key : scanKeys(event, page)) {
+        HookId id = key.getKey();
         if (found.size() < TombstoneTable.PAGE_SIZE
             && database.transaction(
                 transaction ->
                     Optional.ofNullable(readOrNull(transaction, id, true))
-                        .filter(event::matches)
+                        .filter(hook -> event.matches(hook, key.getValue()))
                         .isPresent())) {
           found.add(id);
         }
@@ -190,15 +192,16 @@ final class DatabaseHookEraser {
         });
   }
 
-  private List<HookId> scanKeys(ProviderEventId event, long page) throws StoreException {
+  private List<Map.Entry<HookId, byte[]>> scanKeys(ProviderEventId event, long page)
+      throws StoreException {
     return database.transaction(
         transaction ->
             transaction.query(
                 """
-        SELECT hook_id AS id FROM hw_dedupe_key
+        SELECT hook_id AS id, key FROM hw_dedupe_key
         WHERE ctid >= ?::tid AND ctid < ?::tid AND position(? IN key) > 0
           AND EXISTS (SELECT FROM unnest(?::bytea[]) p WHERE substr(key, 1, length(p)) = p)""",
-                DatabaseHookEraser::id,
+                row -> Map.entry(id(row), row.getBytes("key")),
                 "(" + page + ",0)",
                 "(" + (page + PAGES_PER_SCAN) + ",0)",
                 event.bytes(),
