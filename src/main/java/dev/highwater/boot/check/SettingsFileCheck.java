@@ -8,6 +8,7 @@ import dev.highwater.cli.SettingsChecker.Report;
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.MapKeyEscaper;
 import dev.highwater.config.PlaceholderExpander;
+import dev.highwater.config.SecretResolver;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingOrigin;
 import dev.highwater.config.SettingsErrorMasker;
@@ -93,7 +94,7 @@ final class SettingsFileCheck {
         errors.stream().limit(MAX_ERRORS).map(masker::explain).toList(),
         warnings.stream().limit(MAX_ERRORS).map(masker::mask).toList(),
         standIns.stream()
-            .flatMap(one -> one.references().stream().map(text -> new Reference(one.key(), text)))
+            .flatMap(one -> one.references().stream().map(text -> shown(one.key(), text)))
             .toList());
   }
 
@@ -114,6 +115,12 @@ final class SettingsFileCheck {
                       "sink %s of source %s: %s %s"
                           .formatted(sink.name(), source.ref(), mistake.key(), mistake.problem())));
     }
+  }
+
+  /** A secret may have been typed in place of its file's path. */
+  private Reference shown(String key, String text) {
+    boolean isBarePath = !text.startsWith("${") && !SecretResolver.namesFile(text);
+    return new Reference(key, isBarePath ? masker.mask(text) : text);
   }
 
   private int count(Pattern keys) {

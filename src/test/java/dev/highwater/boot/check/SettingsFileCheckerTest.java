@@ -354,4 +354,14 @@ class SettingsFileCheckerTest {
         .contains("headers")
         .doesNotContain("canary");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"canary0123456789abcdef", "canary+0123/456789abcdefXYZ="})
+  void aTokenInPlaceOfItsFileIsNotShown(String token) throws IOException {
+    Report report =
+        check("highwater.access.tokens.ops: {role: admin, file: " + token + "}", Map.of());
+
+    assertThat(report.unresolved()).hasSize(1);
+    assertThat(report.toString()).doesNotContain("canary");
+  }
 }
