@@ -69,7 +69,7 @@ public final class RequestSplitter {
   private static final Pattern OF_WHOLE_REQUEST =
       Pattern.compile(
           "^content-(?!language)|^transfer-encoding$|^ce-data|^etag$|^svix-"
-              + "|signature|hmac|digest|checksum|-sig$|idempotency");
+              + "|signature|hmac|digest|checksum|content-sha|^x-goog-hash$|-sig$|idempotency");
 
   /** The outcome of a split. */
   public sealed interface Outcome {}
