@@ -21,7 +21,7 @@ final class LoneObjectFilter {
 
   private LoneObjectFilter() {}
 
-  /** Lines in a form's field are not read, so they pass. */
+  /** Lines in a form's field and a list within a string are not read, so they pass. */
   static boolean mayPass(List<String> list, List<Rule> rules, LazyDecodedBody body) {
     if (list.isEmpty()) {
       return false;
@@ -29,6 +29,9 @@ final class LoneObjectFilter {
     boolean hasLinesInField =
         !body.lists().hasLines() && body.lists().hasLinesAt(ElementValues.firstOf(list));
     return hasLinesInField
+        || (!body.lists().hasList(list)
+            && body.select(list).scalar() instanceof String text
+            && text.stripLeading().startsWith("["))
         || (!body.lists().hasList(list)
             && body.select(list).isPresent()
             && mayHold(rules, list, body))

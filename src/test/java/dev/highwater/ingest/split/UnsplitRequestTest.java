@@ -76,6 +76,7 @@ class UnsplitRequestTest {
           e.0.m  | {'e':[{'m':[{'t':'open'}]},{'m':[{}]}]}          | false
           e      | [{'e':[]},{'e':[{'t':'open'},{'t':'bounce'}]}]   | true
           e      | [{'e':[{'t':'open'}]},{'e':[{'t':'click'}]}]     | false
+          events | {'events':'[1]'}                                 | true
           events | {'events':[]}                                    | false
           events | {'t':'open'}                                     | false
           """)
