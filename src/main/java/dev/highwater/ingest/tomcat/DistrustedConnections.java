@@ -33,9 +33,9 @@ final class DistrustedConnections {
       return;
     }
     for (SocketWrapperBase<NioChannel> connection : connections) {
-      if (connection.getSocket() instanceof SecureNioChannel tls
-          && tls.getSslEngine() instanceof SSLEngine engine
-          && isRefused(engine.getSession(), trust)) {
+      SSLEngine engine =
+          connection.getSocket() instanceof SecureNioChannel tls ? tls.getSslEngine() : null;
+      if (engine != null && isRefused(engine.getSession(), trust)) {
         log.warn(
             "Closing a connection from {} because its certificate is no longer trusted",
             connection.getRemoteAddr());

@@ -23,6 +23,7 @@ final class UnframedBodyCheck {
   private UnframedBodyCheck() {}
 
   /** Sees only what arrived with the headers, because a request that is empty must not wait. */
+  @SuppressWarnings("JdkObsolete") // hitEnd is for streams, and the next request may be incomplete.
   static boolean hasUnframedBody(Request request) {
     if (request.getMimeHeaders().getValue("content-length") != null
         || request.getMimeHeaders().getValue("transfer-encoding") != null
