@@ -27,6 +27,7 @@ final class UnsplitTransformCheck {
         Objects.requireNonNullElse(ElementValues.inSeveralRequests(request, list), list);
     List<String> first = ElementValues.firstOf(found);
     return request.lists().hasItems(found)
+        || (list.isEmpty() && request.lists().hasLines())
         || (request.lists().hasItems(first.subList(0, first.indexOf("0")))
             && new Batch(request, _ -> {}, List.of(first))
                     .find(event -> event.select(first).isPresent())

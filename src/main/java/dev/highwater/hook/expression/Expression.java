@@ -103,12 +103,11 @@ public final class Expression {
    */
   public boolean readsOneElementOf(List<List<String>> lists) {
     return (readsBody() || readsEvent())
-        && tree.nodes().stream()
-            .filter(node -> node.isVariable("body") || node.isVariable("envelope"))
+        && lists.stream()
             .noneMatch(
-                node ->
-                    node.fieldTaken() == null
-                        || lists.stream().anyMatch(list -> list.indexOf(node.fieldTaken()) == 0));
+                list ->
+                    tree.bodyFields().reachesItemsAt(list)
+                        || tree.envelopeFields().reachesItemsAt(list));
   }
 
   /** Whether the expression names {@code query}. */

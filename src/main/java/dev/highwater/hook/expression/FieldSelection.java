@@ -87,6 +87,15 @@ final class FieldSelection {
     return whole ? this : fields.getOrDefault(name, topLevel ? PRESENCE : null);
   }
 
+  /** Whether the items of the list at that path are needed. The step 0 enters any item. */
+  boolean reachesItemsAt(List<String> path) {
+    if (path.isEmpty()) {
+      return ofItems() != null;
+    }
+    FieldSelection next = path.getFirst().equals("0") ? ofItems() : of(path.getFirst());
+    return next != null && next.reachesItemsAt(path.subList(1, path.size()));
+  }
+
   /** Whether a text or name that is needed of an envelope's value was masked. */
   boolean reachesMaskIn(Object value) {
     FieldSelection each = ofItems();

@@ -184,6 +184,8 @@ class UnsplitRequestTest {
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | event.id                | true
           e.0.m | {'e':[{},{'m':[{}]}]}         | body.?t.orValue('')     | true
           e     | [{'e':[]},{'e':[{}]}]         | event.id                | true
+          e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body.e[0].p] | true
+          $     | {} {}                         | event.id                | true
           $     | [{},{},]                      | event.id                | true
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body]        | false
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | body.?e.orValue([1])    | false
