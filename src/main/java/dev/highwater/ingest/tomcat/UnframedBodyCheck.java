@@ -16,9 +16,9 @@ final class UnframedBodyCheck {
   private static final Set<String> METHODS = Set.of("POST", "PUT", "PATCH");
   private static final int MAX_PEEKED_BYTES = 16;
 
-  /** What may follow an empty request: blank lines, then the start of a pipelined request. */
+  /** What may follow an empty request and blank lines: the start of a pipelined request. */
   private static final Pattern NEXT_REQUEST =
-      Pattern.compile("[\\s\\x00]*+(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE) (/|\\*|http)");
+      Pattern.compile("(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE) (/|\\*|http)");
 
   private UnframedBodyCheck() {}
 
@@ -32,7 +32,10 @@ final class UnframedBodyCheck {
         || !(request.getInputBuffer() instanceof Http11InputBuffer input)) {
       return false;
     }
-    ByteBuffer unread = input.getByteBuffer();
+    ByteBuffer unread = input.getByteBuffer().duplicate();
+    while (unread.hasRemaining() && Byte.toUnsignedInt(unread.get(unread.position())) <= ' ') {
+      unread.get();
+    }
     ByteBuffer start =
         unread.slice(unread.position(), Math.min(unread.remaining(), MAX_PEEKED_BYTES));
     Matcher next = NEXT_REQUEST.matcher(StandardCharsets.ISO_8859_1.decode(start));

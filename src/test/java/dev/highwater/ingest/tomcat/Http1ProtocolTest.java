@@ -213,7 +213,7 @@ class Http1ProtocolTest extends PublicPortFixture {
         "1.1\r\nHost: h\r\n\r\nTEMP=21",
         "1.0\r\n\r\nDOWN",
         "1.0\r\n\r\nPUT SPY 400",
-        "1.0\r\n\r\n\r\n<a/>"
+        "1.0\r\n\r\n\r\n                <a/>"
       })
   void aBodyWithoutALengthIsRefusedInsteadOfLost(String rest) throws IOException {
     try (RawHttpClient wire = connect()) {
