@@ -3,6 +3,7 @@ package dev.highwater.cluster.leave;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.recovery.RecoveryRowTransfer;
+import dev.highwater.cluster.rows.DedupeKeyTable;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.HookRow;
 import dev.highwater.cluster.rows.HookTable;
@@ -291,6 +292,10 @@ final class ClusterDataDownloader {
         page = keysAfter(page.getLast().digest())) {
       try (StoreHandle handle = store.acquire()) {
         for (KeyRow row : page) {
+          if (!row.digest().equals(DedupeKeyTable.digest(row.key()))) {
+            // It only lists a further hook, and must not replace the holder of its key.
+            continue;
+          }
           byte[] found = handle.get(RowKind.BY_ID, HookKeyCodec.byId(row.hookId()));
           // No hook remains below the first rewritten seq.
           long seq =

@@ -32,7 +32,7 @@ public final class DedupeKeyTable {
     return digest(HookKeyCodec.dedupe(source, key));
   }
 
-  private static UUID digest(byte[] storedKey) {
+  public static UUID digest(byte[] storedKey) {
     try {
       var hash = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(storedKey));
       return new UUID(hash.getLong(), hash.getLong());
