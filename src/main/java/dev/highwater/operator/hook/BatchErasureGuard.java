@@ -14,6 +14,7 @@ import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookSummary;
 import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.retention.ErasureService;
 import dev.highwater.retention.ProviderEventId;
 import dev.highwater.source.EventIds;
 import dev.highwater.source.EventRule;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,14 @@ final class BatchErasureGuard {
 
   private final HookSearch search;
   private final SourceDirectory sources;
+  private final ErasureService erasure;
 
-  BatchErasureGuard(HookSearch search, SourceDirectory sources) {
+  private interface Selection {
+    boolean test(Hook.Content hook, EventRule.Events events) throws StoreException;
+  }
+
+  BatchErasureGuard(HookSearch search, SourceDirectory sources, ErasureService erasure) {
+    this.erasure = erasure;
     this.search = search;
     this.sources = sources;
   }
@@ -93,8 +99,8 @@ final class BatchErasureGuard {
                 () ->
                     eventsOf(
                         hook,
-                        (content, first) ->
-                            key.matches(content) || isKeyedBy(first, key, content)));
+                        (content, all) ->
+                            key.matches(content) || isKeyedByFirst(all, key, content)));
         if (events != null && !wholeBatch) {
           check(hook, events, eventId);
         }
@@ -178,25 +184,33 @@ final class BatchErasureGuard {
         : !key.matches(part);
   }
 
-  /** Whether the event's id would work as a key, and so those of the other events should. */
-  private static boolean isKeyedBy(EventRule.Event first, ProviderEventId key, Hook.Content hook) {
-    String id = first.id();
-    return id != null
-        && new ProviderEventId(
-                key.source(), DedupeKey.hashIfTooLong(id.getBytes(UTF_8)), key.scoped())
-            .matches(hook);
+  /** Whether the first event's id would work as a key, and so those of the others should. */
+  private boolean isKeyedByFirst(EventRule.Events events, ProviderEventId key, Hook.Content hook)
+      throws StoreException {
+    String id = events.all().getFirst().id();
+    if (id == null) {
+      return false;
+    }
+    var first =
+        new ProviderEventId(
+            key.source(), DedupeKey.hashIfTooLong(id.getBytes(UTF_8)), key.scoped());
+    // Only its dedupe row knows the key of a hook that was restored from the archive.
+    return first.matches(hook)
+        || (hook.dedupe() == null
+            && events.all().size() > 1
+            && erasure.findByEventId(first).contains(hook.id()));
   }
 
-  /** Returns null if the hook is gone, or is not erased, judging by it and its first event. */
-  private EventRule.@Nullable Events eventsOf(
-      HookSummary hook, BiPredicate<Hook.Content, EventRule.Event> isErased) throws StoreException {
+  /** Returns null if the hook is gone, or is not erased, judging by it and its events. */
+  private EventRule.@Nullable Events eventsOf(HookSummary hook, Selection isErased)
+      throws StoreException {
     HookWithDeliveries found = search.find(hook.id());
     if (found == null) {
       return null;
     }
     Hook.Content content = found.hook().content();
     EventRule.Events events = HookEventsController.eventsOf(content, sources);
-    return isErased.test(content, events.all().getFirst()) ? events : null;
+    return isErased.test(content, events) ? events : null;
   }
 
   private static void check(HookSummary hook, EventRule.Events events, String eventId) {

@@ -52,7 +52,7 @@ final class ErasureController {
       ErasureService erasure, SourceDirectory sources, HookSearch search, StatsService stats) {
     this.stats = stats;
     this.search = search;
-    this.batches = new BatchErasureGuard(search, sources);
+    this.batches = new BatchErasureGuard(search, sources, erasure);
     this.sources = sources;
     this.erasure = erasure;
   }
