@@ -196,6 +196,15 @@ class JoinDrainAndLeaveTest {
             delivered,
             delivered);
     cluster.database().execute("DELETE FROM hw_hook WHERE id = ?::uuid", purged);
+    // An outage's copy under the same key, which is downloaded after the holder.
+    cluster
+        .database()
+        .execute(
+            """
+            INSERT INTO hw_dedupe_key SELECT 'ffffffff-ffff-ffff-ffff-ffffffffffff', ?::uuid, expires_at, key
+            FROM hw_dedupe_key WHERE hook_id = ?::uuid""",
+            delivered,
+            purged);
     a.proxy().cutBeforeCommit("FROM hw_dedupe_key WHERE digest >");
     assertRefused(a, "cannot return to wal: local");
     a.proxy().restore();
