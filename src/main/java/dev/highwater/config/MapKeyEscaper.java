@@ -21,11 +21,6 @@ public final class MapKeyEscaper {
 
   private static final Pattern SAFE = Pattern.compile("[\\w.-]+");
 
-  /** What to tell the user after the name of a {@link #mapThatAlters}. */
-  public static final String ALTERED_NAME =
-      " has a name with a space or another character that it cannot have. Until that"
-          + " is corrected, it is sent under a wrong name";
-
   private MapKeyEscaper() {}
 
   static boolean isEntry(String property) {

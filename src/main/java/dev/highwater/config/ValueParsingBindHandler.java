@@ -82,8 +82,8 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
     if (property != null
         && value instanceof Duration
         && SettingValueParser.isMinutesOrMonths(text(property))) {
-      log.warn(
-          "{} is read as minutes. {}", property.getName(), SettingValueParser.MINUTES_OR_MONTHS);
+      SettingWarnings.warn(
+          log, property.getName() + " is read as minutes. " + SettingValueParser.MINUTES_OR_MONTHS);
     }
   }
 
@@ -133,7 +133,10 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
       BigDecimal number = SettingValueParser.number(text);
       value = number == null ? null : parser.apply(number.toBigInteger().toString());
       if (value != null) {
-        log.warn("{} must be a whole number; {} is read as {}", property.getName(), text, value);
+        SettingWarnings.warn(
+            log,
+            "%s must be a whole number; %s is read as %s"
+                .formatted(property.getName(), text, value));
       }
     }
     return value;

@@ -6,17 +6,15 @@ import dev.highwater.boot.OfflineSettingsValidator;
 import dev.highwater.cli.SettingsChecker.Reference;
 import dev.highwater.cli.SettingsChecker.Report;
 import dev.highwater.config.DeclaredSettings;
-import dev.highwater.config.MapKeyEscaper;
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingOrigin;
+import dev.highwater.config.SettingWarnings;
 import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.sink.CommonSinkSettings;
-import dev.highwater.sink.SinkMapReader;
 import dev.highwater.sink.SinkTypes;
 import dev.highwater.source.SinkDefinition;
-import dev.highwater.source.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +71,6 @@ final class SettingsFileCheck {
     errors.addAll(UnknownSettingsCheck.unknown(settings.environment(), KnownSettings.load(loader)));
     warnings.addAll(MangledSettingDetector.of(settings.environment()));
     warnings.addAll(settings.missingImports());
-    written.keySet().forEach(this::warnIfAltered);
     createStandIns();
     int sources = 0;
     int sinks = 0;
@@ -81,7 +78,6 @@ final class SettingsFileCheck {
     if (errors.isEmpty()) {
       try (var validator = new OfflineSettingsValidator(settings.environment())) {
         validator.steps().forEach(this::validate);
-        validator.sources().forEach(this::warnOfMisreadEntries);
         sources = validator.sources().size();
         sinks = validator.sources().stream().mapToInt(source -> source.sinks().size()).sum();
       }
@@ -96,25 +92,6 @@ final class SettingsFileCheck {
         standIns.stream()
             .flatMap(one -> one.references().stream().map(text -> shown(one.key(), text)))
             .toList());
-  }
-
-  private void warnIfAltered(String key) {
-    String map = MapKeyEscaper.mapThatAlters(key);
-    if (map != null) {
-      warnings.add(
-          map + SettingOrigin.inParentheses(settings.originOf(key)) + MapKeyEscaper.ALTERED_NAME);
-    }
-  }
-
-  private void warnOfMisreadEntries(Source source) {
-    for (SinkDefinition sink : source.sinks()) {
-      SinkMapReader.mistakesIn(sink.settings())
-          .forEach(
-              mistake ->
-                  warnings.add(
-                      "sink %s of source %s: %s %s"
-                          .formatted(sink.name(), source.ref(), mistake.key(), mistake.problem())));
-    }
   }
 
   /** A secret may have been typed in place of its file's path. */
@@ -229,7 +206,7 @@ final class SettingsFileCheck {
   /** Names a sink's setting by its whole key, as other errors do. */
   private @Nullable String errorOf(Runnable step) {
     try {
-      step.run();
+      SettingWarnings.collect(step, warnings::add);
       return null;
     } catch (RuntimeException e) {
       String error = StartFailureReporter.explain(e);

@@ -2,6 +2,7 @@ package dev.highwater.sink.http;
 
 import static dev.highwater.config.SettingDescription.uniform;
 
+import dev.highwater.config.SettingWarnings;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.ProviderApiClient;
@@ -140,11 +141,10 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     SuccessSettings.checkShape(spec.settings());
     HttpSinkSettings settings = SinkSettingsBinder.bind(HttpSinkSettings.class, spec.settings());
     for (SinkMapReader.Mistake mistake : SinkMapReader.mistakesIn(spec.settings())) {
-      LOG.warn(
-          "Sink {}: {} {}. Until that is corrected, it is sent under a wrong name",
-          spec.label(),
-          mistake.key(),
-          mistake.problem());
+      SettingWarnings.warn(
+          LOG,
+          "Sink %s: %s %s. Until that is corrected, it is sent under a wrong name"
+              .formatted(spec.label(), mistake.key(), mistake.problem()));
     }
     var signer = new RequestSigner(settings, spec.providerSignature());
     var success = new SuccessRule(settings.success());

@@ -3,6 +3,7 @@ package dev.highwater.source.config;
 import dev.highwater.config.MapKeyEscaper;
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SettingOrigin;
+import dev.highwater.config.SettingWarnings;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import dev.highwater.source.config.SourcesProperties.TenantProperties;
 import java.util.LinkedHashMap;
@@ -54,11 +55,12 @@ final class SourcesBinder {
         for (String name : listed.getPropertyNames()) {
           String map = MapKeyEscaper.mapThatAlters(name);
           if (map != null) {
-            log.warn(
-                "{}{}{}",
-                map,
-                SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name)),
-                MapKeyEscaper.ALTERED_NAME);
+            SettingWarnings.warn(
+                log,
+                map
+                    + SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name))
+                    + " has a name with a space or another character that it cannot have. Until that"
+                    + " is corrected, it is sent under a wrong name");
           }
         }
       }

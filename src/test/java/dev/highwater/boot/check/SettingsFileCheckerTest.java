@@ -364,4 +364,18 @@ class SettingsFileCheckerTest {
     assertThat(report.unresolved()).hasSize(1);
     assertThat(report.toString()).doesNotContain("canary");
   }
+
+  @ParameterizedTest
+  @CsvSource({"backup.every: 6M, is read as minutes", "backup.keep: 2.5, 2.5 is read as 2"})
+  void aValueThatMayBeMisreadGetsAWarningAsAtAStart(String setting, String warning)
+      throws IOException {
+    Report report =
+        check(
+            "highwater.sources.s: {type: none, sinks: [{name: a, type: http, url: 'http://localhost/'}]}\nhighwater."
+                + setting,
+            Map.of());
+
+    assertThat(report.errors()).isEmpty();
+    assertThat(report.warnings()).singleElement().asString().contains(warning);
+  }
 }
