@@ -3,6 +3,7 @@ package dev.highwater.ingest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.SourceRef;
@@ -182,6 +183,24 @@ class ClientCertificateReaderTest extends PublicPortFixture {
       reload(protocol, "stranger-ca");
       assertThat(isServed(partner)).isFalse();
       assertThat(isServed(anonymous)).isTrue();
+    } finally {
+      reload(protocol, "ca");
+    }
+  }
+
+  @Test
+  void aHandshakeThatSpansAReloadIsCheckedByTheNewTrust(
+      @Autowired WebServerApplicationContext context) throws Exception {
+    var server = (TomcatWebServer) requireNonNull(context.getWebServer());
+    ProtocolHandler protocol = server.getTomcat().getConnector().getProtocolHandler();
+    Runnable distrust =
+        () -> assertThatCode(() -> reload(protocol, "stranger-ca")).doesNotThrowAnyException();
+    try (Socket partner =
+        CERTIFICATES
+            .client("ca", "partner", distrust)
+            .getSocketFactory()
+            .createSocket("localhost", port)) {
+      assertThat(isServed(partner)).isFalse();
     } finally {
       reload(protocol, "ca");
     }

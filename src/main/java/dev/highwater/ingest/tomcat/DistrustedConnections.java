@@ -7,14 +7,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.apache.tomcat.util.net.NioChannel;
-import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SecureNioChannel;
 import org.apache.tomcat.util.net.SocketWrapperBase;
-import org.apache.tomcat.util.net.jsse.JSSEUtil;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +23,7 @@ final class DistrustedConnections {
 
   private DistrustedConnections() {}
 
-  static void close(Set<SocketWrapperBase<NioChannel>> connections, SSLHostConfig reloaded) {
-    X509TrustManager trust = trustOf(reloaded);
-    if (trust == null) {
-      return;
-    }
+  static void close(Set<SocketWrapperBase<NioChannel>> connections, X509TrustManager trust) {
     for (SocketWrapperBase<NioChannel> connection : connections) {
       SSLEngine engine =
           connection.getSocket() instanceof SecureNioChannel tls ? tls.getSslEngine() : null;
@@ -41,16 +33,6 @@ final class DistrustedConnections {
             connection.getRemoteAddr());
         connection.close();
       }
-    }
-  }
-
-  private static @Nullable X509TrustManager trustOf(SSLHostConfig host) {
-    try {
-      TrustManager[] all =
-          new JSSEUtil(host.getCertificates().iterator().next(), false).getTrustManagers();
-      return all != null && all[0] instanceof X509TrustManager trust ? trust : null;
-    } catch (Exception e) {
-      throw new IllegalStateException("cannot read the reloaded trust store", e);
     }
   }
 

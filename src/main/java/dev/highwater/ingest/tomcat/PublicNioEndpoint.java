@@ -97,8 +97,8 @@ final class PublicNioEndpoint extends NioEndpoint {
     super.addSslHostConfig(host, replace);
     if (isRunning()
         && findSslHostConfigs().length == 1
-        && host.getCertificateVerification() != CertificateVerification.NONE) {
-      DistrustedConnections.close(getConnections(), host);
+        && getSslImplementation() instanceof ReportingTrustManager.Implementation tls) {
+      tls.trustOf(host).ifPresent(trust -> DistrustedConnections.close(getConnections(), trust));
     }
   }
 

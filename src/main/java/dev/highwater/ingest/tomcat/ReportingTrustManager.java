@@ -3,11 +3,15 @@ package dev.highwater.ingest.tomcat;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SSLHostConfigCertificate;
 import org.apache.tomcat.util.net.SSLUtil;
 import org.apache.tomcat.util.net.jsse.JSSEImplementation;
@@ -23,7 +27,8 @@ final class ReportingTrustManager extends X509ExtendedTrustManager {
   static final ScopedValue<BiConsumer<X509Certificate, CertificateException>> LISTENER =
       ScopedValue.newInstance();
 
-  private final X509ExtendedTrustManager trust;
+  /** Replaced by a reload, so that a handshake that began before it is checked by the new trust. */
+  private volatile X509ExtendedTrustManager trust;
 
   private ReportingTrustManager(X509ExtendedTrustManager trust) {
     this.trust = trust;
@@ -31,22 +36,32 @@ final class ReportingTrustManager extends X509ExtendedTrustManager {
 
   /** Tomcat creates this by name, and asks it again whenever a bundle is reloaded. */
   public static final class Implementation extends JSSEImplementation {
+    private final Map<String, ReportingTrustManager> byHostName = new ConcurrentHashMap<>();
+
     @Override
     public SSLUtil getSSLUtil(SSLHostConfigCertificate served) {
       return new JSSEUtil(served) {
         @Override
         public TrustManager @Nullable [] getTrustManagers() throws Exception {
           TrustManager[] all = super.getTrustManagers();
-          return all == null
-              ? null
-              : Stream.of(all).map(ReportingTrustManager::wrap).toArray(TrustManager[]::new);
+          String name = served.getSSLHostConfig().getHostName();
+          // JSSE uses only the first.
+          if (all == null || !(all[0] instanceof X509ExtendedTrustManager loaded)) {
+            byHostName.remove(name);
+            return all;
+          }
+          ReportingTrustManager manager =
+              byHostName.computeIfAbsent(name, _ -> new ReportingTrustManager(loaded));
+          manager.trust = loaded;
+          return new TrustManager[] {manager};
         }
       };
     }
-  }
 
-  private static TrustManager wrap(TrustManager trust) {
-    return trust instanceof X509ExtendedTrustManager x509 ? new ReportingTrustManager(x509) : trust;
+    /** Empty if the host has no trust store. */
+    Optional<X509TrustManager> trustOf(SSLHostConfig host) {
+      return Optional.ofNullable(byHostName.get(host.getHostName()));
+    }
   }
 
   @Override

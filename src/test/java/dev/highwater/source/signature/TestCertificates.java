@@ -132,6 +132,11 @@ public final class TestCertificates {
 
   /** Creates a client context that trusts one CA and optionally presents a certificate. */
   public SSLContext client(String trusted, @Nullable String shown) {
+    return client(trusted, shown, () -> {});
+  }
+
+  /** The same, with a step that runs in the handshake before the client sends its certificate. */
+  public SSLContext client(String trusted, @Nullable String shown, Runnable midway) {
     try {
       var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       trust.init(store(trusting(trusted)));
@@ -139,7 +144,7 @@ public final class TestCertificates {
       if (shown != null) {
         var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(store(keys(shown)), PASSWORD.toCharArray());
-        keys = new KeyManager[] {new FixedAliasKeyManager(shown, managers)};
+        keys = new KeyManager[] {new FixedAliasKeyManager(shown, managers, midway)};
       }
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(keys, trust.getTrustManagers(), null);
@@ -153,8 +158,10 @@ public final class TestCertificates {
   private static final class FixedAliasKeyManager extends X509ExtendedKeyManager {
     private final String alias;
     private final X509ExtendedKeyManager keys;
+    private final Runnable midway;
 
-    FixedAliasKeyManager(String alias, KeyManagerFactory managers) {
+    FixedAliasKeyManager(String alias, KeyManagerFactory managers, Runnable midway) {
+      this.midway = midway;
       this.alias = alias;
       this.keys = (X509ExtendedKeyManager) managers.getKeyManagers()[0];
     }
@@ -173,6 +180,7 @@ public final class TestCertificates {
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String of) {
+      midway.run();
       return keys.getCertificateChain(of);
     }
 
