@@ -57,6 +57,11 @@ final class BackupWriter {
   /** The files of this generation's last backup, so that unchanged ones are not hashed again. */
   private Map<String, FileEntry> previousFiles = Map.of();
 
+  /**
+   * Objects that are listed with another size but were read back whole, so that each is read once.
+   */
+  private final Map<String, Long> intactDespiteSize = new HashMap<>();
+
   /** Whether the last attempt failed after it began to upload. */
   private boolean mayHaveLeftovers;
 
@@ -231,21 +236,37 @@ final class BackupWriter {
   }
 
   private void upload(Map<Path, FileEntry> files) throws IOException {
-    Set<String> existing = new HashSet<>(objects.list(BackupManifest.filesFolder()));
+    Map<String, Long> listed = objects.sizes(BackupManifest.filesFolder());
+    intactDespiteSize.entrySet().retainAll(listed.entrySet());
+    Set<String> seen = new HashSet<>();
     for (Map.Entry<Path, FileEntry> entry : files.entrySet()) {
-      Path file = entry.getKey();
       FileEntry part = entry.getValue();
-      if (existing.add(part.object())) {
-        var content =
-            new UploadContent(part.size(), () -> Files.newInputStream(file)).throttled(throttle);
-        if (!objects.putOrMatch(part.object(), content)) {
-          // Its name is its hash, so it is corrupt; left there, the next backup would trust it.
-          objects.delete(part.object());
-          throw new IOException(part.object() + " in " + objects + " was corrupt and was removed");
-        }
-        sentBytes += part.size();
+      Long size = listed.get(part.object());
+      boolean isStored =
+          size != null
+              && (size < 0 || size == part.size() || intactDespiteSize.containsKey(part.object()));
+      if (seen.add(part.object()) && !isStored) {
+        upload(entry.getKey(), part, size);
       }
     }
+  }
+
+  private void upload(Path file, FileEntry part, @Nullable Long listedSize) throws IOException {
+    var content =
+        new UploadContent(part.size(), () -> Files.newInputStream(file)).throttled(throttle);
+    if (!objects.putOrMatch(part.object(), content)) {
+      // Its name is its hash, so it is corrupt, and replacing it repairs older backups too.
+      log.warn("Replacing {} in {}, which is corrupt", part.object(), objects);
+      objects.delete(part.object());
+      if (!objects.putOrMatch(part.object(), content)) {
+        objects.delete(part.object());
+        throw new IOException(part.object() + " in " + objects + " was corrupt and was removed");
+      }
+    } else if (listedSize != null) {
+      intactDespiteSize.put(part.object(), listedSize);
+      return;
+    }
+    sentBytes += part.size();
   }
 
   private FileEntry describe(Path file) throws IOException {

@@ -19,10 +19,13 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Stores objects as files in a directory, ideally on another disk or machine.
@@ -172,11 +175,18 @@ final class DirectoryObjectStore implements ObjectStore {
 
   @Override
   public void forEachName(String prefix, Consumer<String> action) throws IOException {
-    inRoot(() -> walk(prefix, action));
+    inRoot(() -> walk(prefix, (name, _) -> action.accept(name)));
+  }
+
+  @Override
+  public Map<String, Long> sizes(String prefix) throws IOException {
+    Map<String, Long> sizes = new HashMap<>();
+    inRoot(() -> walk(prefix, sizes::put));
+    return sizes;
   }
 
   /** Returns false if the folder does not exist. */
-  private boolean walk(String prefix, Consumer<String> action) throws IOException {
+  private boolean walk(String prefix, ObjLongConsumer<String> action) throws IOException {
     // Walk only the requested directory; its siblings may hold millions of objects.
     Path folder = root.resolve(prefix.substring(0, prefix.lastIndexOf('/') + 1));
     if (!isFolder(folder)) {
@@ -202,9 +212,9 @@ final class DirectoryObjectStore implements ObjectStore {
 
   private final class NameVisitor extends SimpleFileVisitor<Path> {
     private final String prefix;
-    private final Consumer<String> action;
+    private final ObjLongConsumer<String> action;
 
-    NameVisitor(String prefix, Consumer<String> action) {
+    NameVisitor(String prefix, ObjLongConsumer<String> action) {
       this.action = action;
       this.prefix = prefix;
     }
@@ -213,7 +223,7 @@ final class DirectoryObjectStore implements ObjectStore {
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
       String name = root.relativize(file).normalize().toString().replace('\\', '/');
       if (attributes.isRegularFile() && name.startsWith(prefix)) {
-        action.accept(name);
+        action.accept(name, attributes.size());
       }
       return FileVisitResult.CONTINUE;
     }

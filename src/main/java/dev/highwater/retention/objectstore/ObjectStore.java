@@ -4,7 +4,9 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A store of immutable objects with slash-separated names. Objects cannot be overwritten and are
@@ -54,6 +56,11 @@ public interface ObjectStore extends AutoCloseable {
    */
   default void forEachName(String prefix, Consumer<String> action) throws IOException {
     list(prefix).forEach(action);
+  }
+
+  /** Like {@link #list}, with each object's size in bytes, or -1 if the listing has none. */
+  default Map<String, Long> sizes(String prefix) throws IOException {
+    return list(prefix).stream().collect(Collectors.toMap(name -> name, _ -> -1L));
   }
 
   /** Like {@link #list}, but only names that sort after {@code after}. */

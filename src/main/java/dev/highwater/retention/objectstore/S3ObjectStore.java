@@ -12,12 +12,16 @@ import java.io.UncheckedIOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -222,20 +226,27 @@ final class S3ObjectStore implements ObjectStore {
   @Override
   public List<String> listAfter(String prefix, String after) throws IOException {
     Set<String> names = new TreeSet<>();
-    forEachNameAfter(prefix, after, names::add);
+    forEachNameAfter(prefix, after, (name, _) -> names.add(name));
     return List.copyOf(names);
   }
 
   @Override
   public void forEachName(String prefix, Consumer<String> action) throws IOException {
-    forEachNameAfter(prefix, "", action);
+    forEachNameAfter(prefix, "", (name, _) -> action.accept(name));
+  }
+
+  @Override
+  public Map<String, Long> sizes(String prefix) throws IOException {
+    Map<String, Long> sizes = new HashMap<>();
+    forEachNameAfter(prefix, "", sizes::put);
+    return sizes;
   }
 
   /**
    * Reads every page. The SDK's paginator takes any XML for an empty listing and stops silently at
    * a missing token; a node would then start empty, or restore an old backup.
    */
-  private void forEachNameAfter(String prefix, String after, Consumer<String> action)
+  private void forEachNameAfter(String prefix, String after, ObjLongConsumer<String> action)
       throws IOException {
     var request =
         ListObjectsV2Request.builder().bucket(location.name()).prefix(location.prefix() + prefix);
@@ -252,12 +263,16 @@ final class S3ObjectStore implements ObjectStore {
         throw new IOException(
             this + " did not answer with a bucket listing; check s3.endpoint and s3.path-style");
       }
-      page.contents().stream()
-          .map(S3Object::key)
-          .filter(key -> !isFolder(key) && key.startsWith(location.prefix() + prefix))
-          .map(key -> key.substring(location.prefix().length()))
-          .filter(name -> name.compareTo(after) > 0)
-          .forEach(action);
+      for (S3Object object : page.contents()) {
+        String key = object.key();
+        if (!isFolder(key)
+            && key.startsWith(location.prefix() + prefix)
+            && key.compareTo(location.prefix() + after) > 0) {
+          action.accept(
+              key.substring(location.prefix().length()),
+              Objects.requireNonNullElse(object.size(), -1L));
+        }
+      }
       String token = page.nextContinuationToken();
       boolean hasToken = token != null && !token.isEmpty();
       boolean truncated = page.isTruncated() == null ? hasToken : page.isTruncated();

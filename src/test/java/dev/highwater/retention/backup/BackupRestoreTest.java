@@ -381,4 +381,18 @@ class BackupRestoreTest {
         .isThrownBy(() -> start("new"))
         .withMessageContaining(manifest.getFileName() + " is damaged");
   }
+
+  @Test
+  void replacesAFileThatWasCutShort() throws Exception {
+    try (BackupTestNode node = start("node")) {
+      node.writeHooks(3);
+      for (BackupManifest.FileEntry part : node.backUpOrFail().files()) {
+        Files.write(location.resolve(part.object()), new byte[(int) part.size() / 2]);
+      }
+
+      assertThat(node.backUpOrFail().files())
+          .isNotEmpty()
+          .allSatisfy(part -> assertThat(location.resolve(part.object())).hasSize(part.size()));
+    }
+  }
 }

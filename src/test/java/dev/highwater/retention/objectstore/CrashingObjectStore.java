@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** An object store that simulates a crash at a chosen call, before or after it takes effect. */
 public final class CrashingObjectStore implements ObjectStore {
@@ -78,6 +79,11 @@ public final class CrashingObjectStore implements ObjectStore {
   @Override
   public List<String> list(String prefix) throws IOException {
     return call(() -> objects.list(prefix));
+  }
+
+  @Override
+  public Map<String, Long> sizes(String prefix) throws IOException {
+    return call(() -> objects.sizes(prefix));
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The conformance suite for object stores. */
@@ -124,5 +125,14 @@ abstract class ObjectStoreContract {
       }
       return length;
     }
+  }
+
+  @Test
+  void listsTheSizesBelowAPrefix() throws IOException {
+    store().putIfAbsent("files/a", text("four"));
+    store().putIfAbsent("files/b", text(""));
+    store().putIfAbsent("manifests/c", text("other"));
+
+    assertThat(store().sizes("files/")).isEqualTo(Map.of("files/a", 4L, "files/b", 0L));
   }
 }
