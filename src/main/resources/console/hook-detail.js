@@ -104,7 +104,7 @@ export async function showHook(view, id, signal, onRead) {
       status,
       h('p', { class: 'mono soft hook-ids' }, first.eventId && h('span', { class: 'event-name' }, visible(first.eventId)), h('span', {}, first.id)),
       factsOf(first),
-      h('div', { class: 'row' }, copy(first.id, 'The id', { text: 'Copy id' }), copy(() => curlOf(first), 'The command', { text: 'Copy as curl' }), eraseButton({ id })),
+      h('div', { class: 'row' }, copy(first.id, 'The id', { text: 'Copy id' }), !first.part && copy(() => curlOf(first), 'The command', { text: 'Copy as curl' }), eraseButton({ id })),
     ),
     deliveries.node,
     bodyCard(path('hooks', id, 'body'), { id, size: first.bytes, signal }),
