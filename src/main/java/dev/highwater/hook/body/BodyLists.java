@@ -76,6 +76,13 @@ public final class BodyLists {
     return seen[0];
   }
 
+  /** The first names in the JSON object at the path, if each holds an object or null; else none. */
+  public List<String> keysOfObjectsAt(List<String> path, int limit) {
+    return body.lenient() instanceof Json(var document)
+        ? document.keysOfObjectsAt(path, limit)
+        : List.of();
+  }
+
   /** See {@link JsonDocument#findItem}. */
   BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
     BodyPathResult own = findOwnItem(path, wanted);

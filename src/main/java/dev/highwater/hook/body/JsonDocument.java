@@ -3,6 +3,7 @@ package dev.highwater.hook.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -212,6 +213,26 @@ final class JsonDocument implements BatchItem {
       return select(path);
     }
     return firstLine == null ? BodyPathResult.UNREADABLE : firstLine.select(path);
+  }
+
+  /** See {@link BodyLists#keysOfObjectsAt}. */
+  List<String> keysOfObjectsAt(List<String> path, int limit) {
+    try (JsonParser json = JsonPathNavigator.open(() -> text.parser(LENIENT), path)) {
+      if (json == null || !json.isExpectedStartObjectToken()) {
+        return List.of();
+      }
+      List<String> keys = new ArrayList<>();
+      while (keys.size() < limit && json.nextToken() == JsonToken.PROPERTY_NAME) {
+        keys.add(json.currentName());
+        if (json.nextToken() != JsonToken.START_OBJECT && !json.hasToken(JsonToken.VALUE_NULL)) {
+          return List.of();
+        }
+        json.skipChildren();
+      }
+      return keys;
+    } catch (JacksonException notJsonOrOverBound) {
+      return List.of();
+    }
   }
 
   /** PHP writes a list as an object with numbered members once an item has been removed. */

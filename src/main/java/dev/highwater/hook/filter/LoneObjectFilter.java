@@ -19,10 +19,16 @@ import java.util.stream.Stream;
 final class LoneObjectFilter {
   private static final String FIRST = "0";
 
+  /** Each member can cost a pass over the body, so a larger map passes unread. */
+  private static final int MAX_MEMBERS = 8;
+
   private LoneObjectFilter() {}
 
   /** Lines in a form's field and a list within a string are not read, so they pass. */
   static boolean mayPass(List<String> list, List<Rule> rules, LazyDecodedBody body) {
+    if (mayPassAsMap(list, rules, body)) {
+      return true;
+    }
     if (list.isEmpty()) {
       return false;
     }
@@ -36,6 +42,16 @@ final class LoneObjectFilter {
             && body.select(list).isPresent()
             && mayHold(rules, list, body))
         || mayPassInAnyItem(list, rules, body);
+  }
+
+  /** Covers events in an object that is keyed by their ids. */
+  private static boolean mayPassAsMap(List<String> list, List<Rule> rules, LazyDecodedBody body) {
+    List<String> keys = body.lists().keysOfObjectsAt(list, MAX_MEMBERS + 1);
+    return !keys.isEmpty()
+        && !body.lists().hasList(list)
+        && !hasTestedValue(rules, list, body)
+        && (keys.size() > MAX_MEMBERS
+            || keys.stream().anyMatch(key -> mayHold(rules, join(list, List.of(key)), body)));
   }
 
   /** Covers the later items of enclosing lists, and an enclosing list that is itself an object. */

@@ -76,6 +76,8 @@ class UnsplitRequestTest {
           e.0.m  | {'e':[{'m':[{'t':'open'}]},{'m':[{}]}]}          | false
           e      | [{'e':[]},{'e':[{'t':'open'},{'t':'bounce'}]}]   | true
           e      | [{'e':[{'t':'open'}]},{'e':[{'t':'click'}]}]     | false
+          events | {'events':{'a':{'t':'open'},'b':{'t':'bounce'}}} | true
+          $      | {'a':null,'b':{'t':'bounce'}}                    | true
           events | {'events':'[1]'}                                 | true
           events | {'events':[]}                                    | false
           events | {'t':'open'}                                     | false
@@ -209,5 +211,13 @@ class UnsplitRequestTest {
     } else {
       assertThat(failure).isNull();
     }
+  }
+
+  @Test
+  void nestedObjectsDoNotPassUnlessTheyAreMatchingEvents() {
+    Source source = source("e", "[0].body", "t", "[0].in[0]", "bounce");
+
+    assertThat(isSelected(source, "{'e':{'a':{'t':'open'},'b':{'t':'click'}}}")).isFalse();
+    assertThat(isSelected(source, "{'e':{'t':'open','was':{'t':'bounce'}}}")).isFalse();
   }
 }
