@@ -146,6 +146,30 @@ class ClusterArchiveTest {
     }
   }
 
+  @Test
+  void theKeyOfALaterEventFindsARestoredBatch() throws Exception {
+    try (var cluster =
+        new TestCluster(
+            "highwater.archive.segment-age=1s",
+            "highwater.sources.ordered.dedupe.body=0.id",
+            "highwater.sources.ordered.event-id.body=0.id")) {
+      TestNode node = cluster.a().set("highwater.archive.to=" + first).start();
+      String id = node.send("ordered", "[{\"id\":\"e1\"},{\"id\":\"e2\"}]");
+      await().until(() -> state(cluster, id) == SqlConstants.DELIVERED);
+      node.wipe();
+      // As retention does, which leaves the key.
+      cluster.database().execute("DELETE FROM hw_delivery; DELETE FROM hw_hook");
+      node.set("highwater.archive.to=" + second).start();
+      node.api().post("/api/v1/replays", "{\"source\":\"ordered\",\"kind\":\"archived\"}");
+      await().until(() -> node.api().get("/api/v1/hooks/" + id).status() == 200);
+      String erase = "/api/v1/hooks?tenant=default&source=ordered&key=e2";
+
+      assertThat(node.api().delete(erase).problem(409, "conflict")).contains(id, "e1");
+      assertThat(node.api().delete(erase + "&whole-batch=true").json().path("hooks").asInt())
+          .isOne();
+    }
+  }
+
   private static long state(TestCluster cluster, String id) {
     return cluster
         .database()
