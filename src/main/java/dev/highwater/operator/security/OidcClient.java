@@ -226,11 +226,11 @@ final class OidcClient {
         credentials == null
             ? new TokenRequest(endpoint, clientId, grant, scope)
             : new TokenRequest(endpoint, credentials, grant, scope);
-    HTTPResponse response = endpoints.send(request.toHTTPRequest());
+    HTTPResponse response = endpoints.sendForJson(request.toHTTPRequest());
     if (!response.indicatesSuccess()) {
       ErrorObject error = ErrorObject.parse(response);
       int status = response.getStatusCode();
-      // A proxy in front of an issuer that is restarting may answer 404, or redirect.
+      // A proxy in front of an issuer that is restarting may answer 404.
       if ((error.getCode() == null && status != 400 && status != 401)
           || "temporarily_unavailable".equals(error.getCode())) {
         throw endpoints.unavailable(endpoint + " returned HTTP " + status);

@@ -65,6 +65,21 @@ final class OidcEndpoints {
     }
   }
 
+  /**
+   * For an endpoint that answers in JSON. A proxy's page or redirect says nothing about the user.
+   */
+  HTTPResponse sendForJson(HTTPRequest request) {
+    HTTPResponse response = send(request);
+    int status = response.getStatusCode();
+    boolean isPage = String.valueOf(response.getBody()).stripLeading().startsWith("<");
+    // An issuer's own server may add a page to these refusals.
+    if (status / 100 == 3 || (isPage && status != 400 && status != 401)) {
+      throw unavailable(
+          request.getURI() + " returned HTTP " + status + (isPage ? " with a web page" : ""));
+    }
+    return response;
+  }
+
   OperatorAuthenticationException unavailable(@Nullable String cause) {
     return new OperatorAuthenticationException(
         AccessProblemResponse.issuerUnavailable(

@@ -9,6 +9,9 @@ import dev.highwater.net.ProxyRouter;
 import dev.highwater.net.UnderscoreHosts;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -31,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests to the OpenID Connect issuer, through the outbound proxy if there is one. */
 final class OidcHttp {
   private static final Timeout TIMEOUT = Timeout.ofSeconds(3);
+
+  /** For a whole exchange, because a response that trickles in passes every socket timeout. */
+  private static final Duration DEADLINE = Duration.ofSeconds(15);
+
   private static final int MAX_RESPONSE_BYTES = 2 << 20;
 
   /**
@@ -101,6 +108,15 @@ final class OidcHttp {
 
   static Response execute(URI url, HttpUriRequestBase request, CloseableHttpClient client)
       throws IOException {
+    return execute(url, request, client, DEADLINE);
+  }
+
+  static Response execute(
+      URI url, HttpUriRequestBase request, CloseableHttpClient client, Duration deadline)
+      throws IOException {
+    CompletableFuture.delayedExecutor(
+            deadline.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+        .execute(request::cancel);
     try {
       HttpClientContext context = HttpClientContext.create();
       ClassicHttpResponse response = client.executeOpen(null, request, context);
@@ -115,8 +131,15 @@ final class OidcHttp {
               : response.getEntity().getContent().readNBytes(MAX_RESPONSE_BYTES);
       return new Response(
           response.getCode(), type == null ? null : type.getValue(), new String(body, UTF_8));
-    } catch (SSLException e) {
-      throw UnderscoreHosts.matches(url) ? new IOException(UnderscoreHosts.TLS_UNSUPPORTED, e) : e;
+    } catch (IOException | IllegalStateException e) {
+      if (request.isCancelled()) {
+        throw new IOException(
+            url + " sent no complete response within " + deadline.toSeconds() + " s", e);
+      }
+      if (e instanceof SSLException && UnderscoreHosts.matches(url)) {
+        throw new IOException(UnderscoreHosts.TLS_UNSUPPORTED, e);
+      }
+      throw e;
     } finally {
       // Closing the response instead would read it to the end.
       request.cancel();

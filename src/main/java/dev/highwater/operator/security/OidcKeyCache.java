@@ -26,10 +26,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Caches the signing keys and the metadata of an OpenID Connect issuer.
  *
- * <p>Any thread may call. A token whose key is cached never waits. Otherwise the first caller
- * fetches and the others share its result, including a failure: with Nimbus's own cache each would
- * wait out a timeout in turn. While the issuer is failing, at most {@value #MAX_WAITERS_IN_OUTAGE}
- * callers wait, which leaves the port's other threads for configured tokens.
+ * <p>Any thread may call. A token whose key is cached never waits. Otherwise a thread of its own
+ * fetches, and the callers share its result, including a failure: with Nimbus's own cache each
+ * would wait out a timeout in turn. While the issuer is failing or slow, at most {@value
+ * #MAX_WAITERS_IN_OUTAGE} callers wait, which leaves the port's other threads for configured
+ * tokens.
  */
 final class OidcKeyCache implements JWKSource<SecurityContext> {
   private static final Logger log = LoggerFactory.getLogger(OidcKeyCache.class);
@@ -38,13 +39,17 @@ final class OidcKeyCache implements JWKSource<SecurityContext> {
   static final Duration MAX_AGE = Duration.ofMinutes(5);
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
+  /** A fetch that takes longer counts as an outage. */
+  static final Duration SLOW_FETCH = Duration.ofSeconds(2);
+
+  private record Fetch(CompletableFuture<Published> result, long startedAt) {}
+
   private record Cached(Published published, long fetchedAt) {}
 
   private final String issuer;
   private final OutboundProxy proxy;
   private final LongSupplier nanoTime;
-  private final AtomicReference<@Nullable CompletableFuture<Published>> inFlight =
-      new AtomicReference<>();
+  private final AtomicReference<@Nullable Fetch> inFlight = new AtomicReference<>();
   private final Semaphore outageWaiters = new Semaphore(MAX_WAITERS_IN_OUTAGE);
   private volatile @Nullable Cached cached;
   private volatile boolean failing;
@@ -82,12 +87,13 @@ final class OidcKeyCache implements JWKSource<SecurityContext> {
   }
 
   private Published fetch() throws KeySourceException {
-    boolean limited = failing;
+    Fetch fetch = runningFetch();
+    boolean limited = failing || !endsSoon(fetch);
     if (limited && !outageWaiters.tryAcquire()) {
       throw new KeySourceException("too many calls are waiting for the issuer");
     }
     try {
-      return refresh().join();
+      return fetch.result().join();
     } catch (CompletionException e) {
       throw new KeySourceException(
           Objects.requireNonNullElse(
@@ -100,28 +106,56 @@ final class OidcKeyCache implements JWKSource<SecurityContext> {
     }
   }
 
-  private CompletableFuture<Published> refresh() {
-    var result = new CompletableFuture<Published>();
-    var running = inFlight.compareAndExchange(null, result);
+  private boolean endsSoon(Fetch fetch) {
+    while (!fetch.result().isDone()) {
+      long left = fetch.startedAt() + SLOW_FETCH.toNanos() - nanoTime.getAsLong();
+      if (left <= 0) {
+        return false;
+      }
+      fetch
+          .result()
+          .handle((_, _) -> true)
+          .completeOnTimeout(false, left, TimeUnit.NANOSECONDS)
+          .join();
+    }
+    return true;
+  }
+
+  private Fetch runningFetch() {
+    var fetch = new Fetch(new CompletableFuture<>(), nanoTime.getAsLong());
+    Fetch running = inFlight.compareAndExchange(null, fetch);
     if (running != null) {
       return running;
     }
-    var _ = result.orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
+    var _ = fetch.result().orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
+    Thread.ofVirtual().name("oidc-keys").start(() -> refresh(fetch.result()));
+    return fetch;
+  }
+
+  private void refresh(CompletableFuture<Published> result) {
+    try {
+      result.complete(load());
+    } catch (IOException | ParseException | RuntimeException e) {
+      result.completeExceptionally(e);
+    }
+  }
+
+  /** Ends the fetch before its callers wake, so that their next call starts another. */
+  private Published load() throws IOException, ParseException {
     try {
       Published published = OidcDiscovery.fetch(issuer, proxy);
       cached = new Cached(published, nanoTime.getAsLong());
       failing = false;
-      result.complete(published);
+      return published;
     } catch (IOException | ParseException | RuntimeException e) {
       if (!failing) {
         log.warn(
             "Cannot fetch the signing keys of OpenID Connect issuer {}: {}", issuer, e.toString());
       }
       failing = true;
-      result.completeExceptionally(e);
+      throw e;
     } finally {
       inFlight.set(null);
     }
-    return result;
   }
 }

@@ -87,7 +87,8 @@ final class OidcUserReader {
       return Map.of();
     }
     HTTPResponse response =
-        endpoints.send(new UserInfoRequest(endpoint, granted.getAccessToken()).toHTTPRequest());
+        endpoints.sendForJson(
+            new UserInfoRequest(endpoint, granted.getAccessToken()).toHTTPRequest());
     if (!response.indicatesSuccess() || response.getBody() == null) {
       return Map.of();
     }

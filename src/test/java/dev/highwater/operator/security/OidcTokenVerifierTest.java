@@ -16,18 +16,22 @@ import com.nimbusds.jwt.SignedJWT;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.net.TestProxy;
 import dev.highwater.operator.security.AccessProperties.Oidc;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
+import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -252,14 +256,46 @@ class OidcTokenVerifierTest {
         .hasSize(OidcKeyCache.MAX_WAITERS_IN_OUTAGE);
   }
 
-  /** The issuer responds once every call but the fetching one waits or has ended. */
+  @Test
+  void onlyAFewCallsWaitForASlowIssuer() {
+    var clock = new AtomicLong();
+    var keys =
+        new OidcKeyCache(
+            issuer.uri(),
+            OutboundProxy.NONE,
+            () -> clock.addAndGet(OidcKeyCache.SLOW_FETCH.toNanos()));
+
+    List<FutureTask<Boolean>> calls = callWhileTheIssuerHangs(20, () -> !keys.metadata().isEmpty());
+
+    await().until(() -> calls.stream().allMatch(FutureTask::isDone));
+    assertThat(calls)
+        .filteredOn(call -> call.state() == Future.State.SUCCESS)
+        .hasSize(OidcKeyCache.MAX_WAITERS_IN_OUTAGE);
+  }
+
+  @Test
+  void anExchangeEndsAtItsDeadline() throws IOException {
+    issuer.gate = new CompletableFuture<>();
+    var url = URI.create(issuer.uri() + "/keys");
+    try (var client = OidcHttp.client(OutboundProxy.NONE)) {
+      assertThatThrownBy(
+              () -> OidcHttp.execute(url, new HttpGet(url), client, Duration.ofMillis(100)))
+          .hasMessageContaining("no complete response");
+    }
+  }
+
   private List<FutureTask<Boolean>> callWhileTheIssuerHangs(int count) {
     String token = issuer.token(in("staff"));
+    return callWhileTheIssuerHangs(count, () -> tokens.find(token) != null);
+  }
+
+  /** The issuer responds once every call waits or has ended. */
+  private List<FutureTask<Boolean>> callWhileTheIssuerHangs(int count, Callable<Boolean> call) {
     issuer.gate = new CompletableFuture<>();
     List<FutureTask<Boolean>> calls = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      calls.add(new FutureTask<>(() -> tokens.find(token) != null));
+      calls.add(new FutureTask<>(call));
       threads.add(Thread.ofPlatform().start(calls.getLast()));
     }
     await()
@@ -272,7 +308,7 @@ class OidcTokenVerifierTest {
                                     && !(LockSupport.getBlocker(thread)
                                         instanceof CompletableFuture.AsynchronousCompletionTask))
                         .count()
-                    <= 1);
+                    == 0);
     issuer.gate.complete(true);
     return calls;
   }

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockFilterChain;
@@ -387,6 +389,30 @@ class SignInTest {
     step("renew", Map.of());
 
     assertThat(formAt("/token")).containsEntry("refresh_token", List.of("second"));
+    assertThat(me()).isEqualTo("ada OPERATOR");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/userinfo, 200",
+    "/userinfo, 302",
+    "/userinfo, 403",
+    "/userinfo, 404",
+    "/token, 200"
+  })
+  void aProxysPageDuringARenewalKeepsTheSession(String path, int status) throws Exception {
+    issuer.documents.put("/userinfo", json(Map.of("sub", "4711", "roles", "on-call")));
+    signIn(Map.of("name", "ada"), Map.of("refresh_token", "first"));
+    now += ConsoleSessions.MAX_RENEWAL_INTERVAL.toMillis();
+    grant(Map.of(), Map.of());
+    var documents = Map.copyOf(issuer.documents);
+    issuer.documents.put(path, "<html>Maintenance</html>");
+    issuer.statuses.put(path, status);
+    assertThat(step("renew", Map.of()).text()).contains("issuer_unavailable", "HTTP " + status);
+
+    issuer.statuses.clear();
+    issuer.documents.putAll(documents);
+    step("renew", Map.of());
     assertThat(me()).isEqualTo("ada OPERATOR");
   }
 
