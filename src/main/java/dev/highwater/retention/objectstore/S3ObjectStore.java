@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.DigestUtils;
@@ -37,6 +39,7 @@ import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -94,7 +97,16 @@ final class S3ObjectStore implements ObjectStore {
     boolean conditional = true;
     for (int attempt = 1; ; attempt++) {
       try {
-        put(name, source, content.length(), md5, conditional);
+        String etag = put(name, source, content.length(), md5, conditional).eTag();
+        // The SDK takes any 200 for success, even a firewall's page. With encryption by KMS, a
+        // real ETag is not the MD5 either.
+        if (!isMd5(etag, md5) && !list(name).contains(name)) {
+          throw new IOException(
+              this
+                  + " answered the upload of "
+                  + name
+                  + " with success but does not list it; check any proxy or firewall on the way");
+        }
         return true;
       } catch (S3Exception e) {
         int status = e.statusCode();
@@ -124,9 +136,15 @@ final class S3ObjectStore implements ObjectStore {
     }
   }
 
-  private void put(
+  private static boolean isMd5(@Nullable String etag, String md5) {
+    return etag != null
+        && etag.replace("\"", "")
+            .equalsIgnoreCase(HexFormat.of().formatHex(Base64.getDecoder().decode(md5)));
+  }
+
+  private PutObjectResponse put(
       String name, WatchedSource source, long length, String md5, boolean conditional) {
-    client.putObject(
+    return client.putObject(
         request -> {
           request.bucket(location.name()).key(location.prefix() + name).contentLength(length);
           request.contentMD5(md5);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.DigestUtils;
 
 /**
  * Responses to conditional puts, from a stub because the server of {@link S3ObjectStoreTest}
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("fast")
 class S3ConditionalPutTest {
-  private static final UploadContent ANY = UploadContent.of(new byte[] {1, 2, 3});
+  private static final byte[] BYTES = {1, 2, 3};
+  private static final UploadContent ANY = UploadContent.of(BYTES);
 
   /** The condition of each put. */
   private final List<String> conditions = new CopyOnWriteArrayList<>();
@@ -61,7 +63,9 @@ class S3ConditionalPutTest {
 
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
+      String md5 = DigestUtils.md5DigestAsHex(BYTES);
       exchange.getRequestBody().readAllBytes();
+      exchange.getResponseHeaders().set("ETag", '"' + md5 + '"');
       exchange.getResponseHeaders().set("x-amz-request-id", "1");
       if (!exchange.getRequestMethod().equals("PUT")) {
         exchange.sendResponseHeaders(404, -1);

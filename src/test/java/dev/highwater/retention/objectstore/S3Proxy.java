@@ -94,6 +94,11 @@ public final class S3Proxy implements AutoCloseable {
     respond(pattern, 1, 412, error("PreconditionFailed"));
   }
 
+  /** Stores the next matching object, and answers 200 with only the {@link #faultHeaders}. */
+  void storeAndAnswer(String pattern) {
+    faults.add(new Fault(pattern, new AtomicInteger(1), true, 200, ""));
+  }
+
   public static String error(String code) {
     return "<Error><Code>" + code + "</Code></Error>";
   }
@@ -119,6 +124,10 @@ public final class S3Proxy implements AutoCloseable {
         }
       }
       HttpResponse<byte[]> response = forward(exchange, body);
+      response
+          .headers()
+          .firstValue("ETag")
+          .ifPresent(tag -> exchange.getResponseHeaders().set("ETag", tag));
       send(exchange, response.statusCode(), response.body());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -87,6 +87,20 @@ class S3ResponsesTest {
     assertThat(store.list("")).containsExactly("a");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ETag", "X-Other"})
+  void anUploadWithoutItsChecksumInTheResponseCountsOnlyIfItIsListed(String header)
+      throws IOException {
+    S3.faultHeaders = Map.of(header, "\"5f3c-1a\"");
+    S3.respond("PUT .*", 1, 200, "<html>Request Rejected</html>");
+    S3.storeAndAnswer("PUT .*");
+
+    assertThatIOException()
+        .isThrownBy(() -> store.putIfAbsent("a", text("abc")))
+        .withMessageContaining("does not list it");
+    assertThat(store.putIfAbsent("a", text("abc"))).isTrue();
+  }
+
   @Test
   void aProxysLimitOnBodiesIsNamed() {
     S3.respond("PUT .*", 1, 413, "<html>413 Request Entity Too Large</html>");
