@@ -1,13 +1,16 @@
 package dev.highwater.sink;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Memory for the bodies that attempts compute. Thread-safe.
@@ -15,8 +18,9 @@ import java.util.function.LongConsumer;
  * <p>A hanging sink keeps its bytes until its timeout, so no body may take what others need. A
  * sink's first body leaves its own size or an eighth free, which keeps room for smaller ones. With
  * further bodies, a sink holds at most a third of what stays free, and takes none while another
- * sink waits with its first. If several tenants have sinks here, the same rules also apply within
- * each tenant's half of the budget.
+ * sink waits with its first. Sinks take turns, and those whose last attempt hung share a half. If
+ * several tenants have sinks here, the same rules also apply within each tenant's half of the
+ * budget.
  */
 public final class BodyMemoryBudget {
 
@@ -28,21 +32,36 @@ public final class BodyMemoryBudget {
 
   private static final int FREE_PER_HELD = 3;
 
+  /** An attempt that takes this long to fail has hung. */
+  static final Duration HANG = Duration.ofSeconds(2);
+
+  private final LongSupplier nanoTime;
+
   /** This object's lock guards all pools, shares and waiters. */
   private final Pool total;
 
   private final Map<String, Pool> tenants = new HashMap<>();
 
-  /** In order of arrival; at most one for each running attempt. */
-  private final Set<Waiter> waiting = new LinkedHashSet<>();
+  /** In the order of their turns; at most one for each running attempt. */
+  private final SequencedSet<Waiter> waiting = new LinkedHashSet<>();
 
   private static final class Pool {
     private final long size;
     private long used;
+    private long usedByHanging;
     private int sinks;
 
     Pool(long size) {
       this.size = size;
+    }
+
+    boolean admitsHanging(long length) {
+      return usedByHanging == 0 || usedByHanging + length <= size / 2;
+    }
+
+    void add(long length, boolean hangs) {
+      used += length;
+      usedByHanging += hangs ? length : 0;
     }
 
     boolean admits(long held, long length) {
@@ -84,6 +103,11 @@ public final class BodyMemoryBudget {
    * @param bytes at least 1 MiB
    */
   public BodyMemoryBudget(long bytes) {
+    this(bytes, System::nanoTime);
+  }
+
+  BodyMemoryBudget(long bytes, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.total = new Pool(bytes);
   }
 
@@ -103,11 +127,17 @@ public final class BodyMemoryBudget {
     admit();
   }
 
-  private synchronized void release(Waiter waiter) {
+  private synchronized void release(Waiter waiter, boolean hung) {
     if (waiting.remove(waiter)) {
       waiter.crowdedOut(false);
     } else {
-      waiter.share.add(-waiter.length);
+      Share share = waiter.share;
+      long kept = share.held - waiter.length;
+      share.add(-share.held);
+      share.hangs = hung;
+      share.add(kept);
+      // The sink has had its turn.
+      waiting.stream().filter(other -> other.share == share).toList().forEach(waiting::addLast);
     }
     admit();
   }
@@ -136,6 +166,10 @@ public final class BodyMemoryBudget {
   private boolean admit(Waiter waiter, Set<Pool> awaited) {
     Share share = waiter.share;
     Pool own = tenants.size() > 1 ? share.tenantPool : total;
+    if (share.hangs && !(own.admitsHanging(waiter.length) && total.admitsHanging(waiter.length))) {
+      waiter.crowdedOut(share.held == 0);
+      return false;
+    }
     for (Pool pool : new Pool[] {own, total}) {
       if (!pool.admits(share.held, waiter.length) || (share.held > 0 && awaited.contains(pool))) {
         if (share.held == 0) {
@@ -157,6 +191,7 @@ public final class BodyMemoryBudget {
     private final String tenant;
     private final Pool tenantPool;
     private long held;
+    private boolean hangs;
 
     private Share(String tenant, Pool tenantPool) {
       this.tenant = tenant;
@@ -171,18 +206,24 @@ public final class BodyMemoryBudget {
       }
       var waiter = new Waiter(this, Math.clamp(length, 1, bytesPerSink()));
       enqueue(waiter);
+      boolean hung = false;
       try {
         waiter.admitted.await();
-        return sending.run();
+        long began = nanoTime.getAsLong();
+        DeliveryOutcome outcome = sending.run();
+        hung =
+            outcome instanceof DeliveryOutcome.Transient
+                && nanoTime.getAsLong() - began >= HANG.toNanos();
+        return outcome;
       } finally {
-        release(waiter);
+        release(waiter, hung);
       }
     }
 
     private void add(long length) {
       held += length;
-      tenantPool.used += length;
-      total.used += length;
+      tenantPool.add(length, hangs);
+      total.add(length, hangs);
     }
 
     /** Called once, when the sink closes. */
