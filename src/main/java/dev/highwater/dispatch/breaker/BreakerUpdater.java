@@ -106,19 +106,25 @@ public final class BreakerUpdater {
           outcome.detail());
     } else if (!wasHolding) {
       log.warn(
-          "Circuit breaker of sink {} opened after consecutive failures; next probe in {}"
-              + " s. Last failure: {}",
+          "Circuit breaker of sink {} opened after consecutive failures; {}. Last failure: {}",
           lane,
-          Math.ceilDiv(breaker.probeAt() - now, 1000),
+          nextProbe(breaker, now),
           outcome.detail());
     } else {
       // Debug only: a sink that is down for days fails many probes.
       log.debug(
-          "Circuit breaker of sink {} stays open; next probe in {} s. Last failure: {}",
+          "Circuit breaker of sink {} stays open; {}. Last failure: {}",
           lane,
-          Math.ceilDiv(breaker.probeAt() - now, 1000),
+          nextProbe(breaker, now),
           outcome.detail());
     }
+  }
+
+  static String nextProbe(CircuitBreaker breaker, long now) {
+    long at = breaker.probeAt();
+    return at == ProbeSchedule.NEVER
+        ? "a probe is running"
+        : "next probe in " + Math.ceilDiv(at - now, 1000) + " s";
   }
 
   public void attemptStarted(DueDelivery row, SinkInstance sinkInstance, long now) {

@@ -237,4 +237,13 @@ class CircuitBreakerTest {
     assertThat(breaker.probeAt()).isEqualTo(350_000);
     assertThat(breaker.value()).isEqualTo(new BreakerValue(7, 350_000, 300_000));
   }
+
+  @Test
+  void openingDuringAProbeLogsNoWait() {
+    breaker.requestProbe();
+    breaker.chosen(row(4));
+    fail(1, 2, 3);
+
+    assertThat(BreakerUpdater.nextProbe(breaker, 1_000)).isEqualTo("a probe is running");
+  }
 }
