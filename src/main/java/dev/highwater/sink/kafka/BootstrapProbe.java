@@ -8,11 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,8 @@ import javax.net.SocketFactory;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the bootstrap servers speak Kafka's protocol before a producer connects. The client
@@ -30,6 +33,8 @@ import org.apache.kafka.common.utils.Utils;
  * heap.
  */
 final class BootstrapProbe {
+  private static final Logger log = LoggerFactory.getLogger(BootstrapProbe.class);
+
   /** ApiVersions, version 0, which a broker answers before any login. */
   private static final byte[] REQUEST = HexFormat.of().parseHex("0000000a0012000000000001ffff");
 
@@ -38,7 +43,8 @@ final class BootstrapProbe {
 
   private enum Finding {
     UNREACHABLE,
-    /** Also a failed TLS handshake or a slow server, which the client describes better. */
+    KAFKA,
+    /** A failed TLS handshake or a slow server, which the client describes better. */
     MAY_BE_KAFKA,
     TLS,
     OTHER_PROTOCOL
@@ -58,32 +64,56 @@ final class BootstrapProbe {
 
   private BootstrapProbe() {}
 
-  /** Takes at most a fifth of the time that an attempt has to prepare. */
-  static void check(ProducerSpec cluster) throws UnusableServersException, InterruptedException {
-    check(cluster, BootstrapProbe::addressesOf);
+  /**
+   * Returns the servers to use. Takes at most a fifth of the time that an attempt has to prepare.
+   */
+  static List<String> check(ProducerSpec cluster)
+      throws UnusableServersException, InterruptedException {
+    return check(cluster, BootstrapProbe::addressesOf);
   }
 
-  static void check(ProducerSpec cluster, Resolver resolver)
+  static List<String> check(ProducerSpec cluster, Resolver resolver)
       throws UnusableServersException, InterruptedException {
     int millis = Math.clamp(cluster.prepareTimeout().toMillis() / 5, 1, 3000);
     SocketFactory sockets = socketsFor(cluster);
-    List<FutureTask<Finding>> probes = new ArrayList<>();
+    Map<String, FutureTask<Finding>> probes = new LinkedHashMap<>();
     for (String server : cluster.bootstrapServers()) {
       var probe =
           new FutureTask<>(() -> probeInTurn(resolver.addressesOf(server), sockets, millis));
       // A DNS lookup would pin a virtual thread's carrier.
       Thread.ofPlatform().daemon().name("highwater-kafka-probe").start(probe);
-      probes.add(probe);
+      probes.put(server, probe);
     }
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    Set<Finding> findings = EnumSet.noneOf(Finding.class);
-    for (FutureTask<Finding> probe : probes) {
+    Map<String, Finding> findings = new LinkedHashMap<>();
+    for (var probe : probes.entrySet()) {
       try {
-        findings.add(probe.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+        findings.put(
+            probe.getKey(),
+            probe.getValue().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
       } catch (ExecutionException | TimeoutException e) {
-        findings.add(Finding.MAY_BE_KAFKA);
+        findings.put(probe.getKey(), Finding.MAY_BE_KAFKA);
       }
     }
+    if (!findings.containsValue(Finding.KAFKA)) {
+      requirePossibleBroker(findings.values());
+    }
+    List<String> usable = new ArrayList<>();
+    findings.forEach(
+        (server, finding) -> {
+          if (finding == Finding.TLS || finding == Finding.OTHER_PROTOCOL) {
+            log.warn(
+                "Leaving out the bootstrap server {}, which speaks another protocol than the brokers",
+                server);
+          } else {
+            usable.add(server);
+          }
+        });
+    return usable;
+  }
+
+  private static void requirePossibleBroker(Collection<Finding> findings)
+      throws UnusableServersException {
     if (findings.contains(Finding.TLS)) {
       throw new UnusableServersException("a bootstrap server expects TLS; set tls: true");
     }
@@ -136,7 +166,7 @@ final class BootstrapProbe {
       socket.getOutputStream().write(REQUEST);
       int size = new DataInputStream(socket.getInputStream()).readInt();
       if (size >= 0 && size <= MAX_RESPONSE_BYTES) {
-        return Finding.MAY_BE_KAFKA;
+        return Finding.KAFKA;
       }
       return size >>> 16 == TLS_ALERT ? Finding.TLS : Finding.OTHER_PROTOCOL;
     } catch (ConnectException e) {

@@ -4,6 +4,7 @@ import dev.highwater.sink.SharedConnections;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -27,8 +28,7 @@ final class ProducerConnector
    */
   @Override
   public KafkaProducer<byte[], byte[]> connect(ProducerSpec cluster) throws Exception {
-    BootstrapProbe.check(cluster);
-    var opening = new OpenTask(cluster);
+    var opening = new OpenTask(cluster, BootstrapProbe.check(cluster));
     Thread.ofPlatform().daemon().name("highwater-kafka-open").start(opening);
     try {
       return opening.get();
@@ -54,8 +54,8 @@ final class ProducerConnector
 
   /** Opens a producer, and closes it if the caller has stopped waiting. */
   private static final class OpenTask extends FutureTask<KafkaProducer<byte[], byte[]>> {
-    OpenTask(ProducerSpec cluster) {
-      super(() -> open(cluster));
+    OpenTask(ProducerSpec cluster, List<String> servers) {
+      super(() -> open(cluster, servers));
     }
 
     /** A DNS lookup cannot be interrupted, so the producer is closed when it arrives. */
@@ -75,8 +75,10 @@ final class ProducerConnector
 
     /** Does what the public constructor does, except that that one takes no clock. */
     @SuppressWarnings("unchecked")
-    private static KafkaProducer<byte[], byte[]> open(ProducerSpec cluster) throws Exception {
+    private static KafkaProducer<byte[], byte[]> open(ProducerSpec cluster, List<String> servers)
+        throws Exception {
       Map<String, Object> config = new HashMap<>(cluster.config());
+      config.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
       config.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
       config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
       var constructor =

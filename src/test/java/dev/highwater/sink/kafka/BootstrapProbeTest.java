@@ -34,12 +34,7 @@ class BootstrapProbeTest {
 
   @Test
   void keepsTheClientAwayFromAServerOfAnotherProtocol() throws Exception {
-    try (var server =
-        new FakeServer(
-            socket -> {
-              socket.getOutputStream().write("HTTP/1.1 400 \r\n\r\n".getBytes(US_ASCII));
-              socket.getInputStream().readAllBytes();
-            })) {
+    try (var server = answering("HTTP/1.1 400 \r\n\r\n".getBytes(US_ASCII))) {
       assertThat(deliver(server).detail()).contains("is not a Kafka broker");
       assertThat(server.accepted()).isEqualTo(1);
     }
@@ -48,12 +43,7 @@ class BootstrapProbeTest {
   @Test
   void goesOnToTheNextAddressOfANameWhoseFirstBrokerIsDown() throws Exception {
     try (var down = new Socket();
-        var up =
-            new FakeServer(
-                socket -> {
-                  socket.getOutputStream().write(new byte[] {0, 0, 0, 10});
-                  socket.getInputStream().readAllBytes();
-                })) {
+        var up = answering(new byte[] {0, 0, 0, 10})) {
       down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       var first = (InetSocketAddress) down.getLocalSocketAddress();
       var second = new InetSocketAddress(first.getAddress(), up.port());
@@ -69,6 +59,33 @@ class BootstrapProbeTest {
 
       assertThat(up.accepted()).isEqualTo(1);
     }
+  }
+
+  @Test
+  void leavesOutAServerOfAnotherProtocolBesideABroker() throws Exception {
+    try (var web = answering("HTTP".getBytes(US_ASCII));
+        var broker = answering(new byte[] {0, 0, 0, 10})) {
+      String good = "127.0.0.1:" + broker.port();
+      ProducerSpec cluster =
+          SinkSettingsBinder.bind(
+                  KafkaSinkSettings.class,
+                  Map.of(
+                      "bootstrap-servers",
+                      "127.0.0.1:" + web.port() + "," + good,
+                      "topic",
+                      "hooks"))
+              .producerSpec(OutboundProxy.NONE);
+
+      assertThat(BootstrapProbe.check(cluster)).containsExactly(good);
+    }
+  }
+
+  private static FakeServer answering(byte[] bytes) throws Exception {
+    return new FakeServer(
+        socket -> {
+          socket.getOutputStream().write(bytes);
+          socket.getInputStream().readAllBytes();
+        });
   }
 
   private static DeliveryOutcome deliver(FakeServer server) throws InterruptedException {
