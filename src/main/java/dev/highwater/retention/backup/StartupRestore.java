@@ -162,12 +162,12 @@ final class StartupRestore implements BeforeStoreOpenTask {
                   + " belong to a different node than the store in "
                   + settings.directory()
                   + "; give each node a highwater.backup.to of its own"
-              : "another node restored a backup of this one and took over "
+              : "a node with an empty data directory took over "
                   + objects
-                  + "; give this one another highwater.backup.to, or restore the latest backup by "
-                  + "moving "
+                  + " to restore a backup of this one, which it may not have finished; give this"
+                  + " one another highwater.backup.to. Moving "
                   + settings.directory()
-                  + " away");
+                  + " away would restore the latest backup instead, without any hooks that only this store has");
     } else {
       // The store may have had another generation at another location meanwhile.
       var here = new StoreGeneration(mine.id(), last.generation(), mine.firstNumber(), false);
