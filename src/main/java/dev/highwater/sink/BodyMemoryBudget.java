@@ -145,6 +145,7 @@ public final class BodyMemoryBudget {
   /** First bodies go before further ones, which could otherwise starve a large one. */
   private void admit() {
     Set<Pool> awaited = new HashSet<>();
+    Set<Pool> awaitedByHanging = new HashSet<>();
     // A sink's bodies keep their order, or its small ones would starve its large ones.
     Set<Share> blocked = new HashSet<>();
     for (boolean first : new boolean[] {true, false}) {
@@ -153,7 +154,7 @@ public final class BodyMemoryBudget {
         if ((waiter.share.held == 0) != first || blocked.contains(waiter.share)) {
           continue;
         }
-        if (admit(waiter, awaited)) {
+        if (fitsAmongHanging(waiter, awaitedByHanging) && admit(waiter, awaited)) {
           waiters.remove();
         } else {
           blocked.add(waiter.share);
@@ -162,14 +163,28 @@ public final class BodyMemoryBudget {
     }
   }
 
+  /**
+   * None passes a waiting first body, whose sink may have recovered and can show it only by
+   * sending.
+   */
+  private boolean fitsAmongHanging(Waiter waiter, Set<Pool> awaited) {
+    Share share = waiter.share;
+    for (Pool pool : new Pool[] {share.ownPool(), total}) {
+      if (share.hangs && (awaited.contains(pool) || !pool.admitsHanging(waiter.length))) {
+        if (share.held == 0) {
+          awaited.add(pool);
+        }
+        waiter.crowdedOut(share.held == 0);
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** {@code awaited} collects the pools in which a first body has no room. */
   private boolean admit(Waiter waiter, Set<Pool> awaited) {
     Share share = waiter.share;
-    Pool own = tenants.size() > 1 ? share.tenantPool : total;
-    if (share.hangs && !(own.admitsHanging(waiter.length) && total.admitsHanging(waiter.length))) {
-      waiter.crowdedOut(share.held == 0);
-      return false;
-    }
+    Pool own = share.ownPool();
     for (Pool pool : new Pool[] {own, total}) {
       if (!pool.admits(share.held, waiter.length) || (share.held > 0 && awaited.contains(pool))) {
         if (share.held == 0) {
@@ -218,6 +233,10 @@ public final class BodyMemoryBudget {
       } finally {
         release(waiter, hung);
       }
+    }
+
+    private Pool ownPool() {
+      return tenants.size() > 1 ? tenantPool : total;
     }
 
     private void add(long length) {

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The budget holds three of these bodies, each of another sink. */
+/** The budget holds three bodies of 8 MiB, each of another sink. */
 class BodyMemoryTurnsTest {
   private static final int MIB = 1 << 20;
   private static final DeliveryOutcome FAILED = new DeliveryOutcome.Transient("failed", null, null);
@@ -57,6 +57,19 @@ class BodyMemoryTurnsTest {
     await().untilTrue(third.started());
   }
 
+  @Test
+  void smallBodiesOfHangingSinksDoNotStarveALargeOne() throws InterruptedException {
+    BodyMemoryBudget.Share small = failedAfter(BodyMemoryBudget.HANG);
+    start(failedAfter(BodyMemoryBudget.HANG));
+    Attempt first = start(small, 1);
+    Attempt large = start(failedAfter(BodyMemoryBudget.HANG));
+    assertThat(start(small, 1).started()).isFalse();
+
+    nanoTime.addAndGet(BodyMemoryBudget.HANG.toNanos());
+    first.response().complete(FAILED);
+    await().untilTrue(large.started());
+  }
+
   private BodyMemoryBudget.Share failedAfter(Duration time) throws InterruptedException {
     BodyMemoryBudget.Share share = budget.join("t");
     share.holding(
@@ -69,6 +82,10 @@ class BodyMemoryTurnsTest {
   }
 
   private Attempt start(BodyMemoryBudget.Share share) {
+    return start(share, 8);
+  }
+
+  private Attempt start(BodyMemoryBudget.Share share, long mebibytes) {
     var attempt = new Attempt(new AtomicBoolean(), new CompletableFuture<>());
     attempts.add(attempt);
     BodyMemoryBudget.Sending sending =
@@ -77,7 +94,7 @@ class BodyMemoryTurnsTest {
           return attempt.response().join();
         };
     Thread thread =
-        Thread.startVirtualThread(new FutureTask<>(() -> share.holding(8L * MIB, sending)));
+        Thread.startVirtualThread(new FutureTask<>(() -> share.holding(mebibytes * MIB, sending)));
     await().until(() -> thread.getState() == Thread.State.WAITING);
     return attempt;
   }
