@@ -27,10 +27,15 @@ final class UnsplitTransformCheck {
         Objects.requireNonNullElse(ElementValues.inSeveralRequests(request, list), list);
     List<String> first = ElementValues.firstOf(found);
     return request.lists().hasItems(found)
-        || (list.isEmpty() && request.lists().hasLines())
+        || (list.isEmpty() ? request.lists().hasLines() : hasListInOtherShape(request, list))
         || (request.lists().hasItems(first.subList(0, first.indexOf("0")))
             && new Batch(request, _ -> {}, List.of(first))
                     .find(event -> event.select(first).isPresent())
                 != Batch.End.ALL_VISITED);
+  }
+
+  private static boolean hasListInOtherShape(LazyDecodedBody request, List<String> list) {
+    return request.lists().hasListInString(list)
+        || request.lists().keysOfObjectsAt(list, 2).size() > 1;
   }
 }

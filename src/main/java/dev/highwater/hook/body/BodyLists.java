@@ -76,7 +76,17 @@ public final class BodyLists {
     return seen[0];
   }
 
-  /** The first names in the JSON object at the path, if each holds an object or null; else none. */
+  /** Whether the path leads to a string that starts like a list, and is not read as one. */
+  public boolean hasListInString(List<String> path) {
+    return !hasList(path)
+        && body.select(path).scalar() instanceof String text
+        && text.stripLeading().startsWith("[");
+  }
+
+  /**
+   * The first names in the JSON object at the path, if each holds an object or null. None if they
+   * are all numbers, because that is a list.
+   */
   public List<String> keysOfObjectsAt(List<String> path, int limit) {
     return body.lenient() instanceof Json(var document)
         ? document.keysOfObjectsAt(path, limit)

@@ -229,7 +229,7 @@ final class JsonDocument implements BatchItem {
         }
         json.skipChildren();
       }
-      return keys;
+      return keys.stream().allMatch(JsonPathNavigator::isItemNumber) ? List.of() : keys;
     } catch (JacksonException notJsonOrOverBound) {
       return List.of();
     }

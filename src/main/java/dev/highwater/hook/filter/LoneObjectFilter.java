@@ -35,9 +35,7 @@ final class LoneObjectFilter {
     boolean hasLinesInField =
         !body.lists().hasLines() && body.lists().hasLinesAt(ElementValues.firstOf(list));
     return hasLinesInField
-        || (!body.lists().hasList(list)
-            && body.select(list).scalar() instanceof String text
-            && text.stripLeading().startsWith("["))
+        || body.lists().hasListInString(list)
         || (!body.lists().hasList(list)
             && body.select(list).isPresent()
             && mayHold(rules, list, body))
@@ -47,11 +45,15 @@ final class LoneObjectFilter {
   /** Covers events in an object that is keyed by their ids. */
   private static boolean mayPassAsMap(List<String> list, List<Rule> rules, LazyDecodedBody body) {
     List<String> keys = body.lists().keysOfObjectsAt(list, MAX_MEMBERS + 1);
-    return !keys.isEmpty()
-        && !body.lists().hasList(list)
-        && !hasTestedValue(rules, list, body)
-        && (keys.size() > MAX_MEMBERS
-            || keys.stream().anyMatch(key -> mayHold(rules, join(list, List.of(key)), body)));
+    if (keys.isEmpty() || hasTestedValue(rules, list, body)) {
+      return false;
+    }
+    // Without a tested value in a member, this may be one event that consists of objects.
+    return keys.size() > MAX_MEMBERS
+        || keys.stream()
+            .map(key -> join(list, List.of(key)))
+            .anyMatch(
+                member -> hasTestedValue(rules, member, body) && mayHold(rules, member, body));
   }
 
   /** Covers the later items of enclosing lists, and an enclosing list that is itself an object. */

@@ -77,7 +77,6 @@ class UnsplitRequestTest {
           e      | [{'e':[]},{'e':[{'t':'open'},{'t':'bounce'}]}]   | true
           e      | [{'e':[{'t':'open'}]},{'e':[{'t':'click'}]}]     | false
           events | {'events':{'a':{'t':'open'},'b':{'t':'bounce'}}} | true
-          $      | {'a':null,'b':{'t':'bounce'}}                    | true
           events | {'events':'[1]'}                                 | true
           events | {'events':[]}                                    | false
           events | {'t':'open'}                                     | false
@@ -188,6 +187,8 @@ class UnsplitRequestTest {
           e     | [{'e':[]},{'e':[{}]}]         | event.id                | true
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body.e[0].p] | true
           $     | {} {}                         | event.id                | true
+          e     | {'e':{'a':{},'b':{}}}         | event.id                | true
+          e     | {'e':'[1]'}                   | event.id                | true
           $     | [{},{},]                      | event.id                | true
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body]        | false
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | body.?e.orValue([1])    | false
@@ -219,5 +220,14 @@ class UnsplitRequestTest {
 
     assertThat(isSelected(source, "{'e':{'a':{'t':'open'},'b':{'t':'click'}}}")).isFalse();
     assertThat(isSelected(source, "{'e':{'t':'open','was':{'t':'bounce'}}}")).isFalse();
+  }
+
+  @Test
+  void aBodyOfObjectsIsAMapOfEventsOnlyIfARuleFindsItsValueInOne() {
+    Source byPath = source("$", "[0].body", "t", "[0].in[0]", "bounce");
+
+    assertThat(isSelected(byPath, "{'a':null,'12':{'t':'open'},'b':{'t':'bounce'}}")).isTrue();
+    assertThat(isSelected(source("$", "[0].when", "has(body.order)"), "{'data':{},'meta':{}}"))
+        .isFalse();
   }
 }
