@@ -100,12 +100,12 @@ final class S3ObjectStore implements ObjectStore {
         String etag = put(name, source, content.length(), md5, conditional).eTag();
         // The SDK takes any 200 for success, even a firewall's page. With encryption by KMS, a
         // real ETag is not the MD5 either.
-        if (!isMd5(etag, md5) && !list(name).contains(name)) {
+        if (!isMd5(etag, md5) && !isStored(name, content)) {
           throw new IOException(
               this
                   + " answered the upload of "
                   + name
-                  + " with success but does not list it; check any proxy or firewall on the way");
+                  + " with success but does not have it; check any proxy or firewall on the way");
         }
         return true;
       } catch (S3Exception e) {
@@ -133,6 +133,18 @@ final class S3ObjectStore implements ObjectStore {
   private static String md5Of(UploadContent content) throws IOException {
     try (InputStream in = content.unthrottled().open()) {
       return Base64.getEncoder().encodeToString(DigestUtils.md5Digest(in));
+    }
+  }
+
+  /** Some servers list a new object late. A proxy's page would pass a HEAD request too. */
+  private boolean isStored(String name, UploadContent content) throws IOException {
+    if (list(name).contains(name)) {
+      return true;
+    }
+    try (InputStream stored = get(name)) {
+      return content.matches(stored);
+    } catch (FileNotFoundException _) {
+      return false;
     }
   }
 

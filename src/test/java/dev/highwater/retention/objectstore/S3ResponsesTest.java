@@ -89,7 +89,7 @@ class S3ResponsesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ETag", "X-Other"})
-  void anUploadWithoutItsChecksumInTheResponseCountsOnlyIfItIsListed(String header)
+  void anUploadWithoutItsChecksumInTheResponseCountsOnlyIfItIsStored(String header)
       throws IOException {
     S3.faultHeaders = Map.of(header, "\"5f3c-1a\"");
     S3.respond("PUT .*", 1, 200, "<html>Request Rejected</html>");
@@ -97,7 +97,15 @@ class S3ResponsesTest {
 
     assertThatIOException()
         .isThrownBy(() -> store.putIfAbsent("a", text("abc")))
-        .withMessageContaining("does not list it");
+        .withMessageContaining("does not have it");
+    assertThat(store.putIfAbsent("a", text("abc"))).isTrue();
+  }
+
+  @Test
+  void anUploadThatIsListedLateIsReadBack() throws IOException {
+    S3.storeAndAnswer("PUT .*");
+    S3.respond("GET .*list-type.*", 1, 200, "<ListBucketResult><Name>b</Name></ListBucketResult>");
+
     assertThat(store.putIfAbsent("a", text("abc"))).isTrue();
   }
 
