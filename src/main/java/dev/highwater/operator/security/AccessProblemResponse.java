@@ -153,7 +153,8 @@ record AccessProblemResponse(
             status,
             "bad_request",
             "The request is malformed or not supported.",
-            "Check the request line, the headers and the framing of the body.")
+            "Check the request line, the headers and the framing of the body. The headers may be too"
+                + " large, as with a token that lists hundreds of groups.")
         : new AccessProblemResponse(
             status,
             "internal_error",

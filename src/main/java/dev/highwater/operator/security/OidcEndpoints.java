@@ -73,7 +73,8 @@ final class OidcEndpoints {
     int status = response.getStatusCode();
     boolean isPage = String.valueOf(response.getBody()).stripLeading().startsWith("<");
     // An issuer's own server may add a page to these refusals.
-    if (status / 100 == 3 || (isPage && status != 400 && status != 401)) {
+    boolean isRefusal = status == 400 || status == 401 || response.getWWWAuthenticate() != null;
+    if (status / 100 == 3 || (isPage && !isRefusal)) {
       throw unavailable(
           request.getURI() + " returned HTTP " + status + (isPage ? " with a web page" : ""));
     }

@@ -50,7 +50,8 @@ final class OidcHttp {
           .build();
 
   /** A response, whose body is cut off after 2 MiB. */
-  record Response(int status, @Nullable String contentType, String body) {}
+  record Response(
+      int status, @Nullable String contentType, @Nullable String challenge, String body) {}
 
   private OidcHttp() {}
 
@@ -101,6 +102,7 @@ final class OidcHttp {
       Response response = execute(call.getURI(), request, client);
       var result = new HTTPResponse(response.status());
       result.setHeader("Content-Type", response.contentType());
+      result.setWWWAuthenticate(response.challenge());
       result.setBody(response.body());
       return result;
     }
@@ -124,13 +126,15 @@ final class OidcHttp {
       if (refusal != null) {
         throw new IOException(url + ": " + refusal);
       }
-      Header type = response.getFirstHeader("Content-Type");
       byte[] body =
           response.getEntity() == null
               ? new byte[0]
               : response.getEntity().getContent().readNBytes(MAX_RESPONSE_BYTES);
       return new Response(
-          response.getCode(), type == null ? null : type.getValue(), new String(body, UTF_8));
+          response.getCode(),
+          header(response, "Content-Type"),
+          header(response, "WWW-Authenticate"),
+          new String(body, UTF_8));
     } catch (IOException | IllegalStateException e) {
       if (request.isCancelled()) {
         throw new IOException(
@@ -144,5 +148,10 @@ final class OidcHttp {
       // Closing the response instead would read it to the end.
       request.cancel();
     }
+  }
+
+  private static @Nullable String header(ClassicHttpResponse response, String name) {
+    Header first = response.getFirstHeader(name);
+    return first == null ? null : first.getValue();
   }
 }

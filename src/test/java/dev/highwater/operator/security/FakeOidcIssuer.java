@@ -41,6 +41,9 @@ final class FakeOidcIssuer implements AutoCloseable {
   /** Statuses other than 200, by path. */
   final Map<String, Integer> statuses = new ConcurrentHashMap<>();
 
+  /** Added to every response. */
+  final Map<String, String> headers = new ConcurrentHashMap<>();
+
   /** The body of the last request, by path. */
   final Map<String, String> received = new ConcurrentHashMap<>();
 
@@ -73,6 +76,7 @@ final class FakeOidcIssuer implements AutoCloseable {
       String json = documents.get(path);
       byte[] body = (json == null ? "{}" : json).getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "application/json");
+      headers.forEach(exchange.getResponseHeaders()::set);
       exchange.sendResponseHeaders(
           json == null ? 404 : statuses.getOrDefault(path, 200), body.length);
       exchange.getResponseBody().write(body);

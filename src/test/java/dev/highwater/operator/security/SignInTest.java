@@ -417,6 +417,15 @@ class SignInTest {
   }
 
   @Test
+  void aPageWithAChallengeIsTheIssuersOwnRefusal() throws Exception {
+    issuer.documents.put("/userinfo", "<html>Forbidden</html>");
+    issuer.statuses.put("/userinfo", 403);
+    issuer.headers.put("WWW-Authenticate", "Bearer error=insufficient_scope");
+
+    assertThat(signIn(Map.of("name", "Kay"), Map.of()).text()).contains("Kay has no role");
+  }
+
+  @Test
   void anErrorPageInFrontOfTheIssuerDoesNotEndTheSession() throws Exception {
     signIn(ADA, Map.of("refresh_token", "first"));
     now += ConsoleSessions.MAX_RENEWAL_INTERVAL.toMillis();
