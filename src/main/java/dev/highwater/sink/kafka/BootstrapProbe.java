@@ -38,6 +38,7 @@ final class BootstrapProbe {
   /** ApiVersions, version 0, which a broker answers before any login. */
   private static final byte[] REQUEST = HexFormat.of().parseHex("0000000a0012000000000001ffff");
 
+  private static final int CORRELATION_ID = 1;
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
   private static final int TLS_ALERT = 0x1503;
 
@@ -164,9 +165,10 @@ final class BootstrapProbe {
       socket.connect(address, millis);
       socket.setSoTimeout(millis);
       socket.getOutputStream().write(REQUEST);
-      int size = new DataInputStream(socket.getInputStream()).readInt();
+      var response = new DataInputStream(socket.getInputStream());
+      int size = response.readInt();
       if (size >= 0 && size <= MAX_RESPONSE_BYTES) {
-        return Finding.KAFKA;
+        return response.readInt() == CORRELATION_ID ? Finding.KAFKA : Finding.OTHER_PROTOCOL;
       }
       return size >>> 16 == TLS_ALERT ? Finding.TLS : Finding.OTHER_PROTOCOL;
     } catch (ConnectException e) {

@@ -21,6 +21,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BootstrapProbeTest {
   @Test
@@ -43,7 +45,7 @@ class BootstrapProbeTest {
   @Test
   void goesOnToTheNextAddressOfANameWhoseFirstBrokerIsDown() throws Exception {
     try (var down = new Socket();
-        var up = answering(new byte[] {0, 0, 0, 10})) {
+        var up = answering(new byte[] {0, 0, 0, 10, 0, 0, 0, 1})) {
       down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       var first = (InetSocketAddress) down.getLocalSocketAddress();
       var second = new InetSocketAddress(first.getAddress(), up.port());
@@ -61,10 +63,11 @@ class BootstrapProbeTest {
     }
   }
 
-  @Test
-  void leavesOutAServerOfAnotherProtocolBesideABroker() throws Exception {
-    try (var web = answering("HTTP".getBytes(US_ASCII));
-        var broker = answering(new byte[] {0, 0, 0, 10})) {
+  @ParameterizedTest(name = "{index}")
+  @ValueSource(strings = {"HTTP", "\0\0\6\4\0\0\0\0\0"})
+  void leavesOutAServerOfAnotherProtocolBesideABroker(String greeting) throws Exception {
+    try (var web = answering(greeting.getBytes(US_ASCII));
+        var broker = answering(new byte[] {0, 0, 0, 10, 0, 0, 0, 1})) {
       String good = "127.0.0.1:" + broker.port();
       ProducerSpec cluster =
           SinkSettingsBinder.bind(
