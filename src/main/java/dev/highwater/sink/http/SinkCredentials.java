@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +33,9 @@ final class SinkCredentials {
 
   /** Text that looks generated, such as a path segment of a chat webhook's URL. */
   private static final Pattern GENERATED = Pattern.compile("(?=.*[0-9A-Z]).{8,}|.{20,}");
+
+  private static final List<Pattern> SEPARATORS =
+      Stream.of("[ ;,=]", "[\"']", "[ ;,=\"':|&]").map(Pattern::compile).toList();
 
   private static final Set<String> PUBLIC_HEADERS = Set.of("accept", "content-type", "user-agent");
 
@@ -63,7 +67,9 @@ final class SinkCredentials {
 
   private void addSettings(HttpSinkSettings settings) {
     // A password of one character is a placeholder, and would mask ordinary text.
-    DeclaredSettings.secretsIn(settings).filter(secret -> secret.length() > 1).forEach(this::add);
+    DeclaredSettings.secretsIn(settings)
+        .filter(secret -> secret.length() > 1)
+        .forEach(this::addParts);
     settings.headers().forEach(this::addConfiguredHeader);
   }
 
@@ -77,13 +83,13 @@ final class SinkCredentials {
   private void addUrl(URI url) {
     Stream.of(Objects.toString(url.getPath(), "").split("/"))
         .filter(GENERATED.asMatchPredicate())
-        .forEach(this::add);
+        .forEach(this::addParts);
     for (String parameter : Objects.toString(url.getRawQuery(), "").split("&", -1)) {
       String[] parts = parameter.split("=", 2);
       String value = parts[parts.length - 1];
       if (value.length() >= MIN_UNNAMED_LENGTH || isCredentialName(parts[0])) {
         add(value);
-        add(URLDecoder.decode(value, UTF_8));
+        addParts(URLDecoder.decode(value, UTF_8));
       }
     }
   }
@@ -91,10 +97,7 @@ final class SinkCredentials {
   /** Adds the parts that a consumer may quote alone: a token, a cookie's value, a password. */
   private void addHeader(String value) {
     String token = value.replaceFirst("(?i)^(bearer|basic|token|apikey) +", "");
-    add(token);
-    Stream.of(token.split("[ ;,=]"))
-        .filter(part -> part.length() >= MIN_UNNAMED_LENGTH)
-        .forEach(this::add);
+    addParts(token);
     // Elasticsearch encodes the id and secret of an API key as a login.
     if (value.matches("(?i)(basic|apikey) .*")) {
       try {
@@ -109,6 +112,15 @@ final class SinkCredentials {
         // Not Base64, so it has no other form.
       }
     }
+  }
+
+  /** Adds the value and its fields. A token may contain the separators of a finer split. */
+  private void addParts(String value) {
+    add(value);
+    SEPARATORS.stream()
+        .flatMap(separator -> separator.splitAsStream(value))
+        .filter(part -> part.length() >= MIN_UNNAMED_LENGTH)
+        .forEach(this::add);
   }
 
   private void add(@Nullable String value) {

@@ -13,13 +13,13 @@ import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both transports hand over the start of an error response. */
 @Tag("fast")
@@ -94,17 +94,23 @@ class ErrorResponseTest {
     }
   }
 
-  @Test
-  void hidesTheSecretWithinAnApiKey() throws Exception {
-    String key = Base64.getEncoder().encodeToString("id:onlylowercasekey".getBytes(UTF_8));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ApiKey aWQ6bG93ZXJrZXk=",
+        "ApiKey me:lowerkey",
+        "Token token=\"lowerkey\"",
+        "Bearer 7|lowerkey"
+      })
+  void hidesTheSecretWithinAHeader(String header) throws Exception {
     try (var peer =
         new ScriptedHttp1Server(
             (_, wire) -> {
-              wire.write("HTTP/1.1 401 No\r\n\r\nbad onlylowercasekey");
+              wire.write("HTTP/1.1 401 No\r\n\r\nbad lowerkey");
               wire.close();
             })) {
       ResponseExcerpt response =
-          deliver(1, Map.of("url", peer.url(), "headers.authorization", "ApiKey " + key));
+          deliver(1, Map.of("url", peer.url(), "headers.authorization", header));
       assertThat(new String(response.body(), UTF_8)).isEqualTo("bad (hidden)");
     }
   }
