@@ -11,6 +11,8 @@ import dev.highwater.dispatch.scheduling.DeliveryStateChange;
 import dev.highwater.dispatch.scheduling.DueDelivery;
 import dev.highwater.dispatch.scheduling.DueHookLoader;
 import dev.highwater.dispatch.scheduling.OutcomeWriter;
+import dev.highwater.dispatch.scheduling.ParsingPauses;
+import dev.highwater.hook.Hook;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
@@ -37,6 +39,7 @@ final class KeySorter {
   private final PendingRowReader reader;
   private final OutcomeWriter outcomes;
   private final DeliveryGateEnforcer gate;
+  private final ParsingPauses pauses;
 
   KeySorter(
       DueHookLoader loader,
@@ -44,13 +47,15 @@ final class KeySorter {
       FailingHeadWaker failingHeads,
       PendingRowReader reader,
       OutcomeWriter outcomes,
-      DeliveryGateEnforcer gate) {
+      DeliveryGateEnforcer gate,
+      ParsingPauses pauses) {
     this.loader = loader;
     this.orderReader = orderReader;
     this.failingHeads = failingHeads;
     this.reader = reader;
     this.outcomes = outcomes;
     this.gate = gate;
+    this.pauses = pauses;
   }
 
   /** Returns the key of the first row that may be unsorted. */
@@ -58,14 +63,14 @@ final class KeySorter {
     return HookKeyCodec.due(lane.id(), lane.plan().sortedAt, lane.plan().sortedSeq);
   }
 
-  static boolean awaitsWrites(DeliveryLane lane) {
-    return lane.unwritten() >= MAX_UNWRITTEN;
+  static boolean mustWait(DeliveryLane lane) {
+    return lane.unwritten() >= MAX_UNWRITTEN || lane.listings().isPausedForOthers();
   }
 
   /** Sorts some rows, and returns whether it got further. */
   boolean step(DeliveryLane lane, OrderRule.Keyed rule, long now) throws StoreException {
     LanePlan plan = lane.plan();
-    if (!plan.hasUnsortedRows || awaitsWrites(lane)) {
+    if (!plan.hasUnsortedRows || mustWait(lane)) {
       return false;
     }
     // The cursor must not pass a row that the reader omits because it is not yet durable.
@@ -87,7 +92,9 @@ final class KeySorter {
         return false;
       }
       if (needsSorting(lane, row)) {
-        if (loaded++ == ROWS_PER_STEP || bytes >= BYTES_PER_STEP) {
+        if (loaded++ == ROWS_PER_STEP
+            || bytes >= BYTES_PER_STEP
+            || lane.listings().isPausedForOthers()) {
           return true;
         }
         bytes += row.length();
@@ -118,7 +125,7 @@ final class KeySorter {
     OrderingRowUpdate parking;
     try {
       DueHookLoader.Result.Loaded loaded = load(row);
-      key = loaded == null ? null : rule.keyOf(loaded.hook().content());
+      key = loaded == null ? null : keyOf(loaded.hook().content(), rule, lane);
       parking = key == null ? null : lane.keyOrder().admit(row, key, orderReader);
       // The order rows may have come from the reopened store. The reset forgets the admission.
       reader.requireCurrent();
@@ -138,6 +145,13 @@ final class KeySorter {
     if (parking != null) {
       failingHeads.wake(row);
     }
+  }
+
+  private @Nullable OrderKey keyOf(Hook.Content hook, OrderRule.Keyed rule, DeliveryLane lane) {
+    long began = pauses.now();
+    OrderKey key = rule.keyOf(hook);
+    pauses.turnEnded(lane, hook, began);
+    return key;
   }
 
   /** Returns null for a hook that cannot be read. Its attempt will deal with that. */

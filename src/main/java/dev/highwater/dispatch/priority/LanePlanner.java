@@ -13,6 +13,7 @@ import dev.highwater.dispatch.scheduling.DueHookLoader;
 import dev.highwater.dispatch.scheduling.LaneScanner;
 import dev.highwater.dispatch.scheduling.OfferTracker;
 import dev.highwater.dispatch.scheduling.OutcomeWriter;
+import dev.highwater.dispatch.scheduling.ParsingPauses;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
@@ -48,6 +49,7 @@ public final class LanePlanner {
       DeliveryGateEnforcer gate,
       BreakerUpdater breakers,
       OfferTracker offers,
+      ParsingPauses pauses,
       RandomGenerator random) {
     var reader = new PendingRowReader(store, queue, fenceCount);
     var orderReader = new OrderRowReader(store);
@@ -56,7 +58,13 @@ public final class LanePlanner {
     this.requests = new RequestHandler(reader, loader, orderReader, outcomes, gate, offers);
     this.sorter =
         new KeySorter(
-            loader, orderReader, new FailingHeadWaker(store, outcomes), reader, outcomes, gate);
+            loader,
+            orderReader,
+            new FailingHeadWaker(store, outcomes),
+            reader,
+            outcomes,
+            gate,
+            pauses);
     this.newHooks = new NewHookScanner(reader);
     this.probes = new ProbeSelector(reader, newHooks, breakers, gate.probeTurns(), random);
     this.catchUp = new CatchUpScanner(reader);
@@ -131,7 +139,7 @@ public final class LanePlanner {
         || lane.readBackoff().isArmed()) {
       return false;
     }
-    boolean isWaiting = KeySorter.awaitsWrites(lane);
+    boolean isWaiting = KeySorter.mustWait(lane);
     boolean any = sorter.step(lane, rule, now);
     lane.plan().sortsForRetry =
         lane.plan().hasUnsortedRows

@@ -46,6 +46,7 @@ final class AttemptLauncher {
   private final DueHookLoader loader;
   private final OrderRowReader orderReader;
   private final NewestJudge newest;
+  private final ParsingPauses pauses;
   private final FailingHeadWaker failingHeads;
   private final AttemptExecutor attempts;
   private final OfferTracker offers;
@@ -70,6 +71,7 @@ final class AttemptLauncher {
       LaneScanner scans,
       DueHookLoader loader,
       FilterRunner filters,
+      ParsingPauses pauses,
       AttemptExecutor attempts,
       OfferTracker offers,
       OutcomeClassifier classifier,
@@ -88,6 +90,7 @@ final class AttemptLauncher {
     this.orderReader = new OrderRowReader(store);
     this.newest = new NewestJudge(store, orderReader, gate, filters);
     this.failingHeads = new FailingHeadWaker(store, outcomes);
+    this.pauses = pauses;
     this.attempts = attempts;
     this.offers = offers;
     this.classifier = classifier;
@@ -140,6 +143,7 @@ final class AttemptLauncher {
           || isChanging
           || refused.contains(lane)
           || undercharged.contains(lane)
+          || lane.listings().isPausedForOthers()
           || sinkInstance.filterResults().isAwaited()) {
         toRequeue.add(row);
       } else if (!(found.get(i) instanceof DueHookLoader.Result.Erased) && !gate.allows(row)) {
@@ -161,7 +165,10 @@ final class AttemptLauncher {
   private boolean start(DueDelivery row, SinkInstance sinkInstance, DueHookLoader.Result found) {
     switch (found) {
       case DueHookLoader.Result.Loaded loaded -> {
-        if (!start(row, sinkInstance, loaded)) {
+        long began = pauses.now();
+        boolean isTaken = start(row, sinkInstance, loaded);
+        pauses.turnEnded(row.lane(), loaded.hook().content(), began);
+        if (!isTaken) {
           return false;
         }
       }

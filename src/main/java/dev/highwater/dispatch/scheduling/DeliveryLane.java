@@ -511,6 +511,7 @@ public final class DeliveryLane {
     return isActive()
         && (sink == null || !sink.filterResults().isAwaited())
         && !plan.isSortingForRetry()
+        && !listings.isPausedForOthers()
         && next() != null
         && (rateLimiter == null || rateLimiter.admits())
         && (!isSerial() || isIdle())

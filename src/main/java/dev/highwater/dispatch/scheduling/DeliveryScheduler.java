@@ -69,6 +69,7 @@ public final class DeliveryScheduler {
   private final BreakerUpdater breakers;
   private final DeliveryGateEnforcer gate;
   private final FilterRunner filters;
+  private final ParsingPauses pauses;
   private final AttemptLauncher launcher;
   private final LanePlanner planner;
   private final OrderRepair orderRepair;
@@ -124,6 +125,7 @@ public final class DeliveryScheduler {
         new OfferTracker(
             board, new OfferBudget(maxOffers), stamp, wallClock, classifier, outcomes, observer);
     this.filters = new FilterRunner(store, wake);
+    this.pauses = new ParsingPauses(nanoTime);
     this.launcher =
         new AttemptLauncher(
             stamp,
@@ -134,6 +136,7 @@ public final class DeliveryScheduler {
             scans,
             loader,
             filters,
+            pauses,
             attempts,
             offers,
             classifier,
@@ -144,7 +147,17 @@ public final class DeliveryScheduler {
             this::changed);
     this.planner =
         new LanePlanner(
-            store, queue, fenceCount, scans, loader, outcomes, gate, breakers, offers, random);
+            store,
+            queue,
+            fenceCount,
+            scans,
+            loader,
+            outcomes,
+            gate,
+            breakers,
+            offers,
+            pauses,
+            random);
     this.orderRepair = new OrderRepair(store, scans, outcomes);
     this.reaper = new RemovedSinkDeadLetterer(scans, loader, classifier, outcomes, offers);
   }
@@ -292,6 +305,7 @@ public final class DeliveryScheduler {
     boolean more = offers.collect(this::changed);
     scans.endPauses(this::changed);
     resumeDueLanes();
+    pauses.resumeIfDue(this::changed);
     more |= writeOutcomes();
     if (mayStart && fenceCount.isCurrent()) {
       more |= scans.round(this::changed);
@@ -405,7 +419,7 @@ public final class DeliveryScheduler {
       long left = TimeUnit.MILLISECONDS.toNanos(Math.max(0, next - stamp.getAsLong()));
       sleep = Math.min(sleep, Math.min(left, MAX_TIMESTAMP_WAIT.toNanos()));
     }
-    return scans.nanosToSleep(now, sleep);
+    return scans.nanosToSleep(now, Math.min(sleep, pauses.remainingNanos()));
   }
 
   public void closeRetired(Duration timeout) {

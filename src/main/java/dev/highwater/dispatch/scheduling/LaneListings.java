@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LaneListings {
   private boolean queued;
+  private boolean pausedForOthers;
   private boolean queuedForRemoval;
   private boolean queuedForRepair;
   private LaneScanSchedule.@Nullable Entry scanEntry;
@@ -51,5 +52,14 @@ public final class LaneListings {
 
   void suspensionEntry(LaneBackoffQueue.@Nullable Entry value) {
     suspensionEntry = value;
+  }
+
+  /** Whether the lane is in the {@link ParsingPauses}. */
+  public boolean isPausedForOthers() {
+    return pausedForOthers;
+  }
+
+  void pausedForOthers(boolean value) {
+    pausedForOthers = value;
   }
 }
