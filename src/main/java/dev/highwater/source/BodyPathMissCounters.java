@@ -11,6 +11,7 @@ import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,6 +70,10 @@ public final class BodyPathMissCounters {
 
     public long hooks() {
       return hooks.get();
+    }
+
+    private boolean isOrderOrVersion() {
+      return rule.name().equals(ORDER_BY) || rule.name().equals(VERSION);
     }
 
     /** Logs the first miss of {@code split}. Dispatch logs those of a sink's order and version. */
@@ -227,14 +232,22 @@ public final class BodyPathMissCounters {
       return List.of();
     }
     boolean lacksList = unsplit == UnsplitReason.NO_LIST || unsplit == UnsplitReason.UNREADABLE;
+    // Sinks often share a path, and testing one can take a pass over a whole batch.
+    Map<String, Boolean> tested = new HashMap<>();
     return counters.stream()
         .filter(counter -> !hasDedupeKey || !counter.rule.equals(DEDUPE))
         .filter(counter -> lacksList || !counter.rule.equals(SPLIT))
         .filter(
             counter ->
-                !(counter.rule.name().equals(ORDER_BY) || counter.rule.name().equals(VERSION))
+                !counter.isOrderOrVersion()
                     || sinks.stream().anyMatch(sink -> sink.name().equals(counter.rule.sink())))
-        .filter(counter -> counter.misses.test(hook.request()))
+        .filter(
+            counter ->
+                counter.isOrderOrVersion()
+                    ? tested.computeIfAbsent(
+                        counter.rule.name() + counter.path,
+                        _ -> counter.misses.test(hook.request()))
+                    : counter.misses.test(hook.request()))
         .toList();
   }
 }
