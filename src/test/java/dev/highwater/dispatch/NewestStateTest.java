@@ -223,11 +223,13 @@ class NewestStateTest extends KeyedOrderFixture {
     assertThat(sink.seqs()).containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L);
   }
 
-  @Test
-  void aHookWithAnEmptyKeyIsNeverSkipped() throws StoreException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", " "})
+  void aHookWithABlankKeyIsNeverSkipped(String key) throws StoreException {
     FakeSink sink = start(VERSION);
 
-    rig.acceptBodies("default", "shop", "{\"k\":\"\",\"v\":2}", "{\"k\":\"\",\"v\":1}");
+    rig.acceptBodies(
+        "default", "shop", "{\"k\":\"" + key + "\",\"v\":2}", "{\"k\":\"" + key + "\",\"v\":1}");
 
     awaitPending(0);
     assertThat(sink.seqs()).containsExactly(1L, 2L);

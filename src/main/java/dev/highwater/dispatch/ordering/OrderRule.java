@@ -110,7 +110,7 @@ public sealed interface OrderRule {
       String scanned = key.read(body);
       String value = scanned == null ? key.select(body).text() : scanned;
       return (value != null
-              && (value.isEmpty() || (scanned == null && BodyPath.wellFormed(value) == null)))
+              && (value.isBlank() || (scanned == null && BodyPath.wellFormed(value) == null)))
           || (scanned != null && isDecimal(scanned, key, body))
           || key.differsWithin(body, eventLists)
           || key.isRepeatedIn(body)
