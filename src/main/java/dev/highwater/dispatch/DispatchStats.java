@@ -2,6 +2,7 @@ package dev.highwater.dispatch;
 
 import dev.highwater.hook.SourceRef;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -41,6 +42,10 @@ public final class DispatchStats {
   /** Returns a source's sinks in configuration order, with a single lookup. */
   public List<SinkStats> sinksOf(SourceRef source) {
     return sinks.getOrDefault(source, List.of());
+  }
+
+  public Optional<SinkStats> find(SourceRef source, String sink) {
+    return sinksOf(source).stream().filter(stats -> stats.sink().equals(sink)).findFirst();
   }
 
   /** {@link SinkStats#pending()} of all sinks. */

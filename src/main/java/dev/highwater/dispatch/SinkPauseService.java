@@ -75,9 +75,8 @@ public final class SinkPauseService {
   }
 
   private Outcome change(SourceRef source, String sink, boolean paused) {
-    return stats.sinksOf(source).stream()
-        .filter(found -> found.sink().equals(sink))
-        .findFirst()
+    return stats
+        .find(source, sink)
         .map(found -> committer.setPaused(found, paused))
         .orElseGet(() -> new Outcome.NoSuchSink(source, sink));
   }

@@ -222,6 +222,11 @@ public final class SinkStats {
     settled(bytes);
   }
 
+  /** For a delivery that the cluster skipped, and that leaves the backlog when its copy does. */
+  public void countSupersededInCluster() {
+    superseded.incrementAndGet();
+  }
+
   /** The latest failure since startup, or null. */
   public @Nullable Failure lastFailure() {
     return lastFailure;

@@ -410,6 +410,8 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     await()
         .until(() -> a.bean(ClusterClock.class).millis() > HookId.parse(newest).unixMillis() + 100);
     String retry = a.send("debounced", "old", "x-id", "retried");
+    SinkStats sink = stats(a).sinksOf(SourceRef.of("debounced")).getFirst();
+    long skippedBefore = sink.superseded();
 
     reconnect(a);
 
@@ -417,6 +419,7 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
     consumer.awaitDelivery(a.send("debounced", "next"));
     assertThat(consumer.attemptsOf(retry)).isEmpty();
     assertThat(retry).isNotEqualTo(original);
+    assertThat(sink.superseded()).isEqualTo(skippedBefore + 1);
   }
 
   @Test

@@ -212,9 +212,10 @@ final class DeliveryClaimer {
     SinkStats sink =
         path.equals(SinkPath.ARCHIVE)
             ? null
-            : updates.dispatcher().stats().sinksOf(SinkPath.sourceOf(path)).stream()
-                .filter(stats -> stats.sink().equals(SinkPath.nameOf(path)))
-                .findFirst()
+            : updates
+                .dispatcher()
+                .stats()
+                .find(SinkPath.sourceOf(path), SinkPath.nameOf(path))
                 .orElse(null);
     // If standby copies have filled the last node's disk, only delivering them frees it.
     boolean idle = sink != null && queue.isPending() && isIdle(sink);

@@ -251,7 +251,8 @@ final class HookUploader {
     Map<HookId, HookId> holders =
         DedupeKeyTable.claimOrListBeside(transaction, claimsOf(hooks, erased, now));
     holders.keySet().retainAll(fromOutage);
-    LateRetries.skip(transaction, sinks, holders, deliveries, position, now);
+    LateRetries.skip(
+        transaction, sinks, updates.dispatcher().stats(), holders, deliveries, position, now);
   }
 
   private List<DedupeKeyTable.KeyClaim> claimsOf(List<Hook> hooks, Set<HookId> erased, long now) {

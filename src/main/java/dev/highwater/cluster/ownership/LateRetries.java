@@ -5,6 +5,9 @@ import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.DeliveryTable;
 import dev.highwater.cluster.rows.InstalledSinks;
+import dev.highwater.cluster.rows.SinkPath;
+import dev.highwater.dispatch.DispatchStats;
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.HookId;
@@ -33,6 +36,7 @@ final class LateRetries {
   static void skip(
       Transaction transaction,
       InstalledSinks sinks,
+      DispatchStats stats,
       Map<HookId, HookId> holders,
       List<DeliveryRow> deliveries,
       long position,
@@ -54,14 +58,21 @@ final class LateRetries {
     }
     if (!skipped.isEmpty()) {
       DeliveryTable.merge(transaction, skipped, position);
-      transaction.afterCommit(
-          () ->
-              log.info(
-                  "Skipped {} deliveries of hooks from the outage that repeat earlier ones, such as {} to {}",
-                  skipped.size(),
-                  skipped.getFirst().hookId(),
-                  skipped.getFirst().sink()));
+      transaction.afterCommit(() -> report(skipped, stats));
     }
+  }
+
+  private static void report(List<DeliveryRow> skipped, DispatchStats stats) {
+    for (DeliveryRow row : skipped) {
+      stats
+          .find(SinkPath.sourceOf(row.sink()), SinkPath.nameOf(row.sink()))
+          .ifPresent(SinkStats::countSupersededInCluster);
+    }
+    log.info(
+        "Skipped {} deliveries of hooks from the outage that repeat earlier ones, such as {} to {}",
+        skipped.size(),
+        skipped.getFirst().hookId(),
+        skipped.getFirst().sink());
   }
 
   private static boolean isUntouched(DeliveryRow row) {

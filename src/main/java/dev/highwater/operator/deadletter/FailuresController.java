@@ -109,8 +109,7 @@ final class FailuresController {
     SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
     var found = groups.list(ref, sink, state);
     // A removed sink can still have dead letters.
-    if (found.all().isEmpty()
-        && dispatcher.stats().sinksOf(ref).stream().noneMatch(one -> one.sink().equals(sink))) {
+    if (found.all().isEmpty() && dispatcher.stats().find(ref, sink).isEmpty()) {
       throw ApiException.notFound(new DeadLetterActionResult.NoSuchSink(ref, sink).message());
     }
     ClockHistory history = queue.clockHistory();

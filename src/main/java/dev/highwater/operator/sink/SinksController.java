@@ -275,10 +275,10 @@ final class SinksController {
   }
 
   private SinkView find(SourceRef source, String sink) {
-    return dispatcher.stats().sinksOf(source).stream()
-        .filter(stats -> stats.sink().equals(sink))
+    return dispatcher
+        .stats()
+        .find(source, sink)
         .map(stats -> SinkView.of(stats, this::backlogOf, queue.clockHistory()))
-        .findFirst()
         .orElseThrow(
             () ->
                 ApiException.notFound(
