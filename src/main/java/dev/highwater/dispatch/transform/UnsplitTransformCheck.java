@@ -1,6 +1,7 @@
 package dev.highwater.dispatch.transform;
 
 import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.BodyLists;
 import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.Expression;
@@ -18,7 +19,8 @@ final class UnsplitTransformCheck {
     return !lists.isEmpty()
         && hook.headers().first("ce-id") == null
         && body.readsOneElementOf(lists)
-        && lists.stream().anyMatch(list -> hasElements(hook.body(), list));
+        && lists.stream()
+            .anyMatch(list -> hasElements(hook.body(), list) || hasListInOtherShape(hook, list));
   }
 
   /** Also if only a later item of an enclosing list has some. */
@@ -27,15 +29,18 @@ final class UnsplitTransformCheck {
         Objects.requireNonNullElse(ElementValues.inSeveralRequests(request, list), list);
     List<String> first = ElementValues.firstOf(found);
     return request.lists().hasItems(found)
-        || (list.isEmpty() ? request.lists().hasLines() : hasListInOtherShape(request, list))
+        || (list.isEmpty() && request.lists().hasLines())
         || (request.lists().hasItems(first.subList(0, first.indexOf("0")))
             && new Batch(request, _ -> {}, List.of(first))
                     .find(event -> event.select(first).isPresent())
                 != Batch.End.ALL_VISITED);
   }
 
-  private static boolean hasListInOtherShape(LazyDecodedBody request, List<String> list) {
-    return request.lists().hasListInString(list)
-        || request.lists().keysOfObjectsAt(list, 2).size() > 1;
+  /** A provider's has one shape: the object of GitLab's {@code changes} holds no events. */
+  private static boolean hasListInOtherShape(ExpressionInput hook, List<String> list) {
+    BodyLists lists = hook.body().lists();
+    return !list.isEmpty()
+        && hook.mayHaveLoneElement()
+        && (lists.hasListInString(list) || lists.keysOfObjectsAt(list, 2).size() > 1);
   }
 }

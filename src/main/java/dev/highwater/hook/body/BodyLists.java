@@ -84,8 +84,8 @@ public final class BodyLists {
   }
 
   /**
-   * The first names in the JSON object at the path, if each holds an object or null. None if they
-   * are all numbers, because that is a list.
+   * The names of the first objects in the JSON object at the path, if it holds only objects and
+   * nulls. None if its names are all numbers, because that is a list.
    */
   public List<String> keysOfObjectsAt(List<String> path, int limit) {
     return body.lenient() instanceof Json(var document)

@@ -222,14 +222,22 @@ final class JsonDocument implements BatchItem {
         return List.of();
       }
       List<String> keys = new ArrayList<>();
-      while (keys.size() < limit && json.nextToken() == JsonToken.PROPERTY_NAME) {
-        keys.add(json.currentName());
-        if (json.nextToken() != JsonToken.START_OBJECT && !json.hasToken(JsonToken.VALUE_NULL)) {
+      boolean isList = true;
+      while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+        String key = json.currentName();
+        isList &= JsonPathNavigator.isItemNumber(key);
+        if (json.nextToken() == JsonToken.VALUE_NULL) {
+          continue;
+        }
+        if (!json.hasToken(JsonToken.START_OBJECT)) {
           return List.of();
+        }
+        if (keys.size() < limit) {
+          keys.add(key);
         }
         json.skipChildren();
       }
-      return keys.stream().allMatch(JsonPathNavigator::isItemNumber) ? List.of() : keys;
+      return isList ? List.of() : keys;
     } catch (JacksonException notJsonOrOverBound) {
       return List.of();
     }

@@ -5,12 +5,17 @@ import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.expression.Expression;
+import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.HookFilter.BodyRule;
 import dev.highwater.hook.filter.HookFilter.Rule;
+import dev.highwater.hook.filter.HookFilter.WhenRule;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the body rules that were written for parts to a request that has something else in place
@@ -22,13 +27,37 @@ final class LoneObjectFilter {
   /** Each member can cost a pass over the body, so a larger map passes unread. */
   private static final int MAX_MEMBERS = 8;
 
+  /** Reads an object within the body as if it were the body. */
+  private record MemberValues(BodyValues body, List<String> member) implements BodyValues {
+    @Override
+    public BodyPathResult scan(List<String> path) {
+      return select(path);
+    }
+
+    @Override
+    public BodyPathResult select(List<String> path) {
+      return body.select(join(member, path));
+    }
+
+    @Override
+    public byte[] sha256() {
+      return body.sha256();
+    }
+
+    @Override
+    public @Nullable LazyDecodedBody query() {
+      return null;
+    }
+  }
+
   private LoneObjectFilter() {}
 
   /** Lines in a form's field and a list within a string are not read, so they pass. */
-  static boolean mayPass(List<String> list, List<Rule> rules, LazyDecodedBody body) {
-    if (mayPassAsMap(list, rules, body)) {
+  static boolean mayPass(List<String> list, List<Rule> rules, ExpressionInput hook) {
+    if (mayPassAsMap(list, rules, hook)) {
       return true;
     }
+    LazyDecodedBody body = hook.body();
     if (list.isEmpty()) {
       return false;
     }
@@ -43,7 +72,8 @@ final class LoneObjectFilter {
   }
 
   /** Covers events in an object that is keyed by their ids. */
-  private static boolean mayPassAsMap(List<String> list, List<Rule> rules, LazyDecodedBody body) {
+  private static boolean mayPassAsMap(List<String> list, List<Rule> rules, ExpressionInput hook) {
+    LazyDecodedBody body = hook.body();
     List<String> keys = body.lists().keysOfObjectsAt(list, MAX_MEMBERS + 1);
     if (keys.isEmpty() || hasTestedValue(rules, list, body)) {
       return false;
@@ -53,7 +83,24 @@ final class LoneObjectFilter {
         || keys.stream()
             .map(key -> join(list, List.of(key)))
             .anyMatch(
-                member -> hasTestedValue(rules, member, body) && mayHold(rules, member, body));
+                member ->
+                    (hasTestedValue(rules, member, body)
+                            || hasTestedEventField(rules, member, hook))
+                        && mayHold(rules, member, body));
+  }
+
+  private static boolean hasTestedEventField(
+      List<Rule> rules, List<String> member, ExpressionInput hook) {
+    ExpressionInput event = hook.at(new MemberValues(hook.body(), member));
+    return rules.stream()
+        .anyMatch(
+            rule ->
+                rule instanceof WhenRule(var when)
+                    && missingFields(when, event) < missingFields(when, hook));
+  }
+
+  private static int missingFields(Expression when, ExpressionInput event) {
+    return Collections.frequency(when.eventValuesIn(event), "");
   }
 
   /** Covers the later items of enclosing lists, and an enclosing list that is itself an object. */

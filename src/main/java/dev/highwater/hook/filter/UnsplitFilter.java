@@ -41,7 +41,7 @@ final class UnsplitFilter {
       if ((found != null && mayPassIn(found, rules, hook))
           || (hook.mayHaveLoneElement()
               && rules.stream().allMatch(rule -> holdsForAllElements(rule, hook))
-              && LoneObjectFilter.mayPass(list, rules, hook.body()))) {
+              && LoneObjectFilter.mayPass(list, rules, hook))) {
         return true;
       }
     }

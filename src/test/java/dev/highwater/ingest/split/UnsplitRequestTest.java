@@ -77,6 +77,8 @@ class UnsplitRequestTest {
           e      | [{'e':[]},{'e':[{'t':'open'},{'t':'bounce'}]}]   | true
           e      | [{'e':[{'t':'open'}]},{'e':[{'t':'click'}]}]     | false
           events | {'events':{'a':{'t':'open'},'b':{'t':'bounce'}}} | true
+          $      | {'a':{'t':'open'},'b':{'t':'bounce'}}            | true
+          $      | {'data':{'n':1},'meta':{}}                       | false
           events | {'events':'[1]'}                                 | true
           events | {'events':[]}                                    | false
           events | {'t':'open'}                                     | false
@@ -195,6 +197,8 @@ class UnsplitRequestTest {
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | 'changed'               | false
           e.0.m | {'e':[{'m':[]}]}              | event.id                | false
           e.0.m | {'e':[{'other':1}]}           | event.id                | false
+          e     | {'e':{'a':{},'b':{},'id':1}}  | event.id                | false
+          e     | {'e':{'a':null,'b':null}}     | event.id                | false
           $     | {'t':'ping'}                  | body.t                  | false
           """)
   void aTransformForOnePartFailsInsteadOfDroppingEvents(
@@ -212,6 +216,34 @@ class UnsplitRequestTest {
     } else {
       assertThat(failure).isNull();
     }
+  }
+
+  @Test
+  void anObjectInPlaceOfAProvidersListHoldsNoEvents() {
+    Source gitlab =
+        SourceFixture.parse(
+            SHOP,
+            Map.of(
+                "type",
+                "gitlab",
+                "secrets[0]",
+                "not-a-real-secret",
+                "split",
+                "true",
+                "sinks[0].name",
+                "out",
+                "sinks[0].type",
+                "http",
+                "sinks[0].url",
+                "https://example.com/"));
+    var transform =
+        new Transform(
+            Expression.compile("transform.body", "body.object_kind", Expression.Kind.BODY),
+            Map.of());
+    var update = whole("{'object_kind':'issue','changes':{'title':{},'updated_at':{}}}");
+
+    assertThat(catchThrowable(() -> transform.apply(gitlab, new ExpressionInput(gitlab, update))))
+        .isNull();
   }
 
   @Test
