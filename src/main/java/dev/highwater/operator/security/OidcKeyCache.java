@@ -128,7 +128,8 @@ final class OidcKeyCache implements JWKSource<SecurityContext> {
       return running;
     }
     var _ = fetch.result().orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
-    Thread.ofVirtual().name("oidc-keys").start(() -> refresh(fetch.result()));
+    // A virtual thread would wait behind intake after each read.
+    Thread.ofPlatform().daemon().name("highwater-oidc-keys").start(() -> refresh(fetch.result()));
     return fetch;
   }
 
