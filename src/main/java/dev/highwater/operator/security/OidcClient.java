@@ -230,8 +230,9 @@ final class OidcClient {
     if (!response.indicatesSuccess()) {
       ErrorObject error = ErrorObject.parse(response);
       int status = response.getStatusCode();
-      // A proxy in front of an issuer that is restarting may answer 404.
-      if ((error.getCode() == null && status != 400 && status != 401)
+      // A proxy in front of an issuer that is restarting may answer 404, with an error of its own.
+      if (status == 404
+          || (error.getCode() == null && status != 400 && status != 401)
           || "temporarily_unavailable".equals(error.getCode())) {
         throw endpoints.unavailable(endpoint + " returned HTTP " + status);
       }

@@ -434,6 +434,9 @@ class SignInTest {
     assertThat(step("renew", Map.of()).text()).contains("issuer_unavailable", "HTTP 404");
     assertThat(me()).contains("session_renewal_due");
 
+    issuer.documents.put("/token", json(Map.of("status", 404, "error", "Not Found")));
+    assertThat(step("renew", Map.of()).text()).contains("issuer_unavailable", "HTTP 404");
+
     issuer.documents.put("/token", json(Map.of("error", "temporarily_unavailable")));
     issuer.statuses.put("/token", 400);
     assertThat(step("renew", Map.of()).text()).contains("issuer_unavailable");
