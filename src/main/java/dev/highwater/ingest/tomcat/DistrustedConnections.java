@@ -11,6 +11,7 @@ import javax.net.ssl.X509TrustManager;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.SecureNioChannel;
 import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,7 @@ final class DistrustedConnections {
     for (SocketWrapperBase<NioChannel> connection : connections) {
       SSLEngine engine =
           connection.getSocket() instanceof SecureNioChannel tls ? tls.getSslEngine() : null;
-      if (engine != null && isRefused(engine.getSession(), trust)) {
+      if (engine != null && isRefused(engine, trust)) {
         log.warn(
             "Closing a connection from {} because its certificate is no longer trusted",
             connection.getRemoteAddr());
@@ -36,7 +37,15 @@ final class DistrustedConnections {
     }
   }
 
-  private static boolean isRefused(SSLSession session, X509TrustManager trust) {
+  static boolean isRefused(SSLEngine engine, X509TrustManager trust) {
+    // In this order, because a handshake that ends meanwhile moves its certificate.
+    return isRefused(engine.getHandshakeSession(), trust) || isRefused(engine.getSession(), trust);
+  }
+
+  private static boolean isRefused(@Nullable SSLSession session, X509TrustManager trust) {
+    if (session == null) {
+      return false;
+    }
     try {
       X509Certificate[] chain =
           Stream.of(session.getPeerCertificates())
