@@ -102,8 +102,9 @@ final class ProbeSelector {
       }
       breakers.nothingToProbe(lane, breaker, now);
       if (breaker.wantedProbe() != null && pending > 0) {
-        // Whatever is in flight may be a candidate in a moment.
-        retryAfter(plan, lane.inFlight() > 0 ? TURN_POLL : untilNextCandidate(lane, now), now);
+        // Whatever is in flight, or waits to be sorted, may be a candidate in a moment.
+        boolean isBusy = lane.inFlight() > 0 || lane.listings().isPausedForOthers();
+        retryAfter(plan, isBusy ? TURN_POLL : untilNextCandidate(lane, now), now);
       }
       return false;
     }
