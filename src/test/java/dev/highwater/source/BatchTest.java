@@ -463,7 +463,7 @@ class BatchTest {
     return SourceFixture.parse(source.ref(), all);
   }
 
-  private static byte[] dedupeKey(Source sender, String text) {
+  static byte[] dedupeKey(Source sender, String text) {
     var headers =
         Headers.of(
             "X-Signature", "00", "Paddle-Signature", "ts=1;h1=00", "Authorization", "Bearer t");

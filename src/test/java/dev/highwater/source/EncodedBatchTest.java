@@ -121,6 +121,59 @@ class EncodedBatchTest {
     assertThat(LazyDecodedBody.of(hook).token()).as("one that a signature could cover").isNull();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          [{"jwt":"%s"},{"jwt":"%s"}]       | e.0
+          [{"jwt":"%s"},{"jwt":"%s"}]       | 0.jwt.e.0
+          ["%s","%s"]                       | e.0
+          {"w":["%s","%s"]}                 | w.0.e.0
+          {"w":["%s"]} {"w":[{"jwt":"%s"}]} | w.0.e.0
+          """)
+  void eachItemWithATokenIsRead(String body, String event) {
+    Source listed =
+        sourceWith("event-id: {body: %s.id}, event-type: {body: %s.t}".formatted(event, event));
+    HookFilter byPath = filter(Map.of("filter[0].body", event + ".t", "filter[0].in", "paid"));
+    for (String last : List.of("paid", "old")) {
+      String tokens =
+          body.formatted(
+              token("{\"e\":[{\"id\":\"a\"},{\"id\":\"b\",\"t\":\"new\"}]}"),
+              token("{\"e\":[{\"id\":\"c\"},{\"id\":\"d\",\"t\":\"" + last + "\"}]}"));
+      Hook.Content hook = hook(Headers.none(), tokens.getBytes(UTF_8));
+
+      assertThat(listed.events().eventsOf(hook.headers(), LazyDecodedBody.of(hook)).all())
+          .extracting(EventRule.Event::id)
+          .containsExactly("a", "b", "c", "d");
+      for (HookFilter filter : List.of(BY_TYPE, byPath)) {
+        assertThat(filter.matches(new ExpressionInput(listed, hook)))
+            .isEqualTo(last.equals("paid"));
+      }
+      assertThat(LazyDecodedBody.of(hook).token()).as("one that a signature could cover").isNull();
+    }
+  }
+
+  @Test
+  void aDedupeKeyCoversEachTokenOfAList() {
+    Source keyed = sourceWith("dedupe: {body: e.0.id}");
+    String first = "{\"e\":[\"" + token("{\"id\":\"a\"}") + "\",\"%s\"]}";
+
+    assertThat(BatchTest.dedupeKey(keyed, first.formatted(token("{\"id\":\"b\"}"))))
+        .isEqualTo(BatchTest.dedupeKey(keyed, first.formatted(token("{\"id\":\"b\",\"try\":2}"))))
+        .isNotEqualTo(BatchTest.dedupeKey(keyed, first.formatted(token("{\"id\":\"c\"}"))));
+  }
+
+  @Test
+  void aTokenBesideOtherFieldsOfAnItemIsNotItsEvent() {
+    String item = "{\"jwt\":\"" + token("{\"t\":\"paid\"}") + "\",\"id\":\"a\"}";
+    Hook.Content hook =
+        hook(Headers.none(), ("{\"e\":[" + item + "," + item + "]}").getBytes(UTF_8));
+
+    assertThat(BY_PATH.matches(new ExpressionInput(source, hook))).isFalse();
+  }
+
   @Test
   void aSmallCompressedBodyIsTested() throws IOException {
     assertThat(BY_TYPE.matches(new ExpressionInput(source, gzipped("new", 10)))).isFalse();

@@ -61,7 +61,7 @@ public final class BodyLists {
   /** See {@link JsonDocument#findLine}. */
   boolean findLine(Predicate<BatchItem> wanted) {
     return body.decoded() instanceof Json(var document)
-        && document.findLine(line -> wanted.test(TokenLine.orPlain(line)));
+        && document.findLine(line -> wanted.test(new ListedTokens(line, true)));
   }
 
   /** Whether there is a list at the path, even an empty one. It may be in numbered fields. */
@@ -107,7 +107,7 @@ public final class BodyLists {
       return found.findItem(path, wanted);
     }
     return switch (body.lenient()) {
-      case Json(var document) -> document.findItem(path, wanted);
+      case Json(var document) -> new ListedTokens(document, part != null).findItem(path, wanted);
       case Form(var fields, _) -> FormItem.findIn(fields, path, wanted);
       case Opaque() -> BodyPathResult.UNREADABLE;
     };

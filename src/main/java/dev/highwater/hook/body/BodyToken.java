@@ -28,6 +28,7 @@ public final class BodyToken {
   private static final Pattern IN_FORM = Pattern.compile(FIELD + "=" + TOKEN + "\\s*+");
   private static final Pattern IN_JSON =
       Pattern.compile("\\s*+\\{\\s*+\"" + FIELD + "\"\\s*+:\\s*+\"" + TOKEN + "\"\\s*+}\\s*+");
+  private static final Pattern STRING_START = Pattern.compile("\"e[yw][\\w-]++=*+\\.");
   private static final List<Pattern> FORMS = List.of(IN_JSON, ALONE, IN_FORM);
 
   private final Latin1View text;
@@ -124,6 +125,17 @@ public final class BodyToken {
   static @Nullable BodyToken of(String text) {
     byte[] bytes = text.getBytes(ISO_8859_1);
     return in(new Latin1View(bytes, 0, bytes.length), List.of(ALONE));
+  }
+
+  /** The same for the value of an object's only field. */
+  static @Nullable BodyToken ofField(String field, String text) {
+    byte[] bytes = (field + "=" + text).getBytes(ISO_8859_1);
+    return in(new Latin1View(bytes, 0, bytes.length), List.of(IN_FORM));
+  }
+
+  /** Spares most JSON a parse for each path that finds nothing. */
+  static boolean mayBeStringIn(BytesWithCharset json) {
+    return STRING_START.matcher(new Latin1View(json.bytes(), json.start(), json.length())).find();
   }
 
   BatchItem values() {

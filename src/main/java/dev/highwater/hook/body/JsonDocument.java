@@ -58,6 +58,7 @@ final class JsonDocument implements BatchItem {
   private @Nullable Boolean hasLines;
   private @Nullable JsonRecordDetector records;
   private @Nullable Boolean hasArrayLine;
+  private @Nullable Boolean mayHaveToken;
   private @Nullable JsonDocument firstLine;
 
   JsonDocument(BytesWithCharset text) {
@@ -213,6 +214,32 @@ final class JsonDocument implements BatchItem {
       return select(path);
     }
     return firstLine == null ? BodyPathResult.UNREADABLE : firstLine.select(path);
+  }
+
+  /** The JWT that is the value at the path, or that value's only field. */
+  @Nullable BodyToken tokenAt(List<String> path) {
+    if (mayHaveToken == null) {
+      mayHaveToken = BodyToken.mayBeStringIn(text);
+    }
+    if (!mayHaveToken) {
+      return null;
+    }
+    try (JsonParser json = JsonPathNavigator.open(() -> text.parser(STREAM), path)) {
+      if (json == null) {
+        return null;
+      }
+      String field = json.isExpectedStartObjectToken() ? json.nextName() : null;
+      if ((field == null ? json.currentToken() : json.nextToken()) != JsonToken.VALUE_STRING) {
+        return null;
+      }
+      String value = json.getString();
+      if (field == null) {
+        return BodyToken.of(value);
+      }
+      return json.nextToken() == JsonToken.END_OBJECT ? BodyToken.ofField(field, value) : null;
+    } catch (JacksonException notJsonOrOverBound) {
+      return null;
+    }
   }
 
   /** See {@link BodyLists#keysOfObjectsAt}. */

@@ -288,7 +288,20 @@ public final class LazyDecodedBody implements BodyValues {
 
   private BodyPathResult orClaim(
       BodyPathResult value, List<String> path, TokenEnteringItem.Lookup lookup) {
-    return value.isPresent() || value.isMasked() ? value : claims().find(this, path, lookup, value);
+    if (value.isPresent() || value.isMasked()) {
+      return value;
+    }
+    BodyPathResult claim = claimAt(path, lookup, value);
+    List<String> inElement = part == null || !claim.isAbsent() ? null : part.withinElement(path);
+    return inElement == null || inElement.isEmpty() ? claim : claimAt(inElement, lookup, claim);
+  }
+
+  private BodyPathResult claimAt(
+      List<String> path, TokenEnteringItem.Lookup lookup, BodyPathResult withoutToken) {
+    BodyPathResult claim = claims().find(this, path, lookup, withoutToken);
+    return token() == null && decoded() instanceof Json(var document)
+        ? new ListedTokens(document, isPart()).orClaim(claim, path, lookup)
+        : claim;
   }
 
   /** The SHA-256 of the received bytes; shared, so it must not be modified. */

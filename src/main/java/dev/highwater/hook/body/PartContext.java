@@ -128,7 +128,7 @@ final class PartContext {
    * The rest of a path that leads through the list's first or last element, or that continues with
    * a name as an {@link ItemPath} does. Otherwise null.
    */
-  private @Nullable List<String> withinElement(List<String> path) {
+  @Nullable List<String> withinElement(List<String> path) {
     int steps = part.list().size();
     if (path.size() <= steps || !path.subList(0, steps).equals(part.list())) {
       return null;
