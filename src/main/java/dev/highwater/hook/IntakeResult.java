@@ -37,11 +37,16 @@ public sealed interface IntakeResult {
    *
    * @param retryAfter when the provider should retry; at least one second
    * @param exceededLimit the quarantine's limit in bytes, if the request alone is larger than that
+   * @param cause what failed, for operators only
    */
-  record Refused(IngestErrorCode code, Duration retryAfter, @Nullable Long exceededLimit)
+  record Refused(
+      IngestErrorCode code,
+      Duration retryAfter,
+      @Nullable Long exceededLimit,
+      @Nullable String cause)
       implements IntakeResult {
     public Refused(IngestErrorCode code, Duration retryAfter) {
-      this(code, retryAfter, null);
+      this(code, retryAfter, null, null);
     }
 
     public Refused(IngestErrorCode code) {
@@ -50,7 +55,11 @@ public sealed interface IntakeResult {
 
     /** Keeps the code of a full quarantine, since codes are stable API. */
     public static Refused tooLargeForQuarantine(long limitBytes) {
-      return new Refused(IngestErrorCode.QUARANTINE_FULL, Duration.ofSeconds(1), limitBytes);
+      return new Refused(IngestErrorCode.QUARANTINE_FULL, Duration.ofSeconds(1), limitBytes, null);
+    }
+
+    public Refused because(@Nullable String failure) {
+      return new Refused(code, retryAfter, exceededLimit, failure);
     }
   }
 }

@@ -256,7 +256,8 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
         failure instanceof SharedStateSynchronizer.NotAppliedException
             || (failure instanceof DatabaseException database && database.isOutcomeUnknown());
     return new IntakeResult.Refused(
-        unknown ? IngestErrorCode.OUTCOME_UNKNOWN : IngestErrorCode.STORE_UNAVAILABLE);
+            unknown ? IngestErrorCode.OUTCOME_UNKNOWN : IngestErrorCode.STORE_UNAVAILABLE)
+        .because(failure.getMessage());
   }
 
   @Override

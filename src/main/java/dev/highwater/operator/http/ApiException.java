@@ -68,7 +68,10 @@ public final class ApiException extends RuntimeException {
       return outcomeUnknown();
     }
     return new ApiException(
-        HttpStatus.SERVICE_UNAVAILABLE, refusal.code().code(), detail, refusal.retryAfter());
+        HttpStatus.SERVICE_UNAVAILABLE,
+        refusal.code().code(),
+        refusal.cause() == null ? detail : detail + " Cause: " + refusal.cause() + ".",
+        refusal.retryAfter());
   }
 
   static ApiException outcomeUnknown() {

@@ -101,7 +101,10 @@ public final class ApiExceptionHandler extends ResponseEntityExceptionHandler {
         Duration.ofSeconds(1));
   }
 
-  /** A refusal carries only its code, so the state of the disk is added here, for every route. */
+  /**
+   * A refusal by the queue carries only its code, so the state of the disk is added here, for every
+   * route.
+   */
   private String withCause(String code, String detail) {
     String trouble = code.equals("store_unavailable") ? diskTrouble.get() : null;
     return trouble == null ? detail : detail + " On this node, " + trouble + ".";

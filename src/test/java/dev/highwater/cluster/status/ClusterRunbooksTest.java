@@ -100,6 +100,14 @@ class ClusterRunbooksTest {
     awaitAlert("HighwaterDatabaseUnreachable", a);
     await().until(() -> health(a).path("trouble").asString("").contains("cannot connect"));
     a.post("ordered", "refused").problem(503, "database_unavailable");
+    assertThat(
+            a.api()
+                .post("/api/v1/sinks/default/shop/out/pause", null)
+                .is(503)
+                .json()
+                .path("detail")
+                .asString())
+        .contains("database");
     a.send("shop", "one copy");
     awaitAlert("HighwaterSingleCopyHooks", a);
     await().untilAsserted(() -> assertThat(a.status()).contains("1 only on a node"));
