@@ -56,10 +56,6 @@ final class HttpOutcomeMapper {
     return new DeliveryOutcome.Transient("no access token: " + e.getMessage(), e.retryAfter());
   }
 
-  DeliveryOutcome endless() {
-    return failed("the response does not end");
-  }
-
   DeliveryOutcome of(IOException e) {
     String detail = HttpFailureDescriber.describe(e, settings.timeout(), settings.connectTimeout());
     return HttpFailureDescriber.isRefusal(e)

@@ -82,9 +82,7 @@ final class HttpSink implements Sink {
     if (success.accepts(status)) {
       objection = success.objection(attempt.hook().content().source(), response);
       if (objection == null) {
-        return response.ending() == Response.Ending.TOO_LONG
-            ? outcomes.endless()
-            : outcomes.delivered(status);
+        return outcomes.delivered(status);
       }
     } else {
       objection = status / 100 == 2 ? "not in success.statuses" : null;

@@ -487,8 +487,7 @@ class Http2Test {
               wire.awaitDisconnect();
             });
     Sink sink = sink(peer);
-    assertThat(deliver(sink))
-        .isEqualTo(new DeliveryOutcome.Transient("the response does not end", null));
+    assertThat(deliver(sink)).isEqualTo(DELIVERED);
     assertThat(deliver(sink)).isEqualTo(DELIVERED);
     assertThat(peer.accepted()).isEqualTo(1);
   }

@@ -115,7 +115,7 @@ class MisbehavingHttpServerTest {
                 sent.addAndGet(1024);
               }
             });
-    assertThat(outcome).isEqualTo(new DeliveryOutcome.Transient("the response does not end", null));
+    assertThat(outcome).isEqualTo(new DeliveryOutcome.Delivered("HTTP 200"));
     awaitNoConnections();
     // Allows for the socket buffers on both sides.
     assertThat(sent.get()).isLessThan(16 * 1024 * 1024);

@@ -224,9 +224,14 @@ final class Exchange implements AsyncClientExchangeHandler {
     } else if (isRefused()) {
       decided.open();
     } else if (!keepsBody() && declaredLength(response) > limit.maxBytes()) {
-      ending = Response.Ending.PARTIAL;
-      completeIfDone();
+      skipRest();
     }
+  }
+
+  /** The status of a success decides, however long its body is. */
+  private void skipRest() {
+    ending = Response.Ending.PARTIAL;
+    completeIfDone();
   }
 
   private static long declaredLength(HttpResponse response) {
@@ -257,7 +262,11 @@ final class Exchange implements AsyncClientExchangeHandler {
     }
     piece.position(piece.limit());
     if (ending == null && bytesRead > limit.maxBytes()) {
-      complete(Response.Ending.TOO_LONG);
+      if (keepsBody()) {
+        complete(Response.Ending.TOO_LONG);
+      } else {
+        skipRest();
+      }
     }
     resetIfDecided();
   }
