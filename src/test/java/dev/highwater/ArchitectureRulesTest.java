@@ -495,6 +495,7 @@ class ArchitectureRulesTest {
             + "|ConnectionPool|Database|DatabaseStopDeadline"
             + "|EphemeralMemberLifecycle|IdleDetector|InterruptibleDnsResolver|LargeHookDownload|LargeHookTransfers"
             + "|MeterRegistrationExecutor|NotificationService|PullCommand|QuarantineIntakeService"
+            + "|OidcHttp|OidcKeyCache"
             + "|BacklogRecount|LocalReplayConfiguration|RetiredSinkCloser|SettingsExchange|StagedValue"
             + "|StartupRestore|StoreClaimCheckReader";
     check(
