@@ -38,6 +38,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
   private final Duration window;
   private final DedupeKeySpec configured;
   private final boolean scopedEventIds;
+  private final List<BodyPath> signedPaths;
   private final boolean onlyFirstEventIsSigned;
   private final boolean takesAnyBody;
   private final boolean readsElements;
@@ -51,6 +52,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     this.scopedEventIds =
         provider.variants().stream()
             .anyMatch(variant -> isScoped(variant.key()) || isFirstOfBatch(variant.key()));
+    this.signedPaths = List.of();
     this.onlyFirstEventIsSigned = false;
     this.takesAnyBody = provider.hasOnlyTokens();
     this.readsElements = false;
@@ -95,12 +97,13 @@ public final class DedupeKeyExtractor implements DedupeRule {
     this.scopedEventIds = isFirstOfBatch(configured);
     this.takesAnyBody = false;
     this.readsElements = readsElements;
+    this.signedPaths =
+        paths(configured)
+            .filter(
+                path -> signedFields.stream().map(BodyPath::steps).anyMatch(path.steps()::equals))
+            .toList();
     this.onlyFirstEventIsSigned =
-        paths(configured).findAny().isPresent()
-            && paths(configured)
-                .allMatch(
-                    path ->
-                        signedFields.stream().map(BodyPath::steps).anyMatch(path.steps()::equals));
+        !signedPaths.isEmpty() && paths(configured).allMatch(signedPaths::contains);
   }
 
   /** A part that serves as the whole key when the rest is absent identifies the event. */
@@ -194,7 +197,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     LazyDecodedBody element = part.request().view().withoutEnvelope();
     return readsElements
             && !onlyFirstEventIsSigned
-            && paths(configured).anyMatch(path -> path.read(element) != null)
+            && paths(configured).anyMatch(path -> path.readWithClaims(element) != null)
             && paths(configured).noneMatch(path -> path.isAmbiguousInPart(part.request().view()))
         ? keyOf(part)
         : null;
@@ -211,7 +214,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
       return null;
     }
     byte[] id = read(key instanceof DedupeKeySpec.WithBody(var inner) ? inner : key, request);
-    if (id == null) {
+    if (id == null || lacksSignedField(key, request)) {
       return null;
     }
     byte[] whole =
@@ -222,6 +225,16 @@ public final class DedupeKeyExtractor implements DedupeRule {
     return Arrays.equals(whole, id) || request.view().query() != null
         ? new DedupeKey(DedupeKey.hashIfTooLong(whole), window)
         : new DedupeKey(DedupeKey.hashIfTooLong(whole), window, DedupeKey.hashIfTooLong(id));
+  }
+
+  /** A signature covers no claim, so a forger could put one in place of an optional field. */
+  private boolean lacksSignedField(DedupeKeySpec key, UnverifiedRequest request) {
+    return !signedPaths.isEmpty()
+        && paths(key)
+            .anyMatch(
+                path ->
+                    signedPaths.contains(path)
+                        && path.read(request.view().orQuery().exact()) == null);
   }
 
   /**

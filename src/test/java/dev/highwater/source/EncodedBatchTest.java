@@ -14,6 +14,7 @@ import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.hook.filter.FilterSettings;
 import dev.highwater.hook.filter.HookFilter;
+import dev.highwater.source.config.YamlSource;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
 import java.io.ByteArrayOutputStream;
@@ -130,6 +131,7 @@ class EncodedBatchTest {
           [{"jwt":"%s"},{"jwt":"%s"}]       | e.0
           [{"jwt":"%s"},{"jwt":"%s"}]       | 0.jwt.e.0
           ["%s","%s"]                       | e.0
+          {"n":"ewa.b.c","w":["%s","%s"]}      | w.0.e.0
           {"w":["%s","%s"]}                 | w.0.e.0
           {"w":["%s"]} {"w":[{"jwt":"%s"}]} | w.0.e.0
           """)
@@ -163,6 +165,34 @@ class EncodedBatchTest {
     assertThat(BatchTest.dedupeKey(keyed, first.formatted(token("{\"id\":\"b\"}"))))
         .isEqualTo(BatchTest.dedupeKey(keyed, first.formatted(token("{\"id\":\"b\",\"try\":2}"))))
         .isNotEqualTo(BatchTest.dedupeKey(keyed, first.formatted(token("{\"id\":\"c\"}"))));
+  }
+
+  @Test
+  void aClaimIsNoKeyInPlaceOfASignedField() {
+    Source signed =
+        YamlSource.of(
+            "type: custom, secrets: [s], dedupe: {body: e.0.id}, scheme: {algorithm: hmac-sha256,"
+                + " signature: {header: S}, signed: '{field:account}.{field?:e.0.id}'}");
+    String body = "{\"account\":\"a\",\"e\":[\"" + token("{\"id\":\"42\"}") + "\"]}";
+
+    assertThat(
+            signed
+                .dedupe()
+                .keyOf(new VerifiedRequest(YamlSource.post(body), VerificationStatus.VERIFIED)))
+        .isNull();
+  }
+
+  @Test
+  void aListedTokenPassesBehindAFlawOrOverTheBound() {
+    String flawed = "{\"n\":NaN,\"e\":[\"" + token("{\"t\":\"paid\"}") + "\"]}";
+    String large = "{\"e\":[\"" + token("{\"p\":\"" + "x".repeat(1 << 20) + "\"}") + "\"]}";
+
+    for (String body : List.of(flawed, large)) {
+      assertThat(
+              BY_PATH.matches(
+                  new ExpressionInput(source, hook(Headers.none(), body.getBytes(UTF_8)))))
+          .isTrue();
+    }
   }
 
   @Test

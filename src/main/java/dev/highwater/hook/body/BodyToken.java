@@ -28,7 +28,7 @@ public final class BodyToken {
   private static final Pattern IN_FORM = Pattern.compile(FIELD + "=" + TOKEN + "\\s*+");
   private static final Pattern IN_JSON =
       Pattern.compile("\\s*+\\{\\s*+\"" + FIELD + "\"\\s*+:\\s*+\"" + TOKEN + "\"\\s*+}\\s*+");
-  private static final Pattern STRING_START = Pattern.compile("\"e[yw][\\w-]++=*+\\.");
+  private static final Pattern AS_STRING = Pattern.compile("\"" + TOKEN + "\"");
   private static final List<Pattern> FORMS = List.of(IN_JSON, ALONE, IN_FORM);
 
   private final Latin1View text;
@@ -133,9 +133,9 @@ public final class BodyToken {
     return in(new Latin1View(bytes, 0, bytes.length), List.of(IN_FORM));
   }
 
-  /** Spares most JSON a parse for each path that finds nothing. */
-  static boolean mayBeStringIn(BytesWithCharset json) {
-    return STRING_START.matcher(new Latin1View(json.bytes(), json.start(), json.length())).find();
+  /** Whether any string of the JSON looks like one. Needs no parser. */
+  static boolean isStringIn(BytesWithCharset json) {
+    return AS_STRING.matcher(new Latin1View(json.bytes(), json.start(), json.length())).find();
   }
 
   BatchItem values() {

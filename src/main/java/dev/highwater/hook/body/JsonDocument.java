@@ -46,6 +46,8 @@ final class JsonDocument implements BatchItem {
           .readerFor(Object.class)
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
+  private record Keys(List<String> path, int limit, List<String> names) {}
+
   private final BytesWithCharset text;
   private final boolean startsWithOtherLine;
   private final @Nullable StreamingJsonSelector large;
@@ -58,8 +60,8 @@ final class JsonDocument implements BatchItem {
   private @Nullable Boolean hasLines;
   private @Nullable JsonRecordDetector records;
   private @Nullable Boolean hasArrayLine;
-  private @Nullable Boolean mayHaveToken;
   private @Nullable JsonDocument firstLine;
+  private @Nullable Keys lastKeys;
 
   JsonDocument(BytesWithCharset text) {
     this(text, false);
@@ -216,34 +218,16 @@ final class JsonDocument implements BatchItem {
     return firstLine == null ? BodyPathResult.UNREADABLE : firstLine.select(path);
   }
 
-  /** The JWT that is the value at the path, or that value's only field. */
-  @Nullable BodyToken tokenAt(List<String> path) {
-    if (mayHaveToken == null) {
-      mayHaveToken = BodyToken.mayBeStringIn(text);
-    }
-    if (!mayHaveToken) {
-      return null;
-    }
-    try (JsonParser json = JsonPathNavigator.open(() -> text.parser(STREAM), path)) {
-      if (json == null) {
-        return null;
-      }
-      String field = json.isExpectedStartObjectToken() ? json.nextName() : null;
-      if ((field == null ? json.currentToken() : json.nextToken()) != JsonToken.VALUE_STRING) {
-        return null;
-      }
-      String value = json.getString();
-      if (field == null) {
-        return BodyToken.of(value);
-      }
-      return json.nextToken() == JsonToken.END_OBJECT ? BodyToken.ofField(field, value) : null;
-    } catch (JacksonException notJsonOrOverBound) {
-      return null;
-    }
-  }
-
   /** See {@link BodyLists#keysOfObjectsAt}. */
   List<String> keysOfObjectsAt(List<String> path, int limit) {
+    // Each sink's filter asks.
+    if (lastKeys == null || !lastKeys.path().equals(path) || lastKeys.limit() != limit) {
+      lastKeys = new Keys(path, limit, readKeysOfObjects(path, limit));
+    }
+    return lastKeys.names();
+  }
+
+  private List<String> readKeysOfObjects(List<String> path, int limit) {
     try (JsonParser json = JsonPathNavigator.open(() -> text.parser(LENIENT), path)) {
       if (json == null || !json.isExpectedStartObjectToken()) {
         return List.of();

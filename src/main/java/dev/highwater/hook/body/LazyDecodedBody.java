@@ -48,6 +48,7 @@ public final class LazyDecodedBody implements BodyValues {
   private final byte[] raw;
   private BodyDecoder decoder;
   private @Nullable BodyClaims claims;
+  private @Nullable ListedTokens listedTokens;
   private boolean isPrefix;
   private boolean neededMore;
   private long eventsRead;
@@ -206,8 +207,11 @@ public final class LazyDecodedBody implements BodyValues {
     BodyPathResult value =
         !isPrefix && lenient() instanceof Form(var fields, _)
             ? FormPaths.find(fields, path, FormField::scan)
-            : scan(path);
-    return orClaim(value, path, BatchItem::scan);
+            : scanOwn(path);
+    BodyPathResult own = orClaim(value, path, BatchItem::scan);
+    return part == null || !own.isAbsent()
+        ? own
+        : part.find(path, own, this::scanOwn, LazyDecodedBody::scanWithClaims);
   }
 
   /**
@@ -299,9 +303,16 @@ public final class LazyDecodedBody implements BodyValues {
   private BodyPathResult claimAt(
       List<String> path, TokenEnteringItem.Lookup lookup, BodyPathResult withoutToken) {
     BodyPathResult claim = claims().find(this, path, lookup, withoutToken);
-    return token() == null && decoded() instanceof Json(var document)
-        ? new ListedTokens(document, isPart()).orClaim(claim, path, lookup)
+    return token() == null && lenient() instanceof Json(var document)
+        ? listedTokens(document).orClaim(claim, path, lookup)
         : claim;
+  }
+
+  ListedTokens listedTokens(JsonDocument document) {
+    if (listedTokens == null) {
+      listedTokens = new ListedTokens(document, isPart());
+    }
+    return listedTokens;
   }
 
   /** The SHA-256 of the received bytes; shared, so it must not be modified. */
@@ -394,11 +405,15 @@ public final class LazyDecodedBody implements BodyValues {
   public void dropCopies() {
     decoder = new BodyDecoder(headers, raw);
     claims = null;
+    listedTokens = null;
   }
 
   /** The size of the body plus that of its inflated and decoded copies. */
   public int heldBytes() {
-    return raw.length + decoder.inflatedBytes() + (claims == null ? 0 : claims.heldBytes());
+    return raw.length
+        + decoder.inflatedBytes()
+        + (claims == null ? 0 : claims.heldBytes())
+        + (listedTokens == null ? 0 : listedTokens.heldBytes());
   }
 
   /**

@@ -1,0 +1,53 @@
+package dev.highwater.ingest.split;
+
+import static dev.highwater.ingest.split.SplitRequests.json;
+import static dev.highwater.ingest.split.SplitRequests.parts;
+import static dev.highwater.ingest.split.SplitRequests.source;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.source.EventRule;
+import dev.highwater.source.Source;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Parts whose element is a JWT. */
+@Tag("fast")
+class PartTokensTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {"'%s', id", "'%s', e.0.id", "{'jwt':'%s'}, id", "{'jwt':'%s'}, e.0.id"})
+  void aClaimComesBeforeAnEnclosingField(String element, String path) {
+    Source source = source("e", "event-id.body", path, "dedupe.body", path);
+    String request = "{'id':'batch','e':[" + element + "," + element + "]}";
+
+    List<Hook.Content> first = parts(source, json(request.formatted(token("a"), token("b"))));
+    List<Hook.Content> second = parts(source, json(request.formatted(token("a"), token("c"))));
+
+    assertThat(first)
+        .flatMap(part -> source.events().eventsOf(part.headers(), LazyDecodedBody.of(part)).all())
+        .extracting(EventRule.Event::id)
+        .containsExactly("a", "b");
+    assertThat(keyOf(second.getFirst())).isEqualTo(keyOf(first.getFirst()));
+    assertThat(keyOf(second.getLast()))
+        .isNotEqualTo(keyOf(first.getLast()))
+        .isNotEqualTo(keyOf(first.getFirst()));
+  }
+
+  private static byte[] keyOf(Hook.Content part) {
+    return requireNonNull(part.dedupe()).bytes();
+  }
+
+  private static String token(String id) {
+    return "eyJhbGciOiJIUzI1NiJ9."
+        + Base64.getUrlEncoder().withoutPadding().encodeToString(json("{'id':'" + id + "'}"))
+        + ".c2ln";
+  }
+}
