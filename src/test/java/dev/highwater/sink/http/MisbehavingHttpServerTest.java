@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.Sink;
@@ -12,10 +13,13 @@ import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -145,6 +149,35 @@ class MisbehavingHttpServerTest {
                 }))
         .isEqualTo(new DeliveryOutcome.Delivered("HTTP 200"));
     awaitNoConnections();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aServerThatEchoesWhileItReadsGetsTheWholeBody(boolean isChunked) throws Exception {
+    // More than the sockets' buffers hold.
+    byte[] body = new byte[16 << 20];
+    var echoed = new CompletableFuture<Long>();
+    HttpServer echo =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    echo.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, isChunked ? 0 : body.length);
+            echoed.complete(exchange.getRequestBody().transferTo(exchange.getResponseBody()));
+          } finally {
+            echoed.complete(-1L);
+          }
+        });
+    echo.start();
+    try {
+      Sink target = sink("http://127.0.0.1:" + echo.getAddress().getPort(), LONG_TIMEOUT);
+
+      assertThat(deliver(target, body)).isEqualTo(new DeliveryOutcome.Delivered("HTTP 200"));
+      assertThat(echoed.join()).isEqualTo(body.length);
+    } finally {
+      echo.stop(0);
+    }
   }
 
   @Test
@@ -398,6 +431,10 @@ class MisbehavingHttpServerTest {
   }
 
   private Sink sink(ScriptedHttp1Server target, Duration timeout) {
+    return sink(target.url(), timeout);
+  }
+
+  private Sink sink(String url, Duration timeout) {
     Sink made =
         new HttpSinkFactory(InstantSource.system(), "Highwater/test", EgressPolicy.ANY)
             .create(
@@ -405,7 +442,7 @@ class MisbehavingHttpServerTest {
                     SourceRef.of("stripe"),
                     "none",
                     "main",
-                    Map.of("url", target.url(), "timeout", timeout.toMillis() + "ms")));
+                    Map.of("url", url, "timeout", timeout.toMillis() + "ms")));
     sink = made;
     return made;
   }

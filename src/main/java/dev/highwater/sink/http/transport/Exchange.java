@@ -52,6 +52,9 @@ final class Exchange implements AsyncClientExchangeHandler {
   /** An error status has decided the outcome, so a slow or missing body is not awaited. */
   private static final Duration ERROR_BODY_TIMEOUT = Duration.ofMillis(500);
 
+  /** An echo may repeat the body, with escapes or in Base64. */
+  private static final int ECHOED_BYTES_PER_BYTE = 4;
+
   /** The server responded with a 2xx, but cannot have received the whole body. */
   static final class IncompleteUploadException extends IOException {
     private IncompleteUploadException() {
@@ -62,6 +65,13 @@ final class Exchange implements AsyncClientExchangeHandler {
   private final Connection connection;
   private final HttpRequest request;
   private final ResponseLimit limit;
+
+  /**
+   * How much of a success is read and discarded. A server may read the request only as fast as it
+   * can echo it, and closing the connection would discard what it has not read.
+   */
+  private final long maxDiscardedBytes;
+
   private final ComplexCancellable stream = new ComplexCancellable();
   private final CompletableFuture<Response.Ending> result = new CompletableFuture<>();
 
@@ -91,6 +101,8 @@ final class Exchange implements AsyncClientExchangeHandler {
     this.connection = connection;
     this.request = request;
     this.limit = limit;
+    this.maxDiscardedBytes =
+        limit.maxBytes() + (body == null ? 0L : (long) ECHOED_BYTES_PER_BYTE * body.length);
     this.uploaded = body == null || body.length == 0;
     this.upload = body == null || body.length == 0 ? null : ByteBuffer.wrap(body);
   }
@@ -223,7 +235,7 @@ final class Exchange implements AsyncClientExchangeHandler {
       streamEnd(null);
     } else if (isRefused()) {
       decided.open();
-    } else if (!keepsBody() && declaredLength(response) > limit.maxBytes()) {
+    } else if (!keepsBody() && declaredLength(response) > maxDiscardedBytes) {
       skipRest();
     }
   }
@@ -261,12 +273,10 @@ final class Exchange implements AsyncClientExchangeHandler {
       kept.writeBytes(bytes);
     }
     piece.position(piece.limit());
-    if (ending == null && bytesRead > limit.maxBytes()) {
-      if (keepsBody()) {
-        complete(Response.Ending.TOO_LONG);
-      } else {
-        skipRest();
-      }
+    if (ending == null && keepsBody() && bytesRead > limit.maxBytes()) {
+      complete(Response.Ending.TOO_LONG);
+    } else if (ending == null && bytesRead > maxDiscardedBytes) {
+      skipRest();
     }
     resetIfDecided();
   }

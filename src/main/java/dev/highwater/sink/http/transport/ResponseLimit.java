@@ -5,7 +5,7 @@ import java.util.function.IntPredicate;
 /**
  * How much of a response is read and kept.
  *
- * @param maxBytes reading stops at a longer body
+ * @param maxBytes reading stops at a longer body; one that is discarded may also echo the request
  * @param keptBytes how much of the body is returned
  * @param accepts whether a status can mean success; such a response counts only once the request is
  *     fully sent
