@@ -1,5 +1,6 @@
 package dev.highwater.dispatch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +11,12 @@ import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SignatureVector;
 import dev.highwater.source.signature.UnverifiedRequest;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -165,6 +169,25 @@ class RenewedSignatureTest {
 
       assertThat(rig.isAcceptedBy(source + at("/hooks"))).as(source).isTrue();
     }
+  }
+
+  /** Orb's library for Go refuses one. */
+  @Test
+  void addsNoOffsetToATimeThatHadNone() throws Exception {
+    String orb =
+        custom("header: X-Sig", "{timestamp}{body}", "timestamp: {header: X-Time, unit: rfc3339}");
+    UnverifiedRequest sample = rig.sample(orb);
+    String time = String.valueOf(sample.headers().first("X-Time")).replace("Z", "");
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(new byte[] {'s'}, mac.getAlgorithm()));
+    mac.update(time.getBytes(UTF_8));
+    String signature = HexFormat.of().formatHex(mac.doFinal(sample.body()));
+
+    rig.deliver(
+        rig.sink(orb, RENEW), with(with(sample, "X-Time", time), "X-Sig", signature), LATER);
+
+    assertThat(rig.isAcceptedBy(orb)).isTrue();
+    assertThat(rig.header("X-Time")).isNotEqualTo(time).doesNotEndWith("Z");
   }
 
   /** WorkOS's library for Python splits the header at a comma and a space. */

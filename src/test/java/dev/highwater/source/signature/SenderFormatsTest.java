@@ -64,13 +64,35 @@ class SenderFormatsTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          t=1700000000,v1=%s t=1700000000,v1=00 | true
+          t=1700000000,v1=00 t=1700000000,v1=%s | true
+          t=1700000000,v1=00 t=1700000000,v1=11 | false
+          t=1700000001,v1=00 t=1700000000,v1=%s | false
+          """)
+  void aListMayBeRepeatedWithTheSameTime(String header, boolean isVerified) throws Exception {
+    Source source =
+        YamlSource.of(
+            CUSTOM
+                + "signature: {header: S, separator: ',', assignment: '=', label: v1}, timestamp: {label: t}}");
+    String value = header.replace("%s", hmac("1700000000.{}"));
+
+    assertThat(verdict(source, post("{}", "S", value)).equals("verified")).isEqualTo(isVerified);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "2023-11-14T22:13:20Z, verified",
     "2023-11-14t22:13:20.123456789z, verified",
     "2023-11-15T03:43:20+05:30, verified",
     "2023-11-14 14:13:20.5-08:00, verified",
     "2023-11-14T22:13:20+01:00, timestamp_out_of_tolerance",
-    "2023-11-14T22:13:20, malformed_signature",
+    "2023-11-14T22:13:20.123456, verified",
+    "2023-11-14T23:13:20, timestamp_out_of_tolerance",
+    "2023-11-14, malformed_signature",
     "1700000000, malformed_signature"
   })
   void aTimestampMayBeInRfc3339(String time, String expected) throws Exception {

@@ -127,8 +127,9 @@ public final class SchemeRenewer {
     if (obstacle() != null || !hasOnlyVerifiedParts(stored, request)) {
       return null;
     }
-    String time = scheme.timestamp() == null ? "" : scheme.timestamp().write(request.at());
     String timestampHeader = timestampHeader();
+    String sent = timestampHeader == null ? null : stored.headers().first(timestampHeader);
+    String time = scheme.timestamp() == null ? "" : scheme.timestamp().rewrite(sent, request.at());
     OutgoingRequest unsigned =
         withBodyDigest(
             timestampHeader == null ? request : request.with(timestampHeader, time), stored);

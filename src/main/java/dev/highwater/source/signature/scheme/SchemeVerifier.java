@@ -243,7 +243,7 @@ public final class SchemeVerifier {
               yield credentials != null;
             }
             case SignatureSyntax.Entries(char separator, char assignment, _) ->
-                split(text, separator, assignment, entries);
+                split(asOneList(text, separator, assignment), separator, assignment, entries);
           };
       if (!readable || entries.size() > MAX_ENTRIES) {
         return null;
@@ -264,6 +264,19 @@ public final class SchemeVerifier {
       at++;
     }
     return text.substring(at);
+  }
+
+  /** While a secret rotates, Persona repeats its list after a space: {@code t=1,v1=a t=1,v1=b}. */
+  private String asOneList(String text, char separator, char assignment) {
+    TimestampRule rule = scheme.timestamp();
+    int end = text.indexOf(separator);
+    return end > 0
+            && text.indexOf(' ') > 0
+            && rule != null
+            && rule.location() instanceof TimestampRule.Location.Entry(String label)
+            && text.startsWith(label + assignment)
+        ? text.replace(" " + text.substring(0, end + 1), String.valueOf(separator))
+        : text;
   }
 
   private boolean split(String text, char separator, char assignment, List<Entry> entries) {

@@ -4,6 +4,8 @@ import dev.highwater.hook.filter.BodyPath;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Locates and checks a request's signing time.
@@ -17,7 +19,7 @@ public record TimestampRule(Location location, Duration unit, Duration tolerance
   public enum Format {
     /** Decimal digits that count units since 1970. */
     UNIX,
-    /** A date and time with an offset. */
+    /** A date and time, in UTC unless it has an offset. */
     RFC_3339
   }
 
@@ -38,6 +40,7 @@ public record TimestampRule(Location location, Duration unit, Duration tolerance
   }
 
   private static final int MAX_DIGITS = 64;
+  private static final Pattern LOCAL_TIME = Pattern.compile("[\\d-]{10}[Tt ][\\d:.]++");
 
   TimestampRule withTolerance(Duration other) {
     return new TimestampRule(location, unit, other, format);
@@ -50,6 +53,18 @@ public record TimestampRule(Location location, Duration unit, Duration tolerance
         : Long.toString(Math.floorDiv(millis, unit.toMillis()));
   }
 
+  /** The same in place of a time that was sent. Orb's library takes no offset. */
+  String rewrite(@Nullable String sent, long millis) {
+    String time = write(millis);
+    return format == Format.RFC_3339 && sent != null && lacksOffset(sent)
+        ? time.replace("Z", "")
+        : time;
+  }
+
+  private static boolean lacksOffset(String text) {
+    return LOCAL_TIME.matcher(text).matches();
+  }
+
   /** Returns the time in decimal units since 1970, or text that is not well-formed. */
   String toDigits(String text) {
     if (format == Format.UNIX) {
@@ -57,7 +72,7 @@ public record TimestampRule(Location location, Duration unit, Duration tolerance
     }
     try {
       // RFC 3339 allows a space in place of the T.
-      Instant time = Instant.parse(text.replace(' ', 'T'));
+      Instant time = Instant.parse(text.replace(' ', 'T') + (lacksOffset(text) ? "Z" : ""));
       return Long.toString(Math.floorDiv(time.toEpochMilli(), unit.toMillis()));
     } catch (DateTimeException | ArithmeticException e) {
       return "";
