@@ -55,6 +55,9 @@ final class JsonDocument implements BatchItem {
   /** The dedupe key and the event id mostly read the same path. */
   private final Map<List<String>, BodyPathResult> scanned = new HashMap<>();
 
+  /** Finding that a path has no list takes a pass, and each sink's filter asks. */
+  private final List<List<String>> withoutList = new ArrayList<>();
+
   private boolean parsed;
   private @Nullable Object tree;
   private @Nullable Boolean hasLines;
@@ -130,6 +133,17 @@ final class JsonDocument implements BatchItem {
    */
   @Override
   public BodyPathResult findItem(List<String> path, Predicate<@Nullable BatchItem> wanted) {
+    if (withoutList.contains(path)) {
+      return BodyPathResult.ABSENT;
+    }
+    BodyPathResult result = visitItems(path, wanted);
+    if (result.isAbsent()) {
+      withoutList.add(path);
+    }
+    return result;
+  }
+
+  private BodyPathResult visitItems(List<String> path, Predicate<@Nullable BatchItem> wanted) {
     try (JsonParser json = JsonPathNavigator.open(() -> text.parser(LENIENT), path)) {
       if (json != null && json.isExpectedStartObjectToken()) {
         return findNumberedMember(json, wanted);
