@@ -83,7 +83,8 @@ final class ListedTokens implements BatchItem {
       if (item.isUnreadable()) {
         return BodyPathResult.UNREADABLE;
       }
-      if (item.token() instanceof BodyToken token) {
+      BodyToken token = item.token();
+      if (token != null) {
         return inToken.apply(token, path.subList(steps, path.size()));
       }
     }
