@@ -66,12 +66,16 @@ final class RejectionAdvice {
     String hint = commonest == null ? null : commonest.hint();
     boolean isSinkLimit =
         code == IngestErrorCode.BACKLOG_FULL || code == IngestErrorCode.DEAD_LETTERS_FULL;
+    String action =
+        switch (code) {
+          case BACKLOG_FULL -> actionForBacklog(sinks);
+          case METHOD_NOT_ALLOWED -> actionForMethod(commonest == null ? "" : commonest.method());
+          default -> actionFor(code, reason, hint);
+        };
     return Diagnosis.of(
             "Source " + source + " is rejecting requests",
             causeOf(code, reason, hint) + (isSinkLimit && fullSink != null ? " " + fullSink : ""),
-            (code == IngestErrorCode.BACKLOG_FULL
-                    ? actionForBacklog(sinks)
-                    : actionFor(code, reason, hint))
+            action
                 + (isSinkLimit && isDiskLow ? LOW_DISK : "")
                 + (code == IngestErrorCode.OUTCOME_UNKNOWN ? "" : NOT_KEPT))
         .withStatus(code.status());
@@ -154,6 +158,17 @@ final class RejectionAdvice {
             .formatted(String.join(", ", delaying), sinks.getFirst().source());
   }
 
+  private static String actionForMethod(String method) {
+    return switch (method) {
+      case "GET" ->
+          "A 301 or 302 in front of this node turns a POST into a GET, so enter the final URL at the provider, usually the one with https."
+              + " If the provider does call by GET, add it to the source's methods, which needs a token or a signature over the query.";
+      case "POST", "PUT", "PATCH", "DELETE" ->
+          "Change the method at the provider, or add " + method + " to the source's methods.";
+      default -> "Change the method at the sender.";
+    };
+  }
+
   private static String actionFor(IngestErrorCode code, String reason, @Nullable String hint) {
     if (hint != null && hint.contains("client certificate")) {
       return "Have the sender present a valid certificate, or correct the source's client-certificates or the port's trust store.";
@@ -175,8 +190,6 @@ final class RejectionAdvice {
           reason.equals(Rejection.MISTYPED_URL)
               ? "Correct the URL at the provider."
               : "Shorten the URL at the provider, or set sub-paths: true and name the tenant in the URL.";
-      case METHOD_NOT_ALLOWED ->
-          "Change the method at the provider, or add it to the source's methods.";
       case CLIENT_REFUSED -> "Correct the source's allow-from, or the node's trusted-proxies.";
       case PAYLOAD_TOO_LARGE ->
           "Raise the source's max-body, or the heap if the rejection names it.";
