@@ -11,6 +11,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SecretLocations;
+import dev.highwater.hook.body.EnclosingLists;
 import dev.highwater.hook.body.EnvelopeTrimmer;
 import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
@@ -27,7 +28,6 @@ import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand.IncomingHook;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.BodyPathMissCounters.PathCounter;
-import dev.highwater.source.EventRule;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -132,36 +131,26 @@ public final class RequestSplitter {
     return switch (ListSplitter.split(received.view(), source.split().lists(), eventLists)) {
       case ListSplitter.Whole(var reason) -> new Whole(reason);
       case ListSplitter.Elements list ->
-          leavesEvents(list) ? new Whole(UnsplitReason.SEVERAL_LISTS) : split(list);
+          leavesEvents(received.view(), list)
+              ? new Whole(UnsplitReason.SEVERAL_LISTS)
+              : split(list);
     };
   }
 
   /** Whether ids or types are read from another list, of which a part would see one item only. */
-  private boolean leavesEvents(ListSplitter.Elements list) {
+  private boolean leavesEvents(LazyDecodedBody body, ListSplitter.Elements list) {
     if (source.split().configuredPath() == null
         || !source.events().readsBatches()
         || !source.events().separateLists().isEmpty()) {
       return false;
     }
-    EventRule.Event own = eventsIn(list.elements().getFirst()).getFirst();
-    if (own.id() != null && own.type() != null) {
-      return false;
-    }
-    List<EventRule.Event> enclosing = eventsIn(list.envelope().getBytes(UTF_8));
-    return (own.id() == null && differ(enclosing, EventRule.Event::id))
-        || (own.type() == null && differ(enclosing, EventRule.Event::type));
-  }
-
-  private List<EventRule.Event> eventsIn(byte[] json) {
-    return source
-        .events()
-        .eventsOf(request.headers(), new LazyDecodedBody(Headers.none(), json))
-        .all();
-  }
-
-  private static boolean differ(
-      List<EventRule.Event> events, Function<EventRule.Event, @Nullable String> field) {
-    return events.stream().map(field).distinct().count() > 1;
+    return EnclosingLists.differ(
+        body,
+        new LazyDecodedBody(Headers.none(), list.envelope().getBytes(UTF_8)),
+        values -> {
+          var _ = source.eventId(request.headers(), values);
+          var _ = source.eventType(request.headers(), values);
+        });
   }
 
   private Outcome split(ListSplitter.Elements list) {

@@ -225,7 +225,14 @@ class PartEnvelopeTest {
   @Test
   void partsDoNotShareAKeyFromTheFirstItemOfAnEnclosingList() {
     Source source =
-        source("messages", "dedupe.join[0].body", "at", "dedupe.join[1].body", "contacts.0.id");
+        source(
+            "messages",
+            "event-id.body",
+            "at",
+            "dedupe.join[0].body",
+            "at",
+            "dedupe.join[1].body",
+            "contacts.0.id");
 
     assertThat(
             parts(

@@ -104,6 +104,26 @@ class RequestSplitterTest {
         .allMatch(id -> id.toString().matches(".{14}7.{4}[89ab].*"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "opens.0.id, clicks.0.id",
+    "id, clicks.0.id",
+    "missing, clicks.0.id",
+    "clicks.0.id, id"
+  })
+  void aJoinThatLeadsIntoASecondListKeepsTheRequestWhole(String first, String second) {
+    String body = "{'opens':[{'id':'a'},{'id':'b'}],'clicks':[{'id':'c'},{'id':'%s'}]}";
+    for (String rule : List.of("event-id", "event-type", "dedupe")) {
+      Source source =
+          source("opens", rule + ".join[0].body", first, rule + ".join[1].body", second);
+
+      assertThat(split(source, json(body.formatted("d"))))
+          .as(rule)
+          .isEqualTo(new RequestSplitter.Whole(UnsplitReason.SEVERAL_LISTS));
+      assertThat(parts(source, json(body.formatted("c")))).as(rule).hasSize(2);
+    }
+  }
+
   @Test
   void malformedBytesInAStringAreKept() {
     assertThat(parts(source("$"), "[\"\u00ff\",1]".getBytes(ISO_8859_1)).getFirst().body())
