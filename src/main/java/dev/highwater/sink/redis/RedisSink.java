@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
@@ -45,6 +46,11 @@ final class RedisSink implements Sink {
 
   private final FullBrokerClassifier room =
       new FullBrokerClassifier(RedisRefusedException.OUT_OF_MEMORY, System::nanoTime);
+
+  /** Attempts with bodies that are not small. */
+  private final AtomicLong largeStarted = new AtomicLong();
+
+  private final AtomicLong largeEnded = new AtomicLong();
   private final SinkFactoryInput spec;
   private final boolean hasFailover;
   private final RedisSinkSettings settings;
@@ -64,7 +70,17 @@ final class RedisSink implements Sink {
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     CloudEvent event = CloudEvent.of(spec, attempt);
-    return room.classify(appendDespiteFailover(event), event.body().length);
+    int large = isSmall(event) ? 0 : 1;
+    largeStarted.addAndGet(large);
+    try {
+      return room.classify(appendDespiteFailover(event), event.body().length);
+    } finally {
+      largeEnded.addAndGet(large);
+    }
+  }
+
+  private static boolean isSmall(CloudEvent event) {
+    return MessageClass.ofSize(event.body().length) == MessageClass.SMALL;
   }
 
   private DeliveryOutcome appendDespiteFailover(CloudEvent event) throws InterruptedException {
@@ -72,6 +88,7 @@ final class RedisSink implements Sink {
     long deadline = System.nanoTime() + timeout.toNanos();
     String detail = ConnectionErrors.timedOut(timeout);
     for (long pause = 0; ; pause = FAILOVER_POLL.toNanos()) {
+      long endedBefore = largeEnded.get();
       try {
         return append(event, deadline);
       } catch (TimeoutException e) {
@@ -80,7 +97,13 @@ final class RedisSink implements Sink {
         return e.outcome();
       } catch (IOException e) {
         detail = describe(e);
-        if (!isFailover(e) || deadline - System.nanoTime() <= FAILOVER_POLL.toNanos()) {
+        // A large command fills the server's memory while it arrives, even if it is then refused.
+        boolean isCrowdedOut =
+            detail.equals(RedisRefusedException.OUT_OF_MEMORY)
+                && isSmall(event)
+                && largeStarted.get() > endedBefore;
+        if (!(isFailover(e) || isCrowdedOut)
+            || deadline - System.nanoTime() <= FAILOVER_POLL.toNanos()) {
           return failed(detail);
         }
       }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.ServerProcess;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -229,6 +231,45 @@ class RedisSinkTest {
 
       assertThat(sink.deliver(TestAttempts.of(1, new byte[1])))
           .isInstanceOf(DeliveryOutcome.Delivered.class);
+    }
+  }
+
+  @Test
+  void aSmallHookOutlastsALargeOneThatFillsTheMemory() throws Exception {
+    var largeArrived = new CountDownLatch(1);
+    var smallRefused = new CountDownLatch(1);
+    String full = "-OOM command not allowed\r\n";
+    FakeServer.Script script =
+        socket -> {
+          var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+          for (String count = in.readLine(); count != null; count = in.readLine()) {
+            List<String> lines = new ArrayList<>();
+            while (lines.size() < 2 * Integer.parseInt(count.substring(1))) {
+              lines.add(in.readLine());
+            }
+            String reply;
+            if (!lines.get(1).equals("XADD")) {
+              reply = "-ERR unknown command\r\n";
+            } else if (lines.getLast().length() > MessageClass.MAX_SMALL_BYTES) {
+              largeArrived.countDown();
+              smallRefused.await();
+              reply = full;
+            } else {
+              reply = smallRefused.getCount() > 0 ? full : "$3\r\n1-1\r\n";
+              smallRefused.countDown();
+            }
+            socket.getOutputStream().write(reply.getBytes(UTF_8));
+          }
+        };
+    try (FakeServer server = new FakeServer(script);
+        Sink sink = sink(at(server))) {
+      var large = new FutureTask<>(() -> sink.deliver(TestAttempts.of(1, new byte[300_000])));
+      Thread.ofVirtual().start(large);
+      await().until(() -> largeArrived.getCount() == 0);
+
+      assertThat(sink.deliver(TestAttempts.of(2, new byte[1])))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
+      assertThat(large.get().detail()).startsWith(RedisRefusedException.OUT_OF_MEMORY);
     }
   }
 
