@@ -1,47 +1,77 @@
 package dev.highwater.hook.body;
 
-import dev.highwater.hook.body.BodyDecoder.Decoded;
 import dev.highwater.hook.body.BodyDecoder.Form;
 import dev.highwater.hook.body.BodyDecoder.Json;
 import dev.highwater.hook.body.BodyDecoder.Opaque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The JWT into whose claims a body's paths lead.
- *
- * @param token the one that is all of the body's content
- * @param firstOfSeveral otherwise, the one with which the body starts
- */
-record BodyClaims(@Nullable BodyToken token, @Nullable BodyToken firstOfSeveral) {
+/** The JWTs into whose claims a body's paths lead. Confined to the thread of its body. */
+final class BodyClaims {
+  private final LazyDecodedBody body;
+  private final @Nullable PartContext part;
+  private final @Nullable BodyToken token;
 
-  static BodyClaims in(Decoded body) {
-    return switch (body) {
-      case Json(var document) -> {
-        BodyToken only = BodyToken.in(document.text());
-        yield new BodyClaims(only, only == null ? BodyToken.atStartOf(document.text()) : null);
-      }
-      case Form(_, var text) -> new BodyClaims(BodyToken.in(text), null);
-      case Opaque() -> new BodyClaims(null, null);
-    };
+  /** The token with which the body starts, if that is not all of its content. */
+  private final @Nullable BodyToken firstOfSeveral;
+
+  private @Nullable ListedTokens listedTokens;
+
+  BodyClaims(LazyDecodedBody body, @Nullable PartContext part) {
+    this.body = body;
+    this.part = part;
+    BodyDecoder.Decoded decoded = body.decoded();
+    token =
+        switch (decoded) {
+          case Json(var document) -> BodyToken.in(document.text());
+          case Form(_, var text) -> BodyToken.in(text);
+          case Opaque() -> null;
+        };
+    firstOfSeveral =
+        token == null && decoded instanceof Json(var document)
+            ? BodyToken.atStartOf(document.text())
+            : null;
   }
 
+  /** The token that is all of the body's content. */
+  @Nullable BodyToken token() {
+    return token;
+  }
+
+  ListedTokens listedTokens(JsonDocument document) {
+    if (listedTokens == null) {
+      listedTokens = new ListedTokens(document, part != null);
+    }
+    return listedTokens;
+  }
+
+  /** A part's path may also start at the request that it was split from. */
   BodyPathResult find(
-      LazyDecodedBody body,
-      List<String> path,
-      TokenEnteringItem.Lookup lookup,
-      BodyPathResult withoutToken) {
+      List<String> path, TokenEnteringItem.Lookup lookup, BodyPathResult withoutToken) {
+    BodyPathResult claim = findOwn(path, lookup, withoutToken);
+    List<String> inElement = part == null || !claim.isAbsent() ? null : part.withinElement(path);
+    return inElement == null || inElement.isEmpty() ? claim : findOwn(inElement, lookup, claim);
+  }
+
+  private BodyPathResult findOwn(
+      List<String> path, TokenEnteringItem.Lookup lookup, BodyPathResult withoutToken) {
+    if (token != null) {
+      return token.find(path, lookup);
+    }
+    BodyPathResult claim = withoutToken;
     if (firstOfSeveral != null) {
       // Bare tokens are not visited as lines, so the first must not speak for the others.
-      return body.lists().hasLines()
-          ? firstOfSeveral.find(path, lookup)
-          : BodyPathResult.UNREADABLE;
+      claim =
+          body.lists().hasLines() ? firstOfSeveral.find(path, lookup) : BodyPathResult.UNREADABLE;
     }
-    return token == null ? withoutToken : token.find(path, lookup);
+    return body.lenient() instanceof Json(var document)
+        ? listedTokens(document).orClaim(claim, path, lookup)
+        : claim;
   }
 
   int heldBytes() {
     BodyToken held = token == null ? firstOfSeveral : token;
-    return held == null ? 0 : held.heldBytes();
+    return (held == null ? 0 : held.heldBytes())
+        + (listedTokens == null ? 0 : listedTokens.heldBytes());
   }
 }

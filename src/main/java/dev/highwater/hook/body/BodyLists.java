@@ -107,7 +107,7 @@ public final class BodyLists {
       return found.findItem(path, wanted);
     }
     return switch (body.lenient()) {
-      case Json(var document) -> body.listedTokens(document).findItem(path, wanted);
+      case Json(var document) -> body.claims().listedTokens(document).findItem(path, wanted);
       case Form(var fields, _) -> FormItem.findIn(fields, path, wanted);
       case Opaque() -> BodyPathResult.UNREADABLE;
     };

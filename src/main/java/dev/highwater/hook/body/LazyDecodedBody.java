@@ -48,7 +48,6 @@ public final class LazyDecodedBody implements BodyValues {
   private final byte[] raw;
   private BodyDecoder decoder;
   private @Nullable BodyClaims claims;
-  private @Nullable ListedTokens listedTokens;
   private boolean isPrefix;
   private boolean neededMore;
   private long eventsRead;
@@ -283,36 +282,16 @@ public final class LazyDecodedBody implements BodyValues {
     return claims().token();
   }
 
-  private BodyClaims claims() {
+  BodyClaims claims() {
     if (claims == null) {
-      claims = BodyClaims.in(decoded());
+      claims = new BodyClaims(this, part);
     }
     return claims;
   }
 
   private BodyPathResult orClaim(
       BodyPathResult value, List<String> path, TokenEnteringItem.Lookup lookup) {
-    if (value.isPresent() || value.isMasked()) {
-      return value;
-    }
-    BodyPathResult claim = claimAt(path, lookup, value);
-    List<String> inElement = part == null || !claim.isAbsent() ? null : part.withinElement(path);
-    return inElement == null || inElement.isEmpty() ? claim : claimAt(inElement, lookup, claim);
-  }
-
-  private BodyPathResult claimAt(
-      List<String> path, TokenEnteringItem.Lookup lookup, BodyPathResult withoutToken) {
-    BodyPathResult claim = claims().find(this, path, lookup, withoutToken);
-    return token() == null && lenient() instanceof Json(var document)
-        ? listedTokens(document).orClaim(claim, path, lookup)
-        : claim;
-  }
-
-  ListedTokens listedTokens(JsonDocument document) {
-    if (listedTokens == null) {
-      listedTokens = new ListedTokens(document, isPart());
-    }
-    return listedTokens;
+    return value.isPresent() || value.isMasked() ? value : claims().find(path, lookup, value);
   }
 
   /** The SHA-256 of the received bytes; shared, so it must not be modified. */
@@ -405,15 +384,11 @@ public final class LazyDecodedBody implements BodyValues {
   public void dropCopies() {
     decoder = new BodyDecoder(headers, raw);
     claims = null;
-    listedTokens = null;
   }
 
   /** The size of the body plus that of its inflated and decoded copies. */
   public int heldBytes() {
-    return raw.length
-        + decoder.inflatedBytes()
-        + (claims == null ? 0 : claims.heldBytes())
-        + (listedTokens == null ? 0 : listedTokens.heldBytes());
+    return raw.length + decoder.inflatedBytes() + (claims == null ? 0 : claims.heldBytes());
   }
 
   /**
