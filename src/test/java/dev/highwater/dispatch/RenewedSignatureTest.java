@@ -158,6 +158,10 @@ class RenewedSignatureTest {
             custom("header: X-Sig", "{timestamp}{body}", "timestamp: {header: X-Time, unit: ms}"),
             custom(
                 "header: X-Sig", "{timestamp}{body}", "timestamp: {header: X-Time, unit: rfc3339}"),
+            custom("header: X-Sig, separator: ','", "{body}", ""),
+            custom(
+                "header: S, separator: ','", "{timestamp}{body}", "timestamp: {position: first}"),
+            custom("header: S, separator: '.'", "{timestamp}{body}", "timestamp: {position: last}"),
             custom("header: X-Sig", "{header:X-Time}{body}", "timestamp: {header: X-Time}"),
             custom("header: Authorization, credentials: HMAC", "{method}{url}{body}", ""),
             custom("header: X-Sig", "{header:Host}{header:User-Agent}{body}", ""),

@@ -16,6 +16,7 @@ import dev.highwater.source.signature.scheme.SignatureEncoding;
 import dev.highwater.source.signature.scheme.SignatureLocation;
 import dev.highwater.source.signature.scheme.SignatureScheme;
 import dev.highwater.source.signature.scheme.SignatureSyntax;
+import dev.highwater.source.signature.scheme.SignatureSyntax.TimePosition;
 import dev.highwater.source.signature.scheme.SignedContentTemplate;
 import dev.highwater.source.signature.scheme.SignedJsonItemSplitter;
 import dev.highwater.source.signature.scheme.TimestampRule;
@@ -63,13 +64,16 @@ final class CustomSchemeParser {
       throw invalid(".signature", "is missing: set its location, such as {header: <name>}");
     }
     SignatureLocation location = location(signature);
-    SignatureSyntax notation = notation(signature);
+    SignatureSyntax notation = notation(signature, timePosition(properties.timestamp()));
     SignatureAlgorithm algorithm =
         parseEnum(".algorithm", properties.algorithm(), SignatureAlgorithm.values());
     SignatureEncoding encoding =
         parseEnum(".encoding", properties.encoding(), SignatureEncoding.values());
     if (encoding == SignatureEncoding.RAW && algorithm != SignatureAlgorithm.TOKEN) {
       throw invalid(".encoding", "raw is for a token; a signature is written in hex or base64");
+    }
+    if (algorithm == SignatureAlgorithm.TOKEN && notation instanceof SignatureSyntax.Values) {
+      throw invalid(".signature", "needs assignment and label for a token in a list");
     }
     SecretFormat secret = parseEnum(".secret-form", properties.secretForm(), SECRET_FORMATS);
     TimestampRule timestamp = timestamp(properties.timestamp(), notation);
@@ -126,7 +130,14 @@ final class CustomSchemeParser {
     return locations.getFirst();
   }
 
-  private SignatureSyntax notation(SignatureProperties signature) {
+  private TimePosition timePosition(@Nullable TimestampProperties timestamp) {
+    TimePosition[] positions = {TimePosition.FIRST, TimePosition.LAST};
+    return timestamp == null || timestamp.position() == null
+        ? TimePosition.NONE
+        : parseEnum(".timestamp.position", timestamp.position(), positions);
+  }
+
+  private SignatureSyntax notation(SignatureProperties signature, TimePosition time) {
     boolean entries =
         signature.separator() != null
             || signature.assignment() != null
@@ -147,6 +158,9 @@ final class CustomSchemeParser {
       return new SignatureSyntax.Plain(signature.prefix() == null ? "" : signature.prefix());
     }
     char separator = character(".signature.separator", signature.separator());
+    if (signature.assignment() == null && signature.label() == null) {
+      return new SignatureSyntax.Values(separator, time);
+    }
     char assignment = character(".signature.assignment", signature.assignment());
     if (separator == assignment) {
       throw invalid(".signature.assignment", "must differ from the separator");
@@ -184,12 +198,19 @@ final class CustomSchemeParser {
       }
       locations.add(new TimestampRule.Location.Entry(properties.label().strip()));
     }
+    if (properties.position() != null) {
+      if (!(notation instanceof SignatureSyntax.Values)) {
+        throw invalid(
+            ".timestamp.position", "needs signature.separator without assignment and label");
+      }
+      locations.add(new TimestampRule.Location.Entry(SignatureSyntax.Values.TIME));
+    }
     if (properties.body() != null) {
       locations.add(
           new TimestampRule.Location.Field(DedupeKeyParser.path(at + ".body", properties.body())));
     }
     if (locations.size() != 1) {
-      throw invalid(".timestamp", "must have one of header, label and body");
+      throw invalid(".timestamp", "must have one of header, label, position and body");
     }
     TimestampRule.Location location = locations.getFirst();
     Duration tolerance = properties.tolerance();

@@ -1,5 +1,6 @@
 package dev.highwater.source.config;
 
+import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +64,7 @@ public record CustomSchemeProperties(
 
   /**
    * The signature's location (one of header, headers, query and body) and syntax (plain, prefixed,
-   * credentials or labelled entries).
+   * credentials or a list).
    */
   public record SignatureProperties(
       @Setting(
@@ -98,7 +99,7 @@ public record CustomSchemeProperties(
           @Nullable String credentials,
       @Setting(
               title = "Separator",
-              help = "For a list such as `t=1,v1=abc`: the character between entries.",
+              help = "For a list such as `t=1,v1=abc` or `1,abc`: the character between entries.",
               example = ",",
               group = "Other locations and formats")
           @Nullable String separator,
@@ -115,16 +116,23 @@ public record CustomSchemeProperties(
               group = "Other locations and formats")
           @Nullable String label) {}
 
-  /** The timestamp's location: one of header, label and body. */
+  /** The timestamp's location: one of header, label, position and body. */
   public record TimestampProperties(
       @Setting(title = "Header", help = "The header that holds it.") @Nullable String header,
       @Setting(title = "Label", help = "Its entry in the signature list.", example = "t")
           @Nullable String label,
+      @Setting(
+              title = "Position",
+              help = "Its entry in a signature list without labels.",
+              values = {"first", "last"},
+              since = FeatureLevel.DELIVERY_REQUESTS)
+          @Nullable String position,
       @Setting(title = "Body path", help = "The field that holds it.") @Nullable String body,
       @Setting(
               title = "Unit",
               help =
-                  "Seconds or milliseconds since 1970, or a date and time such as 2026-03-01T12:00:00Z.",
+                  "Seconds or milliseconds since 1970, or a date and time such as"
+                      + " 2026-03-01T12:00:00Z.",
               defaultValue = "s",
               values = {"s", "ms", "rfc3339"})
           String unit,

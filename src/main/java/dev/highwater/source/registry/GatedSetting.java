@@ -87,6 +87,12 @@ public record GatedSetting(
                           Stream.of("sinks.filter.body", "sinks.order-by")
                               .flatMap(path -> settings.values(path).stream())
                               .anyMatch(BodyPath::hasNewerSyntax)),
+                  when(
+                      "a signature list without labels",
+                      DELIVERY_REQUESTS,
+                      settings ->
+                          settings.has("scheme.signature.separator")
+                              && !settings.has("scheme.signature.assignment")),
                   value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS)))
           .toList();
 
@@ -98,7 +104,8 @@ public record GatedSetting(
           docusign dropbox forgejo gitea github gitlab google-pubsub http-signature hubspot intercom
           jira jwt linear mailgun meta msgraph mtls none okta openai paddle pagerduty paypal resend
           sendgrid sentry shopify slack square standard-webhooks stripe svix telegram trello twilio
-          twitch woocommerce x zendesk zoom"""
+          twitch woocommerce x zendesk zoom\
+          """
               .split("\\s"));
 
   private static boolean hasVersionedSecret(DocumentSettings settings) {

@@ -73,7 +73,10 @@ class CustomSchemeParserTest {
         "scheme.signed               | {timestamp}    | the signed template uses {timestamp}",
         "scheme.timestamp.header     | X-Time         | an unsigned timestamp can be forged",
         "scheme.timestamp.label      | t              | needs signature.separator",
-        "scheme.timestamp.unit       | s              | must have one of header, label and body",
+        "scheme.timestamp.position   | first          | needs signature.separator without",
+        "scheme.timestamp.position   | none           | use one of first, last",
+        "scheme.timestamp.unit       | s              | must have one of header, label, position"
+            + " and body",
         "scheme.timestamp.tolerance  | soon           | \"soon\" is wrong",
         "scheme.event-key.hash       | url            | use body",
         "scheme.event-key.join[0].header | 'a b'      | is not the name of a header",
@@ -114,6 +117,14 @@ class CustomSchemeParserTest {
   void aCustomSourceIsNotReportedAsUnverified() {
     assertThat(a().type()).isEqualTo("custom");
     assertThat(load().unverified()).isEmpty();
+  }
+
+  @Test
+  void aTokenInAListNeedsALabel() {
+    properties.remove("highwater.sources.a.scheme.signed");
+    source("scheme.algorithm", "token");
+    source("scheme.signature.separator", ",");
+    assertThatThrownBy(this::a).hasMessageContaining("needs assignment and label");
   }
 
   @Test

@@ -50,6 +50,7 @@ class GatedSettingTest {
           {'sinks':[{'queue-url':'https://sqs.a.amazonaws.eu/1/q'}]} | a queue-url in the European Sovereign Cloud or without a region
           {'sinks':[{'transform':{'body':'.envelope.a'}}]}  | the variable envelope
           {'sinks':[{'filter':[{'when':'1 in .envelope'}]}]}| the variable envelope
+          {'scheme':{'signature':{'separator':','}}}        | a signature list without labels
           {'split':true}                                    | the setting split
           {'sinks':[{'transform':{'body':'envelope.a'}}]}   | the variable envelope
           {'scheme':{'timestamp.unit':'RFC3339'}}           | the value rfc3339 of scheme.timestamp.unit
@@ -64,6 +65,7 @@ class GatedSettingTest {
       strings = {
         "{'type':'GitHub','methods':['POST','PUT'],'sinks':[{'type':'kafka'}]}",
         "{'type':'custom','scheme':{'timestamp':{'unit':'ms'}}}",
+        "{'scheme':{'signature':{'separator':',','assignment':' ','label':'v1'}}}",
         "{'type':'none','sinks':[{'headers':{'success':'GET'}}]}",
         "{'type':'jwt','jwt':{'body-hash-claim':'h','claims':{'body':'*'}}}",
         "{'type':'github','secrets':['key:'],'sinks':[{'basic':{'password':'a,'}}]}",

@@ -77,10 +77,36 @@ class SenderFormatsTest {
     Source source =
         YamlSource.of(
             CUSTOM
-                + "signature: {header: S, separator: ',', assignment: '=', label: v1}, timestamp: {label: t}}");
+                + "signature: {header: S, separator: ',', assignment: '=', label: v1}, timestamp:"
+                + " {label: t}}");
     String value = header.replace("%s", hmac("1700000000.{}"));
 
     assertThat(verdict(source, post("{}", "S", value)).equals("verified")).isEqualTo(isVerified);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          position: first | 1700000000000,%s       | verified
+          position: first | 1700000000000,00, %s   | verified
+          position: last  | %s,00,1700000000000    | verified
+          header: T       | 00,%s                  | verified
+          position: first | 1700000000001,%s       | no_match
+          position: first | 1700000000000,00,11    | no_match
+          position: first | %s,1700000000000       | malformed_signature
+          position: first | 1700000000000          | malformed_signature
+          """)
+  void aListMayHaveNoLabels(String time, String header, String expected) throws Exception {
+    Source source =
+        YamlSource.of(
+            CUSTOM
+                + "signature: {header: S, separator: ','}, timestamp: {%s, unit: ms}}"
+                    .formatted(time));
+    String value = header.replace("%s", hmac("1700000000000.{}"));
+
+    assertThat(verdict(source, post("{}", "S", value, "T", "1700000000000"))).isEqualTo(expected);
   }
 
   @ParameterizedTest

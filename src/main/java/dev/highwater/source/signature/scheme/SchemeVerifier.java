@@ -244,6 +244,10 @@ public final class SchemeVerifier {
             }
             case SignatureSyntax.Entries(char separator, char assignment, _) ->
                 split(asOneList(text, separator, assignment), separator, assignment, entries);
+            case SignatureSyntax.Values list -> {
+              split(text, list, entries);
+              yield true;
+            }
           };
       if (!readable || entries.size() > MAX_ENTRIES) {
         return null;
@@ -298,6 +302,19 @@ public final class SchemeVerifier {
       at = end + 1;
     }
     return true;
+  }
+
+  private static void split(String text, SignatureSyntax.Values list, List<Entry> entries) {
+    String[] values = text.split(Pattern.quote(String.valueOf(list.separator())), MAX_ENTRIES + 1);
+    int time =
+        switch (list.time()) {
+          case NONE -> -1;
+          case FIRST -> 0;
+          case LAST -> values.length - 1;
+        };
+    for (int i = 0; i < values.length; i++) {
+      entries.add(new Entry(i == time ? SignatureSyntax.Values.TIME : "", values[i].strip()));
+    }
   }
 
   /** A provider signs with all key pairs of an account, however many. Only ours cost any work. */

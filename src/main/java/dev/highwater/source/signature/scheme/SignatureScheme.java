@@ -104,7 +104,7 @@ public record SignatureScheme(
     }
     return switch (notation) {
       case SignatureSyntax.Plain(String prefix) -> prefix.isEmpty() ? List.of() : List.of(prefix);
-      case SignatureSyntax.Credentials _ -> List.of();
+      case SignatureSyntax.Credentials _, SignatureSyntax.Values _ -> List.of();
       case SignatureSyntax.Entries(_, char assignment, _) ->
           checks.stream().map(check -> check.label() + assignment).toList();
     };

@@ -23,4 +23,17 @@ public sealed interface SignatureSyntax {
       this(separator, assignment, false);
     }
   }
+
+  /** Signatures without labels, such as {@code 1700000000,ab,cd}. Spaces around one are ignored. */
+  record Values(char separator, TimePosition time) implements SignatureSyntax {
+    /** The label by which a {@link TimestampRule} names the entry that is the time. */
+    public static final String TIME = "time";
+  }
+
+  /** Which entry of a list without labels is the time. */
+  enum TimePosition {
+    NONE,
+    FIRST,
+    LAST
+  }
 }

@@ -47,6 +47,14 @@ final class SignatureWriter {
         }
         yield entries.toString();
       }
+      case SignatureSyntax.Values(char separator, var position) -> {
+        switch (position) {
+          case NONE -> {}
+          case FIRST -> signatures.addFirst(time);
+          case LAST -> signatures.addLast(time);
+        }
+        yield String.join(separator + (original.contains(separator + " ") ? " " : ""), signatures);
+      }
     };
   }
 }

@@ -32,7 +32,7 @@ public record TimestampRule(Location location, Duration unit, Duration tolerance
     /** A header, which must not be repeated. */
     record Header(String name) implements Location {}
 
-    /** A labelled entry beside the signature. */
+    /** An entry beside the signature. */
     record Entry(String label) implements Location {}
 
     /** A body field. */
