@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing here verifies it. Confined to the thread of its {@link LazyDecodedBody}.
  */
 public final class BodyToken {
-  /** The first two characters are those of a JSON object in base64. */
+  /** The first three characters are those of a JSON object in base64. */
   private static final String TOKEN =
-      "(?<header>e[yw][\\w-]++=?+=?+)\\.(?<claims>[\\w-]++=?+=?+)\\.(?<signature>[\\w-]++=?+=?+)";
+      "(?<header>e(?:y[A-DI-L]|w[k-r0-3])[\\w-]*+=?+=?+)\\.(?<claims>[\\w-]++=?+=?+)\\.(?<signature>[\\w-]++=?+=?+)";
 
   private static final String FIELD = "(?<field>[\\w-]{1,128}+)";
   private static final Pattern ALONE = Pattern.compile("\\s*+" + TOKEN + "\\s*+");
@@ -30,6 +30,9 @@ public final class BodyToken {
       Pattern.compile("\\s*+\\{\\s*+\"" + FIELD + "\"\\s*+:\\s*+\"" + TOKEN + "\"\\s*+}\\s*+");
   private static final Pattern AS_STRING = Pattern.compile("\"" + TOKEN + "\"");
   private static final List<Pattern> FORMS = List.of(IN_JSON, ALONE, IN_FORM);
+
+  /** A host or file name can look like a token. Up to this size, one without JSON has no claims. */
+  private static final int MAX_LOOKALIKE_BYTES = 64;
 
   private final Latin1View text;
   private final Matcher parts;
@@ -141,10 +144,13 @@ public final class BodyToken {
   BatchItem values() {
     if (values == null) {
       JsonDocument payload = document();
-      values =
-          payload.hasLines() || payload.records().mayHideRecords()
-              ? new SeveralRecords()
-              : new TokenEnteringItem(payload);
+      if (payload.hasLines() || payload.records().mayHideRecords()) {
+        values = new SeveralRecords();
+      } else if (payload.text().length() <= MAX_LOOKALIKE_BYTES && payload.tree() == null) {
+        values = JsonDocument.empty();
+      } else {
+        values = new TokenEnteringItem(payload);
+      }
     }
     return values;
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Parts whose element is a JWT. */
 @Tag("fast")
@@ -39,6 +40,19 @@ class PartTokensTest {
     assertThat(keyOf(second.getLast()))
         .isNotEqualTo(keyOf(first.getLast()))
         .isNotEqualTo(keyOf(first.getFirst()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'ews.example.com'", "'ewok.example.com'", "{'host':'ewok.example.com'}"})
+  void textThatResemblesATokenKeepsItsEnclosingFields(String element) {
+    Source source = source("e", "event-type.body", "type");
+
+    List<Hook.Content> parts = parts(source, json("{'type':'expired','e':[" + element + "]}"));
+
+    assertThat(parts)
+        .flatMap(part -> source.events().eventsOf(part.headers(), LazyDecodedBody.of(part)).all())
+        .extracting(EventRule.Event::type)
+        .containsExactly("expired");
   }
 
   private static byte[] keyOf(Hook.Content part) {
