@@ -182,16 +182,42 @@ class RenewedSignatureTest {
         custom("header: X-Sig", "{timestamp}{body}", "timestamp: {header: X-Time, unit: rfc3339}");
     UnverifiedRequest sample = rig.sample(orb);
     String time = String.valueOf(sample.headers().first("X-Time")).replace("Z", "");
-    Mac mac = Mac.getInstance("HmacSHA256");
-    mac.init(new SecretKeySpec(new byte[] {'s'}, mac.getAlgorithm()));
-    mac.update(time.getBytes(UTF_8));
-    String signature = HexFormat.of().formatHex(mac.doFinal(sample.body()));
+    String signature = hmac("s", time, sample.body());
 
     rig.deliver(
         rig.sink(orb, RENEW), with(with(sample, "X-Time", time), "X-Sig", signature), LATER);
 
     assertThat(rig.isAcceptedBy(orb)).isTrue();
     assertThat(rig.header("X-Time")).isNotEqualTo(time).doesNotEndWith("Z");
+  }
+
+  /** Persona's sample code splits the header at the space. */
+  @Test
+  void repeatsAListThatWasRepeatedForEachSecret() throws Exception {
+    String first =
+        custom(
+            "header: S, separator: ',', assignment: '=', label: v1",
+            "{timestamp}.{body}",
+            "timestamp: {label: t}");
+    String second = first.replace("[s]", "[other]");
+    UnverifiedRequest sample = rig.sample(first);
+    String list = requireNonNull(sample.headers().first("S"));
+    String time = list.substring("t=".length(), list.indexOf(','));
+    String both = list + " t=" + time + ",v1=" + hmac("other", time + ".", sample.body());
+
+    rig.deliver(
+        rig.sink(first.replace("[s]", "[s, other]"), RENEW), with(sample, "S", both), LATER);
+
+    assertThat(rig.header("S")).matches("(t=[0-9]+),v1=[0-9a-f]+ \\1,v1=[0-9a-f]+");
+    assertThat(rig.isAcceptedBy(first)).isTrue();
+    assertThat(rig.isAcceptedBy(second)).isTrue();
+  }
+
+  private static String hmac(String secret, String start, byte[] body) throws Exception {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(secret.getBytes(UTF_8), mac.getAlgorithm()));
+    mac.update(start.getBytes(UTF_8));
+    return HexFormat.of().formatHex(mac.doFinal(body));
   }
 
   /** WorkOS's library for Python splits the header at a comma and a space. */

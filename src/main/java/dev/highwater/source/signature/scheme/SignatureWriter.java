@@ -36,12 +36,19 @@ final class SignatureWriter {
       case SignatureSyntax.Credentials(String name) -> name + " " + signatures.getFirst();
       case SignatureSyntax.Entries(char separator, char assignment, boolean spaced) -> {
         boolean hasSpace = spaced || original.contains(separator + " ");
-        var entries = new StringJoiner(separator + (hasSpace ? " " : ""));
+        String delimiter = separator + (hasSpace ? " " : "");
+        String start = "";
         if (scheme.timestamp() != null
             && scheme.timestamp().location()
                 instanceof TimestampRule.Location.Entry(String label)) {
-          entries.add(label + assignment + time);
+          start = label + assignment + time + delimiter;
+          // Persona repeats its list for each secret, and its consumers split at the space.
+          if (original.startsWith(label + assignment)
+              && original.contains(" " + label + assignment)) {
+            delimiter = " " + start;
+          }
         }
+        var entries = new StringJoiner(delimiter, start, "");
         for (int i = 0; i < keys.size(); i++) {
           entries.add(keys.get(i).check().label() + assignment + signatures.get(i));
         }
