@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
@@ -44,13 +44,18 @@ final class RedisSink implements Sink {
 
   private static final Duration FAILOVER_POLL = Duration.ofMillis(500);
 
+  /** The server keeps a buffer of a command's size until its client has been idle for 2 s. */
+  private static final Duration BUFFER_LIFETIME = Duration.ofSeconds(3);
+
   private final FullBrokerClassifier room =
       new FullBrokerClassifier(RedisRefusedException.OUT_OF_MEMORY, System::nanoTime);
 
   /** Attempts with bodies that are not small. */
-  private final AtomicLong largeStarted = new AtomicLong();
+  private final AtomicInteger largeInFlight = new AtomicInteger();
 
-  private final AtomicLong largeEnded = new AtomicLong();
+  /** The {@link System#nanoTime} until which the server may keep the buffer of such a body. */
+  private volatile long largeBufferUntil = System.nanoTime();
+
   private final SinkFactoryInput spec;
   private final boolean hasFailover;
   private final RedisSinkSettings settings;
@@ -70,12 +75,17 @@ final class RedisSink implements Sink {
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     CloudEvent event = CloudEvent.of(spec, attempt);
-    int large = isSmall(event) ? 0 : 1;
-    largeStarted.addAndGet(large);
+    boolean isLarge = !isSmall(event);
+    if (isLarge) {
+      largeInFlight.incrementAndGet();
+    }
     try {
       return room.classify(appendDespiteFailover(event), event.body().length);
     } finally {
-      largeEnded.addAndGet(large);
+      if (isLarge) {
+        largeBufferUntil = System.nanoTime() + BUFFER_LIFETIME.toNanos();
+        largeInFlight.decrementAndGet();
+      }
     }
   }
 
@@ -88,7 +98,6 @@ final class RedisSink implements Sink {
     long deadline = System.nanoTime() + timeout.toNanos();
     String detail = ConnectionErrors.timedOut(timeout);
     for (long pause = 0; ; pause = FAILOVER_POLL.toNanos()) {
-      long endedBefore = largeEnded.get();
       try {
         return append(event, deadline);
       } catch (TimeoutException e) {
@@ -101,7 +110,7 @@ final class RedisSink implements Sink {
         boolean isCrowdedOut =
             detail.equals(RedisRefusedException.OUT_OF_MEMORY)
                 && isSmall(event)
-                && largeStarted.get() > endedBefore;
+                && (largeInFlight.get() > 0 || largeBufferUntil - System.nanoTime() > 0);
         if (!(isFailover(e) || isCrowdedOut)
             || deadline - System.nanoTime() <= FAILOVER_POLL.toNanos()) {
           return failed(detail);
@@ -136,6 +145,9 @@ final class RedisSink implements Sink {
       } catch (RedisRefusedException e) {
         if (isFailover(e)) {
           loan.connection().passOver();
+          loan.discard();
+        } else if (!isSmall(event) && describe(e).equals(RedisRefusedException.OUT_OF_MEMORY)) {
+          // That frees its buffer at once.
           loan.discard();
         }
         throw e;

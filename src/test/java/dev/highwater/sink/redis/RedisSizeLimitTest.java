@@ -182,7 +182,10 @@ class RedisSizeLimitTest {
                 "--port",
                 "PORT",
                 "--maxmemory",
-                "4mb");
+                "4mb",
+                // So that it is slow to shrink the buffer of the large command.
+                "--hz",
+                "1");
         var admin =
             new RedisTestClient(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
@@ -194,12 +197,8 @@ class RedisSizeLimitTest {
       assertThat(sink.deliver(TestAttempts.of(2, new byte[5_000_000])))
           .isInstanceOfSatisfying(
               DeliveryOutcome.Transient.class, full -> assertThat(full.isRefusal()).isTrue());
-      // The server frees the large command a moment later.
-      await()
-          .until(
-              () ->
-                  sink.deliver(TestAttempts.of(3, new byte[10]))
-                      instanceof DeliveryOutcome.Delivered);
+      assertThat(sink.deliver(TestAttempts.of(3, new byte[10])))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
     }
   }
 
