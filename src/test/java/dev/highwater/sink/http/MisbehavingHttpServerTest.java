@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Misbehaving HTTP/1.1 servers cannot hold a thread or a connection. */
@@ -152,8 +153,9 @@ class MisbehavingHttpServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aServerThatEchoesWhileItReadsGetsTheWholeBody(boolean isChunked) throws Exception {
+  @CsvSource({"true, 1", "false, 1", "true, 6"})
+  void aServerThatEchoesWhileItReadsGetsTheWholeBody(boolean isChunked, int growth)
+      throws Exception {
     // More than the sockets' buffers hold.
     byte[] body = new byte[16 << 20];
     var echoed = new CompletableFuture<Long>();
@@ -164,7 +166,13 @@ class MisbehavingHttpServerTest {
         exchange -> {
           try (exchange) {
             exchange.sendResponseHeaders(200, isChunked ? 0 : body.length);
-            echoed.complete(exchange.getRequestBody().transferTo(exchange.getResponseBody()));
+            byte[] piece = new byte[growth * 8192];
+            long total = 0;
+            for (int read; (read = exchange.getRequestBody().read(piece, 0, 8192)) > 0; ) {
+              exchange.getResponseBody().write(piece, 0, growth * read);
+              total += read;
+            }
+            echoed.complete(total);
           } finally {
             echoed.complete(-1L);
           }

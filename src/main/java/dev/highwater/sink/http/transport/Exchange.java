@@ -52,8 +52,8 @@ final class Exchange implements AsyncClientExchangeHandler {
   /** An error status has decided the outcome, so a slow or missing body is not awaited. */
   private static final Duration ERROR_BODY_TIMEOUT = Duration.ofMillis(500);
 
-  /** An echo may repeat the body, with escapes or in Base64. */
-  private static final int ECHOED_BYTES_PER_BYTE = 4;
+  /** An echo may escape every byte of the body, which takes six in JSON or HTML. */
+  private static final int ECHOED_BYTES_PER_BYTE = 8;
 
   /** The server responded with a 2xx, but cannot have received the whole body. */
   static final class IncompleteUploadException extends IOException {
