@@ -31,8 +31,8 @@ public final class BodyToken {
   private static final Pattern AS_STRING = Pattern.compile("\"" + TOKEN + "\"");
   private static final List<Pattern> FORMS = List.of(IN_JSON, ALONE, IN_FORM);
 
-  /** A host or file name can look like a token. Up to this size, one without JSON has no claims. */
-  private static final int MAX_LOOKALIKE_BYTES = 64;
+  /** The longest label of a host name. */
+  private static final int MAX_LOOKALIKE_HEADER = 63;
 
   private final Latin1View text;
   private final Matcher parts;
@@ -143,14 +143,11 @@ public final class BodyToken {
 
   BatchItem values() {
     if (values == null) {
-      JsonDocument payload = document();
-      if (payload.hasLines() || payload.records().mayHideRecords()) {
-        values = new SeveralRecords();
-      } else if (payload.text().length() <= MAX_LOOKALIKE_BYTES && payload.tree() == null) {
-        values = JsonDocument.empty();
-      } else {
-        values = new TokenEnteringItem(payload);
-      }
+      JsonDocument payload = isLookalike() ? JsonDocument.empty() : document();
+      values =
+          payload.hasLines() || payload.records().mayHideRecords()
+              ? new SeveralRecords()
+              : new TokenEnteringItem(payload);
     }
     return values;
   }
@@ -173,22 +170,32 @@ public final class BodyToken {
     }
   }
 
+  /** A host or file name can look like a token, but has no JSON header and so no claims. */
+  private boolean isLookalike() {
+    return parts.end("header") - parts.start("header") <= MAX_LOOKALIKE_HEADER
+        && decode("header").tree() == null;
+  }
+
   private JsonDocument document() {
     if (claims == null) {
-      byte[] json;
-      try {
-        Latin1View encoded = text.subSequence(parts.start("claims"), parts.end("claims"));
-        ByteBuffer decoded = Base64.getUrlDecoder().decode(encoded.asBuffer());
-        int from = decoded.arrayOffset();
-        json = decoded.array();
-        if (json.length != decoded.limit()) {
-          json = Arrays.copyOfRange(json, from, from + decoded.limit());
-        }
-      } catch (IllegalArgumentException malformed) {
-        json = new byte[0];
-      }
-      claims = new JsonDocument(BytesWithCharset.narrow(json, UTF_8));
+      claims = decode("claims");
     }
     return claims;
+  }
+
+  private JsonDocument decode(String part) {
+    byte[] json;
+    try {
+      Latin1View encoded = text.subSequence(parts.start(part), parts.end(part));
+      ByteBuffer decoded = Base64.getUrlDecoder().decode(encoded.asBuffer());
+      int from = decoded.arrayOffset();
+      json = decoded.array();
+      if (json.length != decoded.limit()) {
+        json = Arrays.copyOfRange(json, from, from + decoded.limit());
+      }
+    } catch (IllegalArgumentException malformed) {
+      json = new byte[0];
+    }
+    return new JsonDocument(BytesWithCharset.narrow(json, UTF_8));
   }
 }

@@ -13,6 +13,7 @@ import dev.highwater.source.Source;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,17 @@ class PartTokensTest {
         .flatMap(part -> source.events().eventsOf(part.headers(), LazyDecodedBody.of(part)).all())
         .extracting(EventRule.Event::type)
         .containsExactly("expired");
+  }
+
+  @Test
+  void tokensWithMalformedClaimsDoNotShareAnEnclosingId() {
+    Source source = source("e", "dedupe.body", "id");
+    String request = "{'id':'batch','e':['%s']}";
+
+    Hook.Content first = parts(source, json(request.formatted(token("a',n:'1")))).getFirst();
+    Hook.Content second = parts(source, json(request.formatted(token("b',n:'1")))).getFirst();
+
+    assertThat(keyOf(first)).isNotEqualTo(keyOf(second));
   }
 
   private static byte[] keyOf(Hook.Content part) {
