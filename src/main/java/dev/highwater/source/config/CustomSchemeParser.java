@@ -148,7 +148,8 @@ final class CustomSchemeParser {
             + (entries ? 1 : 0);
     if (notations > 1) {
       throw invalid(
-          ".signature", "must have one of prefix, credentials, or separator, assignment and label");
+          ".signature",
+          "must have one of prefix, credentials, or separator with any assignment and label");
     }
     if (signature.credentials() != null) {
       DedupeKeyParser.header(key + ".signature.credentials", signature.credentials());
@@ -194,7 +195,10 @@ final class CustomSchemeParser {
     }
     if (properties.label() != null) {
       if (!(notation instanceof SignatureSyntax.Entries)) {
-        throw invalid(".timestamp.label", "needs signature.separator and signature.assignment");
+        throw invalid(
+            ".timestamp.label",
+            "needs signature.separator and signature.assignment; for a list without labels, use"
+                + " position");
       }
       locations.add(new TimestampRule.Location.Entry(properties.label().strip()));
     }
