@@ -14,8 +14,14 @@ final class JsonbCheck {
   /** The server needs about a hundred bytes of memory for each value while it parses. */
   static final int MAX_VALUES = 2_000_000;
 
+  /**
+   * The server prints numbers without exponents, so 81 KB of them can exceed what it can return.
+   */
+  static final int MAX_ADDED_DIGITS = 16_000_000;
+
   private final byte[] text;
   private int at;
+  private long addedDigits;
 
   private JsonbCheck(byte[] text) {
     this.text = text;
@@ -73,7 +79,16 @@ final class JsonbCheck {
     if (!take('+')) {
       take('-');
     }
-    return digits();
+    int start = at;
+    if (!digits()) {
+      return false;
+    }
+    long exponent = 0;
+    for (int i = start; i < at && exponent <= MAX_ADDED_DIGITS; i++) {
+      exponent = 10 * exponent + text[i] - '0';
+    }
+    addedDigits += exponent;
+    return addedDigits <= MAX_ADDED_DIGITS;
   }
 
   private boolean digits() {

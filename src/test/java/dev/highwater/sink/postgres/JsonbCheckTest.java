@@ -52,6 +52,15 @@ class JsonbCheckTest {
   }
 
   @Test
+  void boundsTheDigitsThatExponentsAdd() {
+    String numbers = "1e10000,1E-010000,".repeat(JsonbCheck.MAX_ADDED_DIGITS / 20_000);
+
+    assertThat(JsonbCheck.startOf(("[" + numbers + "1e0]").getBytes(UTF_8))).isZero();
+    assertThat(JsonbCheck.startOf(("[" + numbers + "1e1]").getBytes(UTF_8)))
+        .isEqualTo(JsonbCheck.NOT_JSON);
+  }
+
+  @Test
   void boundsTheNumberOfValues() {
     String values = "0,".repeat(JsonbCheck.MAX_VALUES - 2);
 
