@@ -3,6 +3,7 @@ package dev.highwater.sink;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.body.ContentEncoding;
+import dev.highwater.hook.body.TimedStep;
 import java.util.Set;
 import org.springframework.util.unit.DataSize;
 
@@ -49,7 +50,12 @@ public final class InflatingSinkFactory implements SinkFactory {
       spec.unmetNeeds().accept(rangeOf(sinkBudgetBytes));
     }
     Sink sink = factory.create(spec);
-    return new InflatingSink(sink, maxBytes, sinkBudgetBytes, shared.join(spec.source().tenant()));
+    return new InflatingSink(
+        sink,
+        maxBytes,
+        sinkBudgetBytes,
+        shared.join(spec.source().tenant()),
+        new TimedStep(spec.source()));
   }
 
   private static String rangeOf(long budgetBytes) {
@@ -60,7 +66,12 @@ public final class InflatingSinkFactory implements SinkFactory {
   }
 
   private record InflatingSink(
-      Sink sink, long maxBytes, long budgetBytes, BodyMemoryBudget.Share memory) implements Sink {
+      Sink sink,
+      long maxBytes,
+      long budgetBytes,
+      BodyMemoryBudget.Share memory,
+      TimedStep inflating)
+      implements Sink {
     @Override
     public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
       Hook.Content content = attempt.hook().content();
@@ -68,7 +79,7 @@ public final class InflatingSinkFactory implements SinkFactory {
       if (encoding == null || encoding == ContentEncoding.NONE || attempt.claim() != null) {
         return sink.deliver(attempt);
       }
-      long length = encoding.inflatedLength(content.body(), maxBytes);
+      long length = inflating.run(() -> encoding.inflatedLength(content.body(), maxBytes));
       if (length < 0) {
         return new DeliveryOutcome.NotSent(
             "the body does not inflate as its Content-Encoding says", true);
@@ -80,7 +91,9 @@ public final class InflatingSinkFactory implements SinkFactory {
         return DeliveryOutcome.Transient.refusal(
             "the body inflates to more than this heap allows: " + rangeOf(budgetBytes));
       }
-      return memory.holding(length, () -> sink.deliver(inflated(attempt, encoding, (int) length)));
+      return memory.holding(
+          length,
+          () -> sink.deliver(inflating.run(() -> inflated(attempt, encoding, (int) length))));
     }
 
     private static DeliveryAttempt inflated(

@@ -220,6 +220,10 @@ public final class LargeBodyTurns {
     return runWhenStarted(scheduler.request(source, /* isLarge= */ true), work);
   }
 
+  <T> T runInMediumTurn(SourceRef source, Supplier<T> work) throws InterruptedException {
+    return runWhenStarted(scheduler.request(source, /* isLarge= */ false), work);
+  }
+
   private <T> T runWhenStarted(Turn turn, Supplier<T> work) throws InterruptedException {
     try (turn) {
       if (!turn.isRunning()) {

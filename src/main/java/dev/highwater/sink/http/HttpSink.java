@@ -1,9 +1,13 @@
 package dev.highwater.sink.http;
 
 import dev.highwater.hook.CredentialMasker;
+import dev.highwater.hook.ResponseExcerpt;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.TimedStep;
 import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
@@ -27,8 +31,11 @@ final class HttpSink implements Sink {
   private final HttpTransport transport;
   private final HttpOutcomeMapper outcomes;
   private final SinkAttemptBounds bounds;
+  private final TimedStep signing;
+  private final TimedStep masking;
 
   HttpSink(
+      SourceRef source,
       HttpSinkSettings settings,
       HttpRequestBuilder writer,
       RequestSigner signer,
@@ -45,6 +52,8 @@ final class HttpSink implements Sink {
     this.transport = transport;
     this.outcomes = outcomes;
     this.bounds = bounds;
+    this.signing = new TimedStep(source);
+    this.masking = new TimedStep(source);
   }
 
   @Override
@@ -60,11 +69,19 @@ final class HttpSink implements Sink {
     } catch (TimeoutException e) {
       return outcomes.timedOutWithoutToken();
     }
+    // The wait for a turn is not the consumer's time.
+    Duration left = Duration.ofNanos(deadline.nanos() - System.nanoTime());
+    Supplier<RequestSigner.Signed> sign =
+        () -> signer.sign(attempt, writer.build(attempt, body, credential), body);
     RequestSigner.Signed signed =
-        signer.sign(attempt, writer.build(attempt, body, credential), body);
+        signer.readsBody() && body.length > MessageClass.MAX_SMALL_BYTES
+            ? signing.run(sign)
+            : sign.get();
     Response response;
     try {
-      response = transport.send(writer.toHttp(signed.request()), body, success.limit(), deadline);
+      response =
+          transport.send(
+              writer.toHttp(signed.request()), body, success.limit(), Deadline.after(left));
     } catch (IOException e) {
       return outcomes.of(e);
     } catch (TimeoutException e) {
@@ -80,7 +97,7 @@ final class HttpSink implements Sink {
     int status = response.status();
     String objection;
     if (success.accepts(status)) {
-      objection = success.objection(attempt.hook().content().source(), response);
+      objection = success.objection(response);
       if (objection == null) {
         return outcomes.delivered(status);
       }
@@ -92,8 +109,12 @@ final class HttpSink implements Sink {
         success.isErrorStatus(status)
             ? outcomes.refused(response.head(), hint == null ? objection : hint)
             : outcomes.retry(response.head(), objection);
+    return failure.withResponse(masking.run(() -> excerptOf(attempt, response)));
+  }
+
+  private ResponseExcerpt excerptOf(DeliveryAttempt attempt, Response response) {
     var masker = new CredentialMasker(SinkCredentials.of(settings, response.request(), attempt));
-    return failure.withResponse(ResponseExcerpts.of(ErrorResponse.of(response), masker));
+    return ResponseExcerpts.of(ErrorResponse.of(response), masker);
   }
 
   @Override

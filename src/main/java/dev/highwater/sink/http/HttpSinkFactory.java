@@ -147,7 +147,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
               .formatted(spec.label(), mistake.key(), mistake.problem()));
     }
     var signer = new RequestSigner(settings, spec.providerSignature());
-    var success = new SuccessRule(settings.success());
+    var success = new SuccessRule(spec.source(), settings.success());
     URI url = settings.target();
     EgressPolicy policy = egress.policyFor(spec.source());
     var to =
@@ -160,6 +160,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
             policy,
             tls(spec.source(), settings.sslBundle()));
     return new HttpSink(
+        spec.source(),
         settings,
         new HttpRequestBuilder(settings, url, clock, userAgent),
         signer,

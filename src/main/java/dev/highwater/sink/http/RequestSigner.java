@@ -51,6 +51,11 @@ final class RequestSigner {
     this.canRenew = RenewalSettingsCheck.obstacle(settings, signature) == null;
   }
 
+  /** Whether the sink is set to sign, which takes a pass over the body. */
+  boolean readsBody() {
+    return renews || !secrets.isEmpty();
+  }
+
   /** Signs a request that already has {@code webhook-id} and {@code webhook-timestamp}. */
   Signed sign(DeliveryAttempt attempt, OutgoingRequest request, byte[] body) {
     boolean hasSvix = signsSvixHeaders && SvixHeaders.areIn(request.headers());
@@ -118,13 +123,15 @@ final class RequestSigner {
     if (renews) {
       return attempt.received().verification() == VerificationStatus.FAILED
           ? "renew-signature did not sign this hook, because it failed verification"
-          : "renew-signature did not sign this hook, because no current secret of the source verifies all that it would sign, or its external-url or tolerance has changed";
+          : "renew-signature did not sign this hook, because no current secret of the source"
+              + " verifies all that it would sign, or its external-url or tolerance has changed";
     }
     if (!renewer.hasExpired(signed.request(), attempt.hook().content().body())) {
       return null;
     }
     return canRenew
-        ? "the provider's signature has expired; if the consumer checks it, set renew-signature: true on the sink"
+        ? "the provider's signature has expired; if the consumer checks it, set renew-signature:"
+            + " true on the sink"
         : "the provider's signature has expired and renew-signature cannot renew it here; "
             + ProviderSignature.USE_OWN_SIGNATURE;
   }

@@ -2,6 +2,7 @@ package dev.highwater.sink.postgres;
 
 import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.TimedStep;
 import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeoutException;
 final class PostgresSink implements Sink {
   private final SinkFactoryInput spec;
   private final Duration timeout;
+  private final TimedStep building;
   private final SharedConnections<PostgresEndpoint, BatchWriter>.Membership endpoint;
 
   PostgresSink(
@@ -37,6 +39,7 @@ final class PostgresSink implements Sink {
       SharedConnections<PostgresEndpoint, BatchWriter>.Membership endpoint) {
     this.spec = spec;
     this.timeout = timeout;
+    this.building = new TimedStep(spec.source());
     this.endpoint = endpoint;
   }
 
@@ -48,7 +51,7 @@ final class PostgresSink implements Sink {
         body.isLarge()
             ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
                 spec.source(), body, () -> InboxRow.of(spec, attempt))
-            : InboxRow.of(spec, attempt);
+            : building.run(() -> InboxRow.of(spec, attempt));
     Duration allowed = AttemptTimeout.forSize(timeout, row.size());
     long deadline = System.nanoTime() + allowed.toNanos();
     try {

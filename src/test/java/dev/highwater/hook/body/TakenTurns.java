@@ -6,19 +6,31 @@ import dev.highwater.hook.SourceRef;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 
-/** Holds all of the attempts' turns for the largest bodies until it is closed. */
+/** Holds all of the attempts' turns of one size until it is closed. */
 public final class TakenTurns implements AutoCloseable {
   private final CompletableFuture<Boolean> finish = new CompletableFuture<>();
 
+  /** Takes those for the largest bodies. */
   public TakenTurns() {
+    this(true);
+  }
+
+  private TakenTurns(boolean isLarge) {
+    var source = SourceRef.of("busy");
     for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
       var busy =
           new FutureTask<>(
               () ->
-                  LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(SourceRef.of("busy"), finish::join));
+                  isLarge
+                      ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, finish::join)
+                      : LargeBodyTurns.OF_ATTEMPTS.runInMediumTurn(source, finish::join));
       Thread holder = Thread.ofPlatform().daemon().start(busy);
       await().until(() -> holder.getState() == Thread.State.WAITING);
     }
+  }
+
+  public static TakenTurns medium() {
+    return new TakenTurns(false);
   }
 
   @Override

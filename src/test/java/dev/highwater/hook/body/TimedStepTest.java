@@ -1,0 +1,71 @@
+package dev.highwater.hook.body;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.hook.SourceRef;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("fast")
+class TimedStepTest {
+  private final AtomicLong nanos = new AtomicLong();
+  private final TimedStep step = new TimedStep(SourceRef.of("shop"), nanos::get);
+
+  @Test
+  void takesTurnsOnlyWhileItIsSlow() throws Exception {
+    assertThat(waitsForATurn()).isFalse();
+
+    run(5, Duration.ofMillis(10));
+    assertThat(waitsForATurn()).isTrue();
+
+    run(50, Duration.ZERO);
+    assertThat(waitsForATurn()).isFalse();
+  }
+
+  @Test
+  void aSlowFirstRunIsEnough() throws Exception {
+    run(1, Duration.ofMillis(10));
+
+    assertThat(waitsForATurn()).isTrue();
+  }
+
+  @Test
+  void onePauseDoesNotMakeItSlow() throws Exception {
+    run(50, Duration.ZERO);
+    run(1, Duration.ofSeconds(10));
+
+    assertThat(waitsForATurn()).isFalse();
+  }
+
+  @Test
+  void isSlowIfEveryThirdRunIs() throws Exception {
+    for (int i = 0; i < 10; i++) {
+      run(1, Duration.ofMillis(10));
+      run(2, Duration.ZERO);
+    }
+
+    assertThat(waitsForATurn()).isTrue();
+  }
+
+  private void run(int times, Duration each) throws InterruptedException {
+    for (int i = 0; i < times; i++) {
+      step.run(() -> nanos.addAndGet(each.toNanos()));
+    }
+  }
+
+  private boolean waitsForATurn() throws Exception {
+    var task = new FutureTask<>(() -> step.run(() -> true));
+    boolean waited;
+    try (var _ = TakenTurns.medium()) {
+      Thread thread = Thread.ofPlatform().daemon().start(task);
+      await().until(() -> task.isDone() || thread.getState() == Thread.State.WAITING);
+      waited = !task.isDone();
+    }
+    assertThat(task.get()).isTrue();
+    return waited;
+  }
+}
