@@ -179,7 +179,10 @@ encryption:
 {{- fail "cluster.urlKey needs cluster.secret" }}
 {{- end }}
 {{- /* A variable's name is no password. */}}
-{{- if regexMatch "://[^/?]*:[^/?]*@|password=" (regexReplaceAll `:\$\{\w+\}(@)|password=\$\{\w+\}(&|$)` ($cluster.url | default "") "${1}") }}
+{{- $url := regexReplaceAll `:\$\{\w+\}(@)|password=\$\{\w+\}(&|$)` ($cluster.url | default "") "${1}" }}
+{{- /* A password with an unescaped / or ? looks like a port that is not a number. */}}
+{{- $hasUnescaped := regexMatch `://[^/?@:[]*:([0-9]*[^0-9/?@,][^/?@]*)?[/?].*@` (regexReplaceAll `\$\{[^}]*\}` $url "0") }}
+{{- if or $hasUnescaped (regexMatch "://[^/?]*:[^/?]*@|password=" $url) }}
 {{- fail "cluster.url would put a password in a ConfigMap: use cluster.secret" }}
 {{- end }}
 {{- /* The last pod leaves with wal: local and the cluster settings. */}}
@@ -203,6 +206,14 @@ cluster:
 {{- $waits := dict "grace" 10 "attempts" 10 "preStop" 0 -}}
 {{- range $name, $seconds := .Values.shutdown }}{{ $_ := set $waits $name $seconds }}{{ end -}}
 {{- toYaml $waits -}}
+{{- end }}
+
+{{/* By how much highwater.intake.shutdown-timeout exceeds its default of 5 s; 0 for a placeholder. */}}
+{{- define "highwater.extraIntakeSeconds" -}}
+{{- $text := include "highwater.setting" (list .Values.config "highwater.intake.shutdown-timeout") | lower | nospace | trimPrefix "pt" -}}
+{{- $number := regexFind "^[0-9]+" $text -}}
+{{- $unit := get (dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000) (trimPrefix $number $text) | default 0 -}}
+{{- max 0 (sub (div (add (mul (atoi $number) $unit) 999) 1000) 5) -}}
 {{- end }}
 
 {{/* application.yml: the chart's fixed settings override the user's, which override the pod defaults. */}}

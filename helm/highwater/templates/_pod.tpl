@@ -26,7 +26,16 @@
 
 {{/* The memory that the heap and the store cache are sized from. */}}
 {{- define "highwater.podMemory" -}}
-{{- coalesce ((.Values.resources).limits).memory ((.Values.resources).requests).memory .Values.memory "1Gi" -}}
+{{- $request := ((.Values.resources).requests).memory -}}
+{{- $memory := .Values.memory | default "1Gi" -}}
+{{- $limits := (.Values.resources).limits | default dict -}}
+{{- /* A lower request must not lower a limit that `memory` has raised. */ -}}
+{{- if and $request (ne (toString $memory) "1Gi") (not (hasKey $limits "memory")) -}}
+{{- if lt (include "highwater.mebibytes" (list "memory in resources" $request) | int) (include "highwater.mebibytes" (list "memory" $memory) | int) -}}
+{{- $request = "" -}}
+{{- end -}}
+{{- end -}}
+{{- coalesce $limits.memory $request $memory -}}
 {{- end }}
 
 {{- define "highwater.resources" -}}

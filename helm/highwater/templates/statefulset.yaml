@@ -41,7 +41,7 @@ spec:
         {{- end }}
       {{- end }}
       # The configured waits, plus 30 s for requests waiting on the disk and 10 s to close the store.
-      terminationGracePeriodSeconds: {{ add $shutdown.preStop $shutdown.grace $shutdown.attempts 40 }}
+      terminationGracePeriodSeconds: {{ add $shutdown.preStop $shutdown.grace $shutdown.attempts (include "highwater.extraIntakeSeconds" .) 40 }}
       securityContext: {{- include "highwater.podSecurityContext" . | nindent 8 }}
       {{- with .Values.initContainers }}
       initContainers: {{- toYaml . | nindent 8 }}

@@ -87,6 +87,7 @@ class ChartClusterTest {
     "cluster.urlKey, uri, exactly one",
     "cluster.url, postgres://me:secret:${X}@db/x, password in a ConfigMap",
     "cluster.url, postgres://me:secret@db/x, password in a ConfigMap",
+    "cluster.url, postgres://me:ab/cd+ef@db/x, password in a ConfigMap",
     "config.highwater.archive.to, s3://bucket/all, POD_NAME",
     "config.highwater.backup.to, s3://bucket/all, POD_NAME"
   })

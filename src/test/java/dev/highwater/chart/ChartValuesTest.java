@@ -51,6 +51,9 @@ class ChartValuesTest {
           resources: {limits: {memory: 4Gi}}       | /env/0/value                    | -Xmx2560m
           resources: {limits: {memory: 4Gi}}       | /resources/requests/memory      | "4Gi"
           resources: {requests: {memory: 4Gi}}     | /resources/limits/memory        | "4Gi"
+          {memory: 4Gi, resources: {requests: {memory: 1Gi}}} | /resources/limits/memory   | "4Gi"
+          {memory: 4Gi, resources: {requests: {memory: 1Gi}}} | /resources/requests/memory | "1Gi"
+          {memory: 2Gi, resources: {requests: {memory: 4Gi}}} | /resources/limits/memory   | "4Gi"
           resources: {limits: {cpu: 250m}}         | /resources/requests/cpu         | "250m"
           resources: {limits: {cpu: 2}}            | /resources/requests/cpu         | "500m"
           env: [{name: PORT, value: 5432}]         | /env/2/value                    | "5432"
@@ -67,6 +70,17 @@ class ChartValuesTest {
   void valueReachesTheContainer(String values, String field, String expected) throws IOException {
     assertThat(statefulSet(render(chart, values)).at(CONTAINER + field).toString())
         .contains(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2m, 175", "7500ms, 63", "2s, 60"})
+  void theGracePeriodCoversTheIntakesShutdownTimeout(String timeout, int seconds)
+      throws IOException {
+    JsonNode set =
+        statefulSet(render(chart, "config: {highwater.intake.shutdown-timeout: " + timeout + "}"));
+
+    assertThat(set.at("/spec/template/spec/terminationGracePeriodSeconds").asInt())
+        .isEqualTo(seconds);
   }
 
   @ParameterizedTest
