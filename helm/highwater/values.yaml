@@ -65,7 +65,7 @@ memory: 1Gi
 # CPU request. There is no limit, because throttling slows responses during bursts
 cpu: 500m
 
-# Container resources, merged over `memory` and `cpu`. The heap is sized from the limit. A memory request alone is also the limit, unless you have set a higher `memory`
+# Container resources, merged over `memory` and `cpu`. The heap is sized from the limit. A memory request alone is also the limit, unless `memory` is higher and not the default
 resources: {}
 
 # Extra JVM options, such as `-Xlog:gc`. The collector is G1; ZGC cannot use the image's AOT cache

@@ -48,7 +48,7 @@ Splits pod memory, in MiB: a quarter for the off-heap store cache, a reserve for
 */}}
 {{- define "highwater.memory" -}}
 {{- $memory := include "highwater.podMemory" . -}}
-{{- $key := or ((.Values.resources).limits).memory ((.Values.resources).requests).memory | empty | ternary "memory" "memory in resources" -}}
+{{- $key := eq $memory (toString .Values.memory) | ternary "memory" "memory in resources" -}}
 {{- $all := include "highwater.mebibytes" (list $key $memory) | int -}}
 {{- if lt $all 768 -}}
 {{- fail (printf "%s is %s, and must be at least 768Mi" $key $memory) -}}
@@ -180,9 +180,9 @@ encryption:
 {{- end }}
 {{- /* A variable's name is no password. */}}
 {{- $url := regexReplaceAll `:\$\{\w+\}(@)|password=\$\{\w+\}(&|$)` ($cluster.url | default "") "${1}" }}
-{{- /* A password with an unescaped / or ? looks like a port that is not a number. */}}
+{{- /* A password with an unescaped ? looks like a port that is not a number. */}}
 {{- $hasUnescaped := regexMatch `://[^/?@:[]*:([0-9]*[^0-9/?@,][^/?@]*)?[/?].*@` (regexReplaceAll `\$\{[^}]*\}` $url "0") }}
-{{- if or $hasUnescaped (regexMatch "://[^/?]*:[^/?]*@|password=" $url) }}
+{{- if or $hasUnescaped (regexMatch "://[^?]*:[^?]*@|password=" $url) }}
 {{- fail "cluster.url would put a password in a ConfigMap: use cluster.secret" }}
 {{- end }}
 {{- /* The last pod leaves with wal: local and the cluster settings. */}}
@@ -210,10 +210,14 @@ cluster:
 
 {{/* By how much highwater.intake.shutdown-timeout exceeds its default of 5 s; 0 for a placeholder. */}}
 {{- define "highwater.extraIntakeSeconds" -}}
-{{- $text := include "highwater.setting" (list .Values.config "highwater.intake.shutdown-timeout") | lower | nospace | trimPrefix "pt" -}}
-{{- $number := regexFind "^[0-9]+" $text -}}
-{{- $unit := get (dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000) (trimPrefix $number $text) | default 0 -}}
-{{- max 0 (sub (div (add (mul (atoi $number) $unit) 999) 1000) 5) -}}
+{{- $text := include "highwater.setting" (list .Values.config "highwater.intake.shutdown-timeout") | lower | nospace -}}
+{{- $units := dict "" 1 "ms" 1 "s" 1000 "m" 60000 "h" 3600000 -}}
+{{- $millis := 0.0 -}}
+{{- range $part := regexFindAll "[0-9]+(\\.[0-9]+)?[a-z]*" (contains "$" $text | ternary "" $text) -1 -}}
+{{- $number := regexFind "^[0-9.]+" $part -}}
+{{- $millis = addf $millis (mulf $number (get $units (trimPrefix $number $part) | default 0)) -}}
+{{- end -}}
+{{- max 0 (sub (divf $millis 1000 | ceil) 5) -}}
 {{- end }}
 
 {{/* application.yml: the chart's fixed settings override the user's, which override the pod defaults. */}}

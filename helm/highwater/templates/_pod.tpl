@@ -30,7 +30,8 @@
 {{- $memory := .Values.memory | default "1Gi" -}}
 {{- $limits := (.Values.resources).limits | default dict -}}
 {{- /* A lower request must not lower a limit that `memory` has raised. */ -}}
-{{- if and $request (ne (toString $memory) "1Gi") (not (hasKey $limits "memory")) -}}
+{{- $isLimited := (include "highwater.overlay" (list (dict "limits" (dict "memory" "kept")) .Values.resources) | fromYaml).limits | default dict | dig "memory" "" -}}
+{{- if and $request $isLimited (ne (toString $memory) "1Gi") -}}
 {{- if lt (include "highwater.mebibytes" (list "memory in resources" $request) | int) (include "highwater.mebibytes" (list "memory" $memory) | int) -}}
 {{- $request = "" -}}
 {{- end -}}

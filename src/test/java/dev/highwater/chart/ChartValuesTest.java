@@ -73,7 +73,7 @@ class ChartValuesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2m, 175", "7500ms, 63", "2s, 60"})
+  @CsvSource({"2m, 175", "7500ms, 63", "2s, 60", "60000, 115", "PT1M30S, 145"})
   void theGracePeriodCoversTheIntakesShutdownTimeout(String timeout, int seconds)
       throws IOException {
     JsonNode set =
