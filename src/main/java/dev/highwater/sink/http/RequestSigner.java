@@ -123,15 +123,13 @@ final class RequestSigner {
     if (renews) {
       return attempt.received().verification() == VerificationStatus.FAILED
           ? "renew-signature did not sign this hook, because it failed verification"
-          : "renew-signature did not sign this hook, because no current secret of the source"
-              + " verifies all that it would sign, or its external-url or tolerance has changed";
+          : "renew-signature did not sign this hook, because no current secret of the source verifies all that it would sign, or its external-url or tolerance has changed";
     }
     if (!renewer.hasExpired(signed.request(), attempt.hook().content().body())) {
       return null;
     }
     return canRenew
-        ? "the provider's signature has expired; if the consumer checks it, set renew-signature:"
-            + " true on the sink"
+        ? "the provider's signature has expired; if the consumer checks it, set renew-signature: true on the sink"
         : "the provider's signature has expired and renew-signature cannot renew it here; "
             + ProviderSignature.USE_OWN_SIGNATURE;
   }

@@ -131,8 +131,7 @@ public record CustomSchemeProperties(
       @Setting(
               title = "Unit",
               help =
-                  "Seconds or milliseconds since 1970, or a date and time such as"
-                      + " 2026-03-01T12:00:00Z.",
+                  "Seconds or milliseconds since 1970, or a date and time such as 2026-03-01T12:00:00Z.",
               defaultValue = "s",
               values = {"s", "ms", "rfc3339"})
           String unit,

@@ -104,8 +104,7 @@ public record GatedSetting(
           docusign dropbox forgejo gitea github gitlab google-pubsub http-signature hubspot intercom
           jira jwt linear mailgun meta msgraph mtls none okta openai paddle pagerduty paypal resend
           sendgrid sentry shopify slack square standard-webhooks stripe svix telegram trello twilio
-          twitch woocommerce x zendesk zoom\
-          """
+          twitch woocommerce x zendesk zoom"""
               .split("\\s"));
 
   private static boolean hasVersionedSecret(DocumentSettings settings) {
