@@ -3,8 +3,10 @@ package dev.highwater.sink;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.body.ContentEncoding;
-import dev.highwater.hook.body.TimedStep;
+import dev.highwater.hook.body.LargeBodyTurns;
+import dev.highwater.hook.body.LazyDecodedBody;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -50,12 +52,7 @@ public final class InflatingSinkFactory implements SinkFactory {
       spec.unmetNeeds().accept(rangeOf(sinkBudgetBytes));
     }
     Sink sink = factory.create(spec);
-    return new InflatingSink(
-        sink,
-        maxBytes,
-        sinkBudgetBytes,
-        shared.join(spec.source().tenant()),
-        new TimedStep(spec.source()));
+    return new InflatingSink(sink, maxBytes, sinkBudgetBytes, shared.join(spec.source().tenant()));
   }
 
   private static String rangeOf(long budgetBytes) {
@@ -66,12 +63,7 @@ public final class InflatingSinkFactory implements SinkFactory {
   }
 
   private record InflatingSink(
-      Sink sink,
-      long maxBytes,
-      long budgetBytes,
-      BodyMemoryBudget.Share memory,
-      TimedStep inflating)
-      implements Sink {
+      Sink sink, long maxBytes, long budgetBytes, BodyMemoryBudget.Share memory) implements Sink {
     @Override
     public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
       Hook.Content content = attempt.hook().content();
@@ -79,7 +71,7 @@ public final class InflatingSinkFactory implements SinkFactory {
       if (encoding == null || encoding == ContentEncoding.NONE || attempt.claim() != null) {
         return sink.deliver(attempt);
       }
-      long length = inflating.run(() -> encoding.inflatedLength(content.body(), maxBytes));
+      long length = inTurnIfLarge(content, () -> encoding.inflatedLength(content.body(), maxBytes));
       if (length < 0) {
         return new DeliveryOutcome.NotSent(
             "the body does not inflate as its Content-Encoding says", true);
@@ -93,7 +85,17 @@ public final class InflatingSinkFactory implements SinkFactory {
       }
       return memory.holding(
           length,
-          () -> sink.deliver(inflating.run(() -> inflated(attempt, encoding, (int) length))));
+          () ->
+              sink.deliver(
+                  inTurnIfLarge(content, () -> inflated(attempt, encoding, (int) length))));
+    }
+
+    private static <T> T inTurnIfLarge(Hook.Content content, Supplier<T> work)
+        throws InterruptedException {
+      var body = new LazyDecodedBody(content.headers(), content.body());
+      return body.isLarge()
+          ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(content.source(), body, work)
+          : work.get();
     }
 
     private static DeliveryAttempt inflated(

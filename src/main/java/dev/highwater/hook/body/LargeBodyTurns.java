@@ -38,7 +38,7 @@ public final class LargeBodyTurns {
   /** Reading that many events of a batch takes a few milliseconds. Each filter reads them again. */
   private static final int MAX_QUICK_EVENTS = 500;
 
-  private static final int MAX_SHORT_BYTES = 1 << 10;
+  static final int MAX_SHORT_BYTES = 1 << 10;
   private static final int MAX_SOURCES = 10_000;
 
   private static final long LONG_TURN_NANOS = 200_000_000;
@@ -220,8 +220,10 @@ public final class LargeBodyTurns {
     return runWhenStarted(scheduler.request(source, /* isLarge= */ true), work);
   }
 
-  <T> T runInMediumTurn(SourceRef source, Supplier<T> work) throws InterruptedException {
-    return runWhenStarted(scheduler.request(source, /* isLarge= */ false), work);
+  /** Runs work that passes over so many bytes in a turn for that size. */
+  public <T> T runInterruptibly(SourceRef source, long bytes, Supplier<T> work)
+      throws InterruptedException {
+    return runWhenStarted(scheduler.request(source, bytes > MAX_MEDIUM_BYTES), work);
   }
 
   private <T> T runWhenStarted(Turn turn, Supplier<T> work) throws InterruptedException {

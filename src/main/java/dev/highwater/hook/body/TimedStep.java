@@ -5,9 +5,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A step of one sink's attempts that only computes, at a cost that no size predicts. It {@linkplain
- * LargeBodyTurns takes turns} while it is slow, because intake would otherwise wait for that step
- * of every attempt in flight.
+ * A step of one sink's attempts that only computes, at a cost that a body's size does not predict.
+ * It {@linkplain LargeBodyTurns takes turns} while it is slow, because intake would otherwise wait
+ * for that step of every attempt in flight.
  *
  * <p>Thread-safe. Concurrent runs may overwrite each other's samples, which an average tolerates.
  */
@@ -33,11 +33,27 @@ public final class TimedStep {
     this.nanoTime = nanoTime;
   }
 
-  /** The work must neither block nor take a turn of its own. */
-  public <T> T run(Supplier<T> work) throws InterruptedException {
-    return averageNanos > SLOW_NANOS
-        ? LargeBodyTurns.OF_ATTEMPTS.runInMediumTurn(source, () -> timed(work))
-        : timed(work);
+  /**
+   * Runs work that reads the body, and neither blocks nor takes a turn of its own. A large body
+   * always waits for a turn, and a short one never does.
+   *
+   * <p>An interrupt ends the wait but not the work, so that a response which has arrived counts.
+   */
+  public <T> T run(LazyDecodedBody body, Supplier<T> work) {
+    if (!body.isOver(LargeBodyTurns.MAX_SHORT_BYTES)) {
+      return work.get();
+    }
+    try {
+      if (body.isLarge()) {
+        return LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, body, work);
+      }
+      return averageNanos > SLOW_NANOS
+          ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, body, () -> timed(work))
+          : timed(work);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return work.get();
+    }
   }
 
   private <T> T timed(Supplier<T> work) {

@@ -24,9 +24,8 @@ public final class ResponseInput {
     this.body = new LazyDecodedBody(headers, body);
   }
 
-  /** Whether reading its body can take long. */
-  public boolean isLarge() {
-    return body.isLarge();
+  public LazyDecodedBody body() {
+    return body;
   }
 
   /** Decodes only the wanted fields, so that an unreadable body fails no test of the status. */

@@ -1,8 +1,11 @@
 package dev.highwater.sink.http;
 
 import dev.highwater.hook.CredentialMasker;
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.LargeBodyTurns;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.TimedStep;
 import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.DeliveryAttempt;
@@ -31,7 +34,6 @@ final class HttpSink implements Sink {
   private final HttpTransport transport;
   private final HttpOutcomeMapper outcomes;
   private final SinkAttemptBounds bounds;
-  private final TimedStep signing;
   private final TimedStep masking;
 
   HttpSink(
@@ -52,7 +54,6 @@ final class HttpSink implements Sink {
     this.transport = transport;
     this.outcomes = outcomes;
     this.bounds = bounds;
-    this.signing = new TimedStep(source);
     this.masking = new TimedStep(source);
   }
 
@@ -69,13 +70,14 @@ final class HttpSink implements Sink {
     } catch (TimeoutException e) {
       return outcomes.timedOutWithoutToken();
     }
-    // The wait for a turn is not the consumer's time.
+    // The wait for a turn must not use up the timeout.
     Duration left = Duration.ofNanos(deadline.nanos() - System.nanoTime());
     Supplier<RequestSigner.Signed> sign =
         () -> signer.sign(attempt, writer.build(attempt, body, credential), body);
     RequestSigner.Signed signed =
         signer.readsBody() && body.length > MessageClass.MAX_SMALL_BYTES
-            ? signing.run(sign)
+            ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
+                attempt.received().source(), body.length, sign)
             : sign.get();
     Response response;
     try {
@@ -92,8 +94,7 @@ final class HttpSink implements Sink {
   }
 
   private DeliveryOutcome outcomeOf(
-      DeliveryAttempt attempt, Response response, Supplier<@Nullable String> signatureHint)
-      throws InterruptedException {
+      DeliveryAttempt attempt, Response response, Supplier<@Nullable String> signatureHint) {
     int status = response.status();
     String objection;
     if (success.accepts(status)) {
@@ -109,7 +110,8 @@ final class HttpSink implements Sink {
         success.isErrorStatus(status)
             ? outcomes.refused(response.head(), hint == null ? objection : hint)
             : outcomes.retry(response.head(), objection);
-    return failure.withResponse(masking.run(() -> excerptOf(attempt, response)));
+    var page = new LazyDecodedBody(Headers.none(), response.body());
+    return failure.withResponse(masking.run(page, () -> excerptOf(attempt, response)));
   }
 
   private ResponseExcerpt excerptOf(DeliveryAttempt attempt, Response response) {

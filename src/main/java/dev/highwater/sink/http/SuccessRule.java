@@ -1,7 +1,6 @@
 package dev.highwater.sink.http;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.TimedStep;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionException;
@@ -10,7 +9,6 @@ import dev.highwater.sink.http.transport.Response;
 import dev.highwater.sink.http.transport.ResponseLimit;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a response means that the hook was delivered. Thread-safe. */
@@ -19,7 +17,6 @@ final class SuccessRule {
   /** A response is drained up to 64 KiB, so that the connection can be reused. */
   private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
-  private final SourceRef source;
   private final TimedStep condition;
   private final Set<Integer> statuses;
   private final @Nullable Expression when;
@@ -32,7 +29,6 @@ final class SuccessRule {
    * @throws IllegalArgumentException if the expression is invalid
    */
   SuccessRule(SourceRef source, SuccessSettings settings) {
-    this.source = source;
     this.condition = new TimedStep(source);
     this.statuses = settings.statuses();
     this.when =
@@ -70,7 +66,7 @@ final class SuccessRule {
    * Says why a response that the rule {@link #accepts} is a failure, or returns null. Quotes
    * nothing from the response.
    */
-  @Nullable String objection(Response response) throws InterruptedException {
+  @Nullable String objection(Response response) {
     if (when == null) {
       return null;
     }
@@ -79,13 +75,9 @@ final class SuccessRule {
     }
     var input =
         new ResponseInput(response.status(), ErrorResponse.headersOf(response), response.body());
-    Supplier<Optional<String>> work = () -> Optional.ofNullable(objection(when, input));
-    // A short response can inflate to megabytes.
-    Optional<String> objection =
-        input.isLarge()
-            ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, work)
-            : condition.run(work);
-    return objection.orElse(null);
+    return condition
+        .run(input.body(), () -> Optional.ofNullable(objection(when, input)))
+        .orElse(null);
   }
 
   private static @Nullable String objection(Expression when, ResponseInput input) {

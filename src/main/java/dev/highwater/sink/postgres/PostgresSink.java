@@ -1,6 +1,5 @@
 package dev.highwater.sink.postgres;
 
-import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.TimedStep;
 import dev.highwater.sink.AttemptTimeout;
@@ -46,12 +45,8 @@ final class PostgresSink implements Sink {
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     // The row has the event's id and type, for which every event of a batch is read.
-    LazyDecodedBody body = LazyDecodedBody.of(attempt.received());
     InboxRow row =
-        body.isLarge()
-            ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
-                spec.source(), body, () -> InboxRow.of(spec, attempt))
-            : building.run(() -> InboxRow.of(spec, attempt));
+        building.run(LazyDecodedBody.of(attempt.received()), () -> InboxRow.of(spec, attempt));
     Duration allowed = AttemptTimeout.forSize(timeout, row.size());
     long deadline = System.nanoTime() + allowed.toNanos();
     try {

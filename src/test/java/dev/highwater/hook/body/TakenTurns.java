@@ -23,7 +23,7 @@ public final class TakenTurns implements AutoCloseable {
               () ->
                   isLarge
                       ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, finish::join)
-                      : LargeBodyTurns.OF_ATTEMPTS.runInMediumTurn(source, finish::join));
+                      : LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, 0, finish::join));
       Thread holder = Thread.ofPlatform().daemon().start(busy);
       await().until(() -> holder.getState() == Thread.State.WAITING);
     }

@@ -3,6 +3,7 @@ package dev.highwater.hook.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("fast")
 class TimedStepTest {
+  private static final int MEDIUM = 5_000;
+
   private final AtomicLong nanos = new AtomicLong();
   private final TimedStep step = new TimedStep(SourceRef.of("shop"), nanos::get);
 
@@ -51,14 +54,41 @@ class TimedStepTest {
     assertThat(waitsForATurn()).isTrue();
   }
 
-  private void run(int times, Duration each) throws InterruptedException {
-    for (int i = 0; i < times; i++) {
-      step.run(() -> nanos.addAndGet(each.toNanos()));
+  @Test
+  void aLargeBodyAlwaysWaitsAndAShortOneNever() throws Exception {
+    assertThat(waitsForATurn(100_000)).isTrue();
+
+    run(5, Duration.ofMillis(10));
+    assertThat(waitsForATurn(100)).isFalse();
+  }
+
+  @Test
+  void anInterruptEndsTheWaitButKeepsTheResult() {
+    try (var _ = TakenTurns.medium()) {
+      Thread.currentThread().interrupt();
+      String result = step.run(bodyOf(100_000), () -> "delivered");
+
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(result).isEqualTo("delivered");
     }
   }
 
+  private void run(int times, Duration each) {
+    for (int i = 0; i < times; i++) {
+      step.run(bodyOf(MEDIUM), () -> nanos.addAndGet(each.toNanos()));
+    }
+  }
+
+  private static LazyDecodedBody bodyOf(int bytes) {
+    return new LazyDecodedBody(Headers.none(), new byte[bytes]);
+  }
+
   private boolean waitsForATurn() throws Exception {
-    var task = new FutureTask<>(() -> step.run(() -> true));
+    return waitsForATurn(MEDIUM);
+  }
+
+  private boolean waitsForATurn(int bytes) throws Exception {
+    var task = new FutureTask<>(() -> step.run(bodyOf(bytes), () -> true));
     boolean waited;
     try (var _ = TakenTurns.medium()) {
       Thread thread = Thread.ofPlatform().daemon().start(task);

@@ -153,7 +153,7 @@ class SuccessRuleTest {
     String padded = "{\"ok\":true,\"n\":" + new Random(1).ints(30_000, 0, 4).boxed().toList() + "}";
     String gzip = new String(ExpressionFixtures.gzip(padded), ISO_8859_1);
     var large = new FutureTask<>(() -> deliver(OK, 200, gzip, "Content-Encoding: gzip"));
-    try (var _ = new TakenTurns()) {
+    try (var _ = TakenTurns.medium()) {
       Thread attempt = Thread.ofPlatform().daemon().start(large);
 
       await().until(() -> Arrays.toString(attempt.getStackTrace()).contains("LargeBodyTurns"));
