@@ -65,15 +65,31 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
 
   /**
    * What the wall clock read at a timestamp, or will read. To keep the order, a time that the clock
-   * has since been set back past is given as the time that it was set to.
+   * has since been set back past is given as the time that it was set to. If that step was
+   * reversed, the times after it are the wrong ones, and are raised to the last one before it.
    */
   public long timeOf(long stamp) {
     long limit = Long.MAX_VALUE;
     int step = steps.size();
     for (; step > 0 && steps.get(step - 1).at() > stamp; step--) {
-      limit = Math.min(limit, steps.get(step - 1).at() - offsetBefore(step));
+      limit = Math.min(limit, timeAfterSteps(step, steps.get(step - 1).at()));
     }
-    return Math.min(limit, stamp - offsetBefore(step));
+    return Math.min(limit, timeAfterSteps(step, stamp));
+  }
+
+  private long timeAfterSteps(int count, long stamp) {
+    long time = stamp - offsetBefore(count);
+    // Of the steps back, only those that lasted up to this timestamp count.
+    long lowestSince = offsetBefore(count);
+    for (int step = count - 1; step >= 0 && lowestSince > offset(); step--) {
+      long before = offsetBefore(step);
+      long halfway = (before + offsetBefore(step + 1)) / 2;
+      if (before < halfway && offset() < halfway && halfway <= lowestSince) {
+        time = Math.max(time, steps.get(step).at() - before);
+      }
+      lowestSince = Math.min(lowestSince, before);
+    }
+    return time;
   }
 
   /**

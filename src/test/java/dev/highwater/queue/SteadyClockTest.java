@@ -3,6 +3,9 @@ package dev.highwater.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,6 +108,39 @@ class SteadyClockTest {
     assertThat(clock.history().wasRepeated(START - HOUR / 2)).isTrue();
     assertThat(clock.history().wasRepeated(START - 2 * HOUR)).isFalse();
     assertThat(clock.history().wasRepeated(wall)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 48 * HOUR})
+  void aStartWithASlowClockLeavesEarlierTimesOnceItIsCorrected(long slowFor) {
+    long early = stampAfter(10, 0);
+    long last = stampAfter(10, 0);
+    pass(HOUR);
+    wall -= 100 * HOUR;
+    var restarted = new SteadyClock(this::read, () -> nanos, clock.history(), last);
+    long during = restarted.millis();
+    pass(10 + slowFor);
+    wall += 100 * HOUR;
+    long now = restarted.millis();
+
+    ClockHistory history = restarted.history();
+    assertThat(history.timeOf(early)).isEqualTo(START + 10);
+    assertThat(history.timeOf(during)).isBetween(START + 20, wall);
+    assertThat(history.timeOf(now)).isEqualTo(wall);
+    assertThat(history.firstStampFrom(START + 10)).isEqualTo(early);
+  }
+
+  @Test
+  void timesRiseWithTimestampsAfterAnySteps() {
+    var random = new Random(7);
+    List<Long> stamps = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      stamps.add(stampAfter(random.nextLong(40 * HOUR), random.nextLong(-90 * HOUR, 90 * HOUR)));
+      stamps.add(stampAfter(random.nextLong(HOUR), 0));
+
+      List<Long> times = stamps.stream().map(clock.history()::timeOf).toList();
+      assertThat(times).isSorted().endsWith(wall);
+    }
   }
 
   @Test
