@@ -344,6 +344,18 @@ class EncodedBatchTest {
         null);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"standard-webhooks", "svix"})
+  void aTypeForAnySenderReadsTheTypesOfAnArray(String type) {
+    Source any = YamlSource.of("type: " + type + ", secrets: [whsec_" + "B".repeat(32) + "]");
+    String array = "[{\"type\":\"new\"},{\"type\":\"%s\"}]";
+    Hook.Content paid = hook(Headers.none(), array.formatted("paid").getBytes(UTF_8));
+    Hook.Content other = hook(Headers.none(), array.formatted("old").getBytes(UTF_8));
+
+    assertThat(BY_TYPE.matches(new ExpressionInput(any, paid))).isTrue();
+    assertThat(BY_TYPE.matches(new ExpressionInput(any, other))).isFalse();
+  }
+
   private static HookFilter filter(Map<String, String> settings) {
     return FilterSettings.extractFrom(settings).filter();
   }

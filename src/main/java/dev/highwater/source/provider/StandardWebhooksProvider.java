@@ -25,7 +25,7 @@ final class StandardWebhooksProvider implements ProviderDefinition {
         .scheme(scheme("webhook-"))
         .scheme(scheme("svix-"))
         .eventId(header("webhook-id").or(header("svix-id")))
-        .eventType(body("type"))
+        .eventType(body("type").or(body("0.type")))
         .dedupeWindow(Duration.ofDays(4))
         .expectedStatus("2xx")
         .timeout("15 to 30 s recommended")

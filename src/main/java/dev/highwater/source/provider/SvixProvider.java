@@ -17,7 +17,7 @@ final class SvixProvider implements ProviderDefinition {
         .scheme(StandardWebhooksProvider.scheme("webhook-"))
         .scheme(StandardWebhooksProvider.scheme("svix-"))
         .eventId(header("webhook-id").or(header("svix-id")))
-        .eventType(body("type"))
+        .eventType(body("type").or(body("0.type")))
         .expectedStatus("2xx")
         .timeout("15 s")
         .retries("7 in about 28 h")
