@@ -131,7 +131,7 @@ class EncodedBatchTest {
           [{"jwt":"%s"},{"jwt":"%s"}]       | e.0
           [{"jwt":"%s"},{"jwt":"%s"}]       | 0.jwt.e.0
           ["%s","%s"]                       | e.0
-          {"n":"ewa.b.c","w":["%s","%s"]}      | w.0.e.0
+          {"n":"ewok.b.c","w":["%s","%s"]}      | w.0.e.0
           {"w":["%s","%s"]}                 | w.0.e.0
           {"w":["%s"]} {"w":[{"jwt":"%s"}]} | w.0.e.0
           """)

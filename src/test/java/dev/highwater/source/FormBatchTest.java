@@ -183,7 +183,7 @@ class FormBatchTest {
   @CsvSource({"token.e.0.id, e.0.id", "e.0.id, token.e.0.id"})
   void aListInATokenIsOneBatchWithOrWithoutTheFieldsName(String eventId, String filter) {
     // The claims are {"e":[{"id":1},{"id":2}]}.
-    String form = "token=eyJ9.eyJlIjpbeyJpZCI6MX0seyJpZCI6Mn1dfQ.c2ln";
+    String form = "token=eyJhbGciOiJIUzI1NiJ9.eyJlIjpbeyJpZCI6MX0seyJpZCI6Mn1dfQ.c2ln";
     Source source = sourceWith("event-id: {body: %s}".formatted(eventId));
 
     assertThat(passes(source, form, filter, "2")).isTrue();
