@@ -124,8 +124,9 @@ public final class LocalReplayService extends ReplayService {
       if (existing != null) {
         return new ReplayOperationResult.AlreadyExists(existing);
       }
-      if (jobs.unfinishedCount() >= MAX_UNFINISHED) {
-        return new ReplayOperationResult.TooMany(MAX_UNFINISHED);
+      List<String> tenants = jobs.tenantsOfUnfinished();
+      if (!hasRoomFor(job, tenants)) {
+        return new ReplayOperationResult.TooMany(tenants.size());
       }
       return execute(new ReplayJobWriteCommand(null, job, jobs.evictable(MAX_RETAINED)), job);
     } finally {

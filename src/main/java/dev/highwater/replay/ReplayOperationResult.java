@@ -62,10 +62,12 @@ public sealed interface ReplayOperationResult {
   }
 
   /** The limit on unfinished jobs was reached. */
-  record TooMany(int limit) implements Declined {
+  record TooMany(int unfinished) implements Declined {
     @Override
     public String message() {
-      return "There are " + limit + " unfinished replays; cancel one or wait for one to finish.";
+      return "There are "
+          + unfinished
+          + " unfinished replays; cancel one or wait for one to finish.";
     }
   }
 

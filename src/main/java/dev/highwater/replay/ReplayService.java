@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -33,7 +34,13 @@ public abstract class ReplayService {
 
   public static final int MAX_PAGE_SIZE = 200;
 
+  /** With so many unfinished jobs, only a tenant that has few of them may start another. */
   public static final int MAX_UNFINISHED = 100;
+
+  /** Further jobs, so that one tenant's waiting replays do not refuse those of the others. */
+  private static final int RESERVED = 50;
+
+  private static final int RESERVED_PER_TENANT = 5;
 
   /** Maximum jobs retained; the oldest finished ones are evicted. */
   public static final int MAX_RETAINED = 1_000;
@@ -315,6 +322,12 @@ public abstract class ReplayService {
       throws StoreException, IOException;
 
   protected abstract ArchiveReader archive();
+
+  /** Whether the job may start, given the tenant of each unfinished one. */
+  protected static boolean hasRoomFor(ReplayJob job, List<String> tenants) {
+    boolean hasFew = Collections.frequency(tenants, job.source().tenant()) < RESERVED_PER_TENANT;
+    return tenants.size() < MAX_UNFINISHED + (hasFew ? RESERVED : 0);
+  }
 
   /** Stores a new job, unless its key is taken or too many are unfinished. */
   protected abstract ReplayOperationResult add(ReplayJob job) throws StoreException;

@@ -14,6 +14,7 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.job.ReplayThrottle;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,45 @@ public abstract class ReplayConformance extends OperatorConformance {
     awaitForgotten(paused);
     a.get(job).problem(404, "not_found");
     a.delete(job).problem(404, "not_found");
+  }
+
+  @Test
+  protected void aTenantAtTheLimitOfUnfinishedJobsLeavesAFewToAnother() {
+    List<String> jobs = new ArrayList<>();
+    try {
+      int busy = startUntilRefused("busy", jobs);
+      int other = startUntilRefused("other", jobs);
+
+      // Other tests may have left unfinished jobs.
+      assertThat(busy).isBetween(80, 100);
+      assertThat(other).isEqualTo(5);
+    } finally {
+      for (String job : jobs) {
+        changeReplay(a, job, "{'state':'cancelled'}");
+        a.delete(job).is(204);
+      }
+    }
+  }
+
+  /** Adds the paths of paused jobs, and returns how many. */
+  private int startUntilRefused(String tenant, List<String> jobs) {
+    define(new SourceRef(tenant, source), UNSIGNED, "one");
+    IntStream.range(0, HOOKS)
+        .mapToObj(n -> sendTo(tenant + "/" + source, n, "" + n))
+        .toList()
+        .forEach(id -> awaitState(a, id, "delivered"));
+    String request =
+        "{'tenant':'%s','source':'%s','kind':'stored','rate':1}".formatted(tenant, source);
+    for (int started = 0; started < 200; started++) {
+      var response = a.post("/api/v1/replays", request.replace('\'', '"'));
+      if (response.status() == 409) {
+        assertThat(response.body()).contains("unfinished replays");
+        return started;
+      }
+      jobs.add("/api/v1/replays/" + response.is(201).json().path("id").asString());
+      changeReplay(a, jobs.getLast(), "{'state':'paused'}");
+    }
+    throw new AssertionError("no job was refused");
   }
 
   /** Waits until no node keeps a copy of the deleted job. */

@@ -138,9 +138,12 @@ final class ClusterReplayService extends ReplayService {
           if (existing.isPresent()) {
             return new ReplayOperationResult.AlreadyExists(existing.get());
           }
-          if (tx.exists(
-              "SELECT FROM hw_replay WHERE state < {REPLAY_DONE} OFFSET ?", MAX_UNFINISHED - 1)) {
-            return new ReplayOperationResult.TooMany(MAX_UNFINISHED);
+          List<String> tenants =
+              tx.query(
+                  "SELECT tenant FROM hw_replay WHERE state < {REPLAY_DONE}",
+                  row -> row.getString("tenant"));
+          if (!hasRoomFor(job, tenants)) {
+            return new ReplayOperationResult.TooMany(tenants.size());
           }
           var created = new ReplayStatus(job, ReplayOutcomeCounts.NONE);
           ReplayJobTable.insert(tx, created);

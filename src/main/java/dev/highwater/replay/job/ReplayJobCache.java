@@ -109,8 +109,12 @@ public final class ReplayJobCache {
     return byId.values().stream().filter(job -> job.state() == state).toList();
   }
 
-  public long unfinishedCount() {
-    return byId.values().stream().filter(job -> !job.state().isFinished()).count();
+  /** Has an entry for each job. */
+  public List<String> tenantsOfUnfinished() {
+    return byId.values().stream()
+        .filter(job -> !job.state().isFinished())
+        .map(job -> job.source().tenant())
+        .toList();
   }
 
   /**
