@@ -41,6 +41,10 @@ final class UnsplitTransformCheck {
     BodyLists lists = hook.body().lists();
     return !list.isEmpty()
         && hook.mayHaveLoneElement()
-        && (lists.hasListInString(list) || lists.keysOfObjectsAt(list, 2).size() > 1);
+        && (lists.hasListInString(list) || isMapOfEvents(lists.objectsAt(list, 2)));
+  }
+
+  private static boolean isMapOfEvents(BodyLists.MemberObjects objects) {
+    return objects.keys().size() > 1 && !objects.hasOtherValues();
   }
 }

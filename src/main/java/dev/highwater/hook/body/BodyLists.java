@@ -84,13 +84,22 @@ public final class BodyLists {
   }
 
   /**
-   * The names of the first objects in the JSON object at the path, if it holds only objects and
-   * nulls. None if its names are all numbers, because that is a list.
+   * The objects within a JSON object.
+   *
+   * @param hasOtherValues whether it also holds something that is neither an object nor null
    */
-  public List<String> keysOfObjectsAt(List<String> path, int limit) {
+  public record MemberObjects(List<String> keys, boolean hasOtherValues) {
+    static final MemberObjects NONE = new MemberObjects(List.of(), false);
+  }
+
+  /**
+   * The first objects in the JSON object at the path. None if its names are all numbers, because
+   * that is a list.
+   */
+  public MemberObjects objectsAt(List<String> path, int limit) {
     return body.lenient() instanceof Json(var document)
-        ? document.keysOfObjectsAt(path, limit)
-        : List.of();
+        ? document.objectsAt(path, limit)
+        : MemberObjects.NONE;
   }
 
   /** See {@link JsonDocument#findItem}. */

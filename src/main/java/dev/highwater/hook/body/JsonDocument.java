@@ -2,6 +2,7 @@ package dev.highwater.hook.body;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.hook.body.BodyLists.MemberObjects;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ final class JsonDocument implements BatchItem {
           .readerFor(Object.class)
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-  private record Keys(List<String> path, int limit, List<String> names) {}
+  private record Keys(List<String> path, int limit, MemberObjects objects) {}
 
   private final BytesWithCharset text;
   private final boolean startsWithOtherLine;
@@ -232,22 +233,23 @@ final class JsonDocument implements BatchItem {
     return firstLine == null ? BodyPathResult.UNREADABLE : firstLine.select(path);
   }
 
-  /** See {@link BodyLists#keysOfObjectsAt}. */
-  List<String> keysOfObjectsAt(List<String> path, int limit) {
+  /** See {@link BodyLists#objectsAt}. */
+  MemberObjects objectsAt(List<String> path, int limit) {
     // Each sink's filter asks.
     if (lastKeys == null || !lastKeys.path().equals(path) || lastKeys.limit() != limit) {
-      lastKeys = new Keys(path, limit, readKeysOfObjects(path, limit));
+      lastKeys = new Keys(path, limit, readObjects(path, limit));
     }
-    return lastKeys.names();
+    return lastKeys.objects();
   }
 
-  private List<String> readKeysOfObjects(List<String> path, int limit) {
+  private MemberObjects readObjects(List<String> path, int limit) {
     try (JsonParser json = JsonPathNavigator.open(() -> text.parser(LENIENT), path)) {
       if (json == null || !json.isExpectedStartObjectToken()) {
-        return List.of();
+        return MemberObjects.NONE;
       }
       List<String> keys = new ArrayList<>();
       boolean isList = true;
+      boolean hasOtherValues = false;
       while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         String key = json.currentName();
         isList &= JsonPathNavigator.isItemNumber(key);
@@ -255,16 +257,15 @@ final class JsonDocument implements BatchItem {
           continue;
         }
         if (!json.hasToken(JsonToken.START_OBJECT)) {
-          return List.of();
-        }
-        if (keys.size() < limit) {
+          hasOtherValues = true;
+        } else if (keys.size() < limit) {
           keys.add(key);
         }
         json.skipChildren();
       }
-      return isList ? List.of() : keys;
+      return isList ? MemberObjects.NONE : new MemberObjects(keys, hasOtherValues);
     } catch (JacksonException notJsonOrOverBound) {
-      return List.of();
+      return MemberObjects.NONE;
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.highwater.hook.filter;
 
 import dev.highwater.hook.body.Batch;
+import dev.highwater.hook.body.BodyLists;
 import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.ElementValues;
@@ -74,19 +75,26 @@ final class LoneObjectFilter {
   /** Covers events in an object that is keyed by their ids. */
   private static boolean mayPassAsMap(List<String> list, List<Rule> rules, ExpressionInput hook) {
     LazyDecodedBody body = hook.body();
-    List<String> keys = body.lists().keysOfObjectsAt(list, MAX_MEMBERS + 1);
-    if (keys.isEmpty() || hasTestedValue(rules, list, body)) {
+    BodyLists.MemberObjects objects = body.lists().objectsAt(list, MAX_MEMBERS + 1);
+    if (objects.keys().isEmpty() || hasTestedValue(rules, list, body)) {
       return false;
     }
+    boolean hasUnread = objects.keys().size() > MAX_MEMBERS;
+    if (hasUnread && !objects.hasOtherValues()) {
+      return true;
+    }
     // Without a tested value in a member, this may be one event that consists of objects.
-    return keys.size() > MAX_MEMBERS
-        || keys.stream()
+    List<List<String>> events =
+        objects.keys().stream()
             .map(key -> join(list, List.of(key)))
-            .anyMatch(
+            .filter(
                 member ->
-                    (hasTestedValue(rules, member, body)
-                            || hasTestedEventField(rules, member, hook))
-                        && mayHold(rules, member, body));
+                    hasTestedValue(rules, member, body) || hasTestedEventField(rules, member, hook))
+            .toList();
+    // A body with other values is usually one event, of which a nested object may have such a name.
+    int minEvents = list.isEmpty() && objects.hasOtherValues() ? 2 : 1;
+    return events.size() >= minEvents
+        && (hasUnread || events.stream().anyMatch(member -> mayHold(rules, member, body)));
   }
 
   private static boolean hasTestedEventField(

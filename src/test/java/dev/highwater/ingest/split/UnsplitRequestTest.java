@@ -18,6 +18,8 @@ import dev.highwater.source.Source;
 import dev.highwater.source.config.SourceFixture;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +80,10 @@ class UnsplitRequestTest {
           e      | [{'e':[{'t':'open'}]},{'e':[{'t':'click'}]}]     | false
           events | {'events':{'a':{'t':'open'},'b':{'t':'bounce'}}} | true
           $      | {'a':{'t':'open'},'b':{'t':'bounce'}}            | true
+          e      | {'e':{'n':1,'a':{'t':'bounce'}}}                 | true
+          $      | {'a':{'t':'open'},'b':{'t':'bounce'},'n':[2]}    | true
+          $      | {'id':1,'was':{'t':'bounce'}}                    | false
+          $      | {'t':'open','a':{'t':'open'},'b':{'t':'bounce'}} | false
           $      | {'data':{'n':1},'meta':{}}                       | false
           events | {'events':'[1]'}                                 | true
           events | {'events':[]}                                    | false
@@ -261,5 +267,17 @@ class UnsplitRequestTest {
     assertThat(isSelected(byPath, "{'a':null,'12':{'t':'open'},'b':{'t':'bounce'}}")).isTrue();
     assertThat(isSelected(source("$", "[0].when", "has(body.order)"), "{'data':{},'meta':{}}"))
         .isFalse();
+  }
+
+  @Test
+  void aLongMapWithACountPassesOnlyIfItsMembersAreEvents() {
+    Source source = source("e", "[0].body", "t", "[0].in[0]", "bounce");
+    String map =
+        IntStream.range(0, 20)
+            .mapToObj(n -> "'k" + n + "':{'t':'" + (n < 19 ? "open" : "bounce") + "'}")
+            .collect(Collectors.joining(",", "{'e':{'count':20,", "}}"));
+
+    assertThat(isSelected(source, map)).isTrue();
+    assertThat(isSelected(source, map.replace("'t'", "'other'"))).isFalse();
   }
 }
