@@ -77,6 +77,9 @@ final class CustomSchemeParser {
     }
     SecretFormat secret = parseEnum(".secret-form", properties.secretForm(), SECRET_FORMATS);
     TimestampRule timestamp = timestamp(properties.timestamp(), notation);
+    if (notation instanceof SignatureSyntax.Values values) {
+      checkSeparator(values, encoding, timestamp);
+    }
     SignedContentTemplate signed = signed(properties.signed(), algorithm, timestamp);
     String label = signature.label() == null ? "" : signature.label().strip();
     SignedJsonItemSplitter items =
@@ -173,6 +176,27 @@ final class CustomSchemeParser {
     // Release 1.0.0 needed the space after a separator in the label.
     boolean spaced = separator != ' ' && signature.label().startsWith(" ");
     return new SignatureSyntax.Entries(separator, assignment, spaced);
+  }
+
+  /** Otherwise only those requests would pass whose values happen to lack the character. */
+  private void checkSeparator(
+      SignatureSyntax.Values list, SignatureEncoding encoding, @Nullable TimestampRule timestamp) {
+    String inSignature =
+        switch (encoding) {
+          case HEX, RAW -> "";
+          case BASE64 -> "+/=";
+          case BASE64_LENIENT -> "+/=-_";
+        };
+    boolean hasDate =
+        list.time() != TimePosition.NONE
+            && timestamp != null
+            && timestamp.format() == TimestampRule.Format.RFC_3339;
+    String inValues = inSignature + (hasDate ? "-:" : "");
+    if (Character.isLetterOrDigit(list.separator()) || inValues.indexOf(list.separator()) >= 0) {
+      throw invalid(
+          ".signature.separator",
+          "must not be a letter, a digit or another character that the signature or time can hold");
+    }
   }
 
   private char character(String name, @Nullable String text) {

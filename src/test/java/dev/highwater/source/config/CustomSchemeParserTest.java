@@ -94,6 +94,21 @@ class CustomSchemeParserTest {
         .hasMessageNotContaining("s3cret");
   }
 
+  @ParameterizedTest
+  @CsvSource({"a, hex, s", "/, base64, s", "_, base64-lenient, s", ":, hex, rfc3339"})
+  void refusesASeparatorThatAnEntryCanHold(String separator, String encoding, String unit) {
+    source("scheme.encoding", encoding);
+    source("scheme.timestamp.position", "first");
+    source("scheme.timestamp.unit", unit);
+    source("scheme.signed", "{timestamp}.{body}");
+    source("scheme.signature.separator", ";");
+    assertThat(a()).isNotNull();
+
+    source("scheme.signature.separator", separator);
+
+    assertThatThrownBy(this::a).hasMessageContaining("the signature or time can hold");
+  }
+
   @Test
   void aCustomSourceNeedsAScheme() {
     properties.keySet().removeIf(key -> key.contains(".scheme."));
