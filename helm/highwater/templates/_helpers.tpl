@@ -180,9 +180,9 @@ encryption:
 {{- end }}
 {{- /* A variable's name is no password. */}}
 {{- $url := regexReplaceAll `:\$\{\w+\}(@)|password=\$\{\w+\}(&|$)` ($cluster.url | default "") "${1}" }}
-{{- /* A password with an unescaped ? looks like a port that is not a number. */}}
+{{- /* A password with an unescaped ? looks like a port that is not a number, or like a parameter with @ in its name. */}}
 {{- $hasUnescaped := regexMatch `://[^/?@:[]*:([0-9]*[^0-9/?@,][^/?@]*)?[/?].*@` (regexReplaceAll `\$\{[^}]*\}` $url "0") }}
-{{- if or $hasUnescaped (regexMatch "://[^?]*:[^?]*@|password=" $url) }}
+{{- if or $hasUnescaped (regexMatch "://[^?]*:[^?]*([?][^=]*)?@|password=" $url) }}
 {{- fail "cluster.url would put a password in a ConfigMap: use cluster.secret" }}
 {{- end }}
 {{- /* The last pod leaves with wal: local and the cluster settings. */}}

@@ -88,6 +88,7 @@ class ChartClusterTest {
     "cluster.url, postgres://me:secret:${X}@db/x, password in a ConfigMap",
     "cluster.url, postgres://me:secret@db/x, password in a ConfigMap",
     "cluster.url, postgres://me:ab/cd+ef@db/x, password in a ConfigMap",
+    "cluster.url, postgres://me:123?abc@db/x, password in a ConfigMap",
     "config.highwater.archive.to, s3://bucket/all, POD_NAME",
     "config.highwater.backup.to, s3://bucket/all, POD_NAME"
   })
@@ -99,5 +100,11 @@ class ChartClusterTest {
   void aUrlMayTakeItsPasswordFromAVariable() {
     assertThat(settingsOf(render(Map.of("cluster.url", "postgres://me:${PW}@db/x"))))
         .contains("me:${PW}@db");
+  }
+
+  @Test
+  void aUserInTheQueryMayHaveAnAtSign() {
+    assertThat(settingsOf(render(Map.of("cluster.url", "postgres://db:5432/x?user=me@server"))))
+        .contains("user=me@server");
   }
 }
