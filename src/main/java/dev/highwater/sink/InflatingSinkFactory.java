@@ -1,9 +1,10 @@
 package dev.highwater.sink;
 
+import static dev.highwater.hook.body.LargeBodyTurns.OF_ATTEMPTS;
+
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.body.ContentEncoding;
-import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -71,7 +72,11 @@ public final class InflatingSinkFactory implements SinkFactory {
       if (encoding == null || encoding == ContentEncoding.NONE || attempt.claim() != null) {
         return sink.deliver(attempt);
       }
-      long length = inTurnIfLarge(content, () -> encoding.inflatedLength(content.body(), maxBytes));
+      var body = new LazyDecodedBody(content.headers(), content.body());
+      boolean isLarge = body.isLarge();
+      Supplier<Long> measure = () -> encoding.inflatedLength(content.body(), maxBytes);
+      long length =
+          isLarge ? OF_ATTEMPTS.runInterruptibly(content.source(), body, measure) : measure.get();
       if (length < 0) {
         return new DeliveryOutcome.NotSent(
             "the body does not inflate as its Content-Encoding says", true);
@@ -83,19 +88,15 @@ public final class InflatingSinkFactory implements SinkFactory {
         return DeliveryOutcome.Transient.refusal(
             "the body inflates to more than this heap allows: " + rangeOf(budgetBytes));
       }
+      Supplier<DeliveryAttempt> inflate = () -> inflated(attempt, encoding, (int) length);
+      long bytes = Math.max(length, content.body().length);
       return memory.holding(
           length,
           () ->
               sink.deliver(
-                  inTurnIfLarge(content, () -> inflated(attempt, encoding, (int) length))));
-    }
-
-    private static <T> T inTurnIfLarge(Hook.Content content, Supplier<T> work)
-        throws InterruptedException {
-      var body = new LazyDecodedBody(content.headers(), content.body());
-      return body.isLarge()
-          ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(content.source(), body, work)
-          : work.get();
+                  isLarge
+                      ? OF_ATTEMPTS.runInterruptibly(content.source(), bytes, inflate)
+                      : inflate.get()));
     }
 
     private static DeliveryAttempt inflated(
