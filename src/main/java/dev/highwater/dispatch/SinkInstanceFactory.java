@@ -1,8 +1,12 @@
 package dev.highwater.dispatch;
 
+import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.dispatch.transform.ExpressionSink;
 import dev.highwater.dispatch.transform.TransformCompiler;
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.TimedStep;
 import dev.highwater.hook.expression.EnvelopeSource;
 import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.EventReader;
@@ -17,8 +21,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.unit.DataSize;
@@ -105,6 +112,19 @@ final class SinkInstanceFactory {
     }
   }
 
+  /** A broker's attempts each read their key, which can mean parsing the whole body. */
+  private static Function<Hook.Content, @Nullable String> orderValueReader(
+      Source source, OrderRule order) {
+    if (!(order instanceof OrderRule.ByBody)) {
+      return order::valueIn;
+    }
+    var reading = new TimedStep(source.ref());
+    return hook ->
+        reading
+            .run(LazyDecodedBody.of(hook), () -> Optional.ofNullable(order.valueIn(hook)))
+            .orElse(null);
+  }
+
   private SinkInstance create(Source source, SinkDefinition definition, boolean isStored) {
     SinkFactory factory = factories.get(definition.type());
     if (factory == null) {
@@ -131,7 +151,7 @@ final class SinkInstanceFactory {
               definition.name(),
               definition.common(),
               definition.settings(),
-              policies.order()::valueIn,
+              orderValueReader(source, policies.order()),
               ProviderSignatures.of(source, definition, transform),
               EventReader.of(source),
               isStored ? unmetNeeds::add : SinkFactoryInput.REFUSE);

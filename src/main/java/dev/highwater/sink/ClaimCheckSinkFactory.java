@@ -1,6 +1,7 @@
 package dev.highwater.sink;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.body.LargeBodyTurns;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -76,7 +77,13 @@ public final class ClaimCheckSinkFactory implements SinkFactory {
       if (url == null) {
         return new DeliveryOutcome.Transient("claim URL temporarily unavailable", null);
       }
-      var claim = new ClaimCheckReference(url, digest(attempt.hook().content().body()));
+      byte[] body = attempt.hook().content().body();
+      String digest =
+          body.length > MessageClass.MAX_SMALL_BYTES
+              ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(
+                  attempt.received().source(), body.length, () -> digest(body))
+              : digest(body);
+      var claim = new ClaimCheckReference(url, digest);
       // The digest would confirm guesses of a secret that is masked in the body.
       return sink.deliver(attempt.with(claim)).without(List.of(claim.token(), claim.sha256()));
     }

@@ -69,9 +69,11 @@ final class SqsSink implements Sink {
     if (message.bytes() > settings.maxBytes().toBytes()) {
       return outcomes.tooLarge(message.bytes());
     }
+    // Reading the group's id may wait for a turn, which must not use up the timeout.
+    SendMessageRequest request = request(message, attempt);
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), message.bytes());
     try {
-      return DeadlineRunner.run(threadName, () -> send(message, attempt), timeout);
+      return DeadlineRunner.run(threadName, () -> send(request), timeout);
     } catch (TimeoutException e) {
       return outcomes.timedOut(timeout);
     }
@@ -90,11 +92,10 @@ final class SqsSink implements Sink {
     clients.close();
   }
 
-  private DeliveryOutcome send(SqsMessage message, DeliveryAttempt attempt)
-      throws InterruptedException {
+  private DeliveryOutcome send(SendMessageRequest request) throws InterruptedException {
     try (var loan = clients.borrow(settings.timeout())) {
       // The SDK verifies the response's MD5 digests of the body and attributes.
-      loan.connection().sendMessage(request(message, attempt));
+      loan.connection().sendMessage(request);
       return outcomes.delivered();
     } catch (SdkException e) {
       return outcomes.of(e);
