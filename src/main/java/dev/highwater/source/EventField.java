@@ -96,9 +96,20 @@ public final class EventField {
 
   /** This configured field for a source that splits. It also reads a request that stayed whole. */
   public EventField inElementsOf(SplitRule split) {
-    if (!split.isOn() || !readsList) {
-      return this;
-    }
+    return split.isOn() && readsList ? readingElementsOf(split) : this;
+  }
+
+  /**
+   * The same for a provider's field, if the source splits a list that the provider does not know.
+   */
+  public EventField inElementsOf(SplitRule split, Provider provider) {
+    boolean hasBodyPath = description.replaceAll("header `[^`]*`", "").contains("`");
+    return hasBodyPath && split.isOn() && !split.isWithin(provider.batchLists())
+        ? readingElementsOf(split)
+        : this;
+  }
+
+  private EventField readingElementsOf(SplitRule split) {
     List<List<String>> lists = ElementValues.alsoInArray(split.lists());
     List<List<String>> objects = split.loneObjects();
     return new EventField(

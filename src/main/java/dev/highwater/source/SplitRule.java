@@ -43,6 +43,16 @@ public record SplitRule(List<List<String>> lists, @Nullable String configuredPat
                     || hasElementElsewhere(body));
   }
 
+  /** Whether it splits one of those lists, or a list in their items. */
+  boolean isWithin(List<List<String>> outer) {
+    return outer.stream()
+        .map(ElementValues::firstOf)
+        .anyMatch(
+            item ->
+                lists.stream()
+                    .anyMatch(list -> Batch.startsWith(ElementValues.firstOf(list), item)));
+  }
+
   /** Where an element may be in place of a list. A provider's lists are always lists. */
   List<List<String>> loneObjects() {
     return configuredPath == null

@@ -34,7 +34,9 @@ final class EventRuleParser {
     EventField defaultId = provider.defaultEventId(dedupe.configuredKey());
     if (defaultId.readsAnyOf(secret)) {
       defaultId = EventField.NONE;
-    } else if (!dedupe.configuredPaths().isEmpty()) {
+    } else if (dedupe.configuredPaths().isEmpty() || defaultId.equals(provider.eventId())) {
+      defaultId = defaultId.inElementsOf(split, provider);
+    } else {
       defaultId = defaultId.inElementsOf(split);
     }
     return new EventRule(
@@ -42,7 +44,7 @@ final class EventRuleParser {
             ? defaultId
             : field(key + ".event-id", properties.eventId(), ":", secret).inElementsOf(split),
         properties.eventType() == null
-            ? provider.eventType()
+            ? provider.eventType().inElementsOf(split, provider)
             : field(key + ".event-type", properties.eventType(), ".", secret).inElementsOf(split),
         provider.eventLists(),
         provider.contextLists(),

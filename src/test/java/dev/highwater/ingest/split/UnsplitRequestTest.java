@@ -12,6 +12,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.expression.Expression;
+import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.Source;
@@ -279,5 +280,33 @@ class UnsplitRequestTest {
 
     assertThat(isSelected(source, map)).isTrue();
     assertThat(isSelected(source, map.replace("'t'", "'other'"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          svix        | {'e':[{'type':'new'},%s,]}                |
+          svix        | [{'e':[{'type':'new'},%s]}]               |
+          stripe      | {'type':'batch','e':[{'type':'new'},%s,]} | b
+          stripe      | {'e':%s}                                  | b
+          cloudevents | {'e':[{'id':'a','type':'new'},%s,]}       | b
+          """)
+  void aProvidersIdAndTypeAreReadInAListThatItDoesNotKnow(String type, String request, String id) {
+    Source source =
+        ExpressionFixtures.source(
+            """
+            {type: %s, secrets: [whsec_%s], split: e, sinks: [{name: a, type: http, url: 'https://example.com/', filter: [{when: 'event.type == "paid"'}]}]}"""
+                .formatted(type, "B".repeat(32)));
+    String paid = request.formatted("{'id':'b','type':'paid'}");
+
+    assertThat(isSelected(source, paid)).isTrue();
+    assertThat(source.events().eventsOf(Headers.none(), LazyDecodedBody.of(whole(paid))).all())
+        .contains(new EventRule.Event(id, "paid"));
+    if (request.contains("[")) {
+      assertThat(isSelected(source, paid.replace("paid", "old"))).isFalse();
+    }
   }
 }
