@@ -135,6 +135,11 @@ public final class EventRule {
         : EventIds.normalize(tokens.maskValue(value));
   }
 
+  /** Whether the id reads all of these headers, given in lower case. */
+  public boolean readsIdFrom(String... headers) {
+    return id.headerNames().containsAll(List.of(headers));
+  }
+
   public @Nullable String typeOf(Headers headers, BodyValues body) {
     String value = type.read(headers, body);
     return value == null ? null : EventIds.cut(tokens.maskValue(value));

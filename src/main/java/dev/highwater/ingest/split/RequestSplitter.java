@@ -70,6 +70,9 @@ public final class RequestSplitter {
           "^content-(?!language)|^transfer-encoding$|^ce-data|^etag$|^svix-"
               + "|signature|hmac|digest|checksum|content-sha|^x-goog-hash$|-sig$|idempotency");
 
+  /** Svix and GitLab also send their id under this name, which no sink forwards. */
+  private static final String UNFORWARDED_ID = "webhook-id";
+
   /** The outcome of a split. */
   public sealed interface Outcome {}
 
@@ -248,6 +251,10 @@ public final class RequestSplitter {
                   || !(secrets.signatureHeaders().contains(lower)
                       || OF_WHOLE_REQUEST.matcher(lower.replace('_', '-')).find())) {
                 Collections.addAll(pairs, name, value);
+              } else if (source.events().readsIdFrom(lower, UNFORWARDED_ID)
+                  && request.headers().first(UNFORWARDED_ID) == null) {
+                // A search or erasure by the request's id must still find its parts.
+                Collections.addAll(pairs, UNFORWARDED_ID, value);
               }
             });
     return Headers.of(pairs.toArray(String[]::new));

@@ -25,6 +25,7 @@ import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.hook.expression.WorkLimitException;
 import dev.highwater.hook.filter.BodyPath;
+import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.ProviderRegistry;
@@ -482,6 +483,17 @@ class RequestSplitterTest {
     // Dropbox names the same accounts in both.
     assertThat(parts(dropbox, json("{'list_folder':{'accounts':['a']},'delta':{'users':[1]}}")))
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"svix, Svix-Id", "gitlab, Idempotency-Key"})
+  void aPartKeepsTheRequestsEventIdButDoesNotForwardIt(String type, String header) {
+    Source source = source("$", "type", type, "secrets[0]", "whsec_" + "B".repeat(32));
+
+    Hook.Content part = parts(source, json("[{},{}]"), header, "msg_1").getLast();
+
+    assertThat(source.events().idOf(part.headers(), LazyDecodedBody.of(part))).isEqualTo("msg_1");
+    assertThat(ForwardedHeaderSelector.joined(part.headers())).doesNotContainValue("msg_1");
   }
 
   @Test
