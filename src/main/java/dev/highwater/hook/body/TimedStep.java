@@ -1,6 +1,7 @@
 package dev.highwater.hook.body;
 
 import dev.highwater.hook.SourceRef;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
  * It {@linkplain LargeBodyTurns takes turns} while it is slow, because intake would otherwise wait
  * for that step of every attempt in flight.
  *
- * <p>Thread-safe. Concurrent runs may overwrite each other's samples, which an average tolerates.
+ * <p>Thread-safe.
  */
 public final class TimedStep {
   private static final long SLOW_NANOS = 1_000_000;
@@ -22,7 +23,10 @@ public final class TimedStep {
   private final LongSupplier nanoTime;
 
   /** The first run decides, since a backlog starts all its attempts at once. */
-  private volatile long averageNanos = SLOW_NANOS;
+  private final AtomicLong averageNanos = new AtomicLong(SLOW_NANOS);
+
+  /** Short bodies are rarely slow, so a first run that loads classes must not decide. */
+  private final AtomicLong averageNanosOfShort = new AtomicLong();
 
   public TimedStep(SourceRef source) {
     this(source, System::nanoTime);
@@ -35,35 +39,33 @@ public final class TimedStep {
 
   /**
    * Runs work that reads the body, and neither blocks nor takes a turn of its own. A large body
-   * always waits for a turn, and a short one never does.
+   * always waits for a turn.
    *
    * <p>An interrupt ends the wait but not the work, so that a response which has arrived counts.
    */
   public <T> T run(LazyDecodedBody body, Supplier<T> work) {
-    if (!body.isOver(LargeBodyTurns.MAX_SHORT_BYTES)) {
-      return work.get();
-    }
     try {
       if (body.isLarge()) {
         return LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, body, work);
       }
-      return averageNanos > SLOW_NANOS
-          ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, body, () -> timed(work))
-          : timed(work);
+      AtomicLong average =
+          body.isOver(LargeBodyTurns.MAX_SHORT_BYTES) ? averageNanos : averageNanosOfShort;
+      return average.get() > SLOW_NANOS
+          ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source, body, () -> timed(work, average))
+          : timed(work, average);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return work.get();
     }
   }
 
-  private <T> T timed(Supplier<T> work) {
+  private <T> T timed(Supplier<T> work, AtomicLong average) {
     long start = nanoTime.getAsLong();
     try {
       return work.get();
     } finally {
       long sample = Math.min(nanoTime.getAsLong() - start, MAX_SAMPLE_NANOS);
-      long average = averageNanos;
-      averageNanos = average + (sample - average) / WEIGHT;
+      average.updateAndGet(old -> old + (sample - old) / WEIGHT);
     }
   }
 }

@@ -55,11 +55,18 @@ class TimedStepTest {
   }
 
   @Test
-  void aLargeBodyAlwaysWaitsAndAShortOneNever() throws Exception {
+  void aLargeBodyAlwaysWaitsAndAShortOneOnlyIfShortOnesAreSlow() throws Exception {
     assertThat(waitsForATurn(100_000)).isTrue();
 
     run(5, Duration.ofMillis(10));
     assertThat(waitsForATurn(100)).isFalse();
+
+    Runnable slow = () -> step.run(bodyOf(100), () -> nanos.addAndGet(10_000_000));
+    slow.run();
+    assertThat(waitsForATurn(100)).isFalse();
+    slow.run();
+    slow.run();
+    assertThat(waitsForATurn(100)).isTrue();
   }
 
   @Test
