@@ -210,8 +210,8 @@ cluster:
 
 {{/* By how much highwater.intake.shutdown-timeout exceeds its default of 5 s; 0 for a placeholder. */}}
 {{- define "highwater.extraIntakeSeconds" -}}
-{{- $text := include "highwater.setting" (list .Values.config "highwater.intake.shutdown-timeout") | lower | nospace -}}
-{{- $units := dict "" 1 "ms" 1 "s" 1000 "m" 60000 "h" 3600000 -}}
+{{- $text := include "highwater.setting" (list .Values.config "highwater.intake.shutdown-timeout") | lower | nospace | replace "," "." -}}
+{{- $units := dict "" 1 "ns" 0.000001 "us" 0.001 "ms" 1 "s" 1000 "m" 60000 "h" 3600000 -}}
 {{- $millis := 0.0 -}}
 {{- range $part := regexFindAll "[0-9]+(\\.[0-9]+)?[a-z]*" (contains "$" $text | ternary "" $text) -1 -}}
 {{- $number := regexFind "^[0-9.]+" $part -}}

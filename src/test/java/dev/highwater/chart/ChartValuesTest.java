@@ -73,7 +73,15 @@ class ChartValuesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2m, 175", "7500ms, 63", "2s, 60", "60000, 115", "PT1M30S, 145"})
+  @CsvSource({
+    "2m, 175",
+    "7500ms, 63",
+    "2s, 60",
+    "60000, 115",
+    "PT1M30S, 145",
+    "60000000us, 115",
+    "'\"PT10,5S\"', 66"
+  })
   void theGracePeriodCoversTheIntakesShutdownTimeout(String timeout, int seconds)
       throws IOException {
     JsonNode set =
