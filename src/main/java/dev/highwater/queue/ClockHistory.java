@@ -59,6 +59,11 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
     return corrected;
   }
 
+  /** The later of that timestamp and the last step's. */
+  long reached(long lastAt) {
+    return steps.isEmpty() ? lastAt : Math.max(lastAt, steps.getLast().at());
+  }
+
   private long offsetBefore(int step) {
     return step == 0 ? 0 : steps.get(step - 1).offset();
   }
@@ -83,13 +88,29 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
     long lowestSince = offsetBefore(count);
     for (int step = count - 1; step >= 0 && lowestSince > offset(); step--) {
       long before = offsetBefore(step);
-      long halfway = (before + offsetBefore(step + 1)) / 2;
-      if (before < halfway && offset() < halfway && halfway <= lowestSince) {
+      long halfway = (before + lowestSince) / 2;
+      if (before < halfway && offset() < halfway && isReversed(step, count)) {
         time = Math.max(time, steps.get(step).at() - before);
       }
       lowestSince = Math.min(lowestSince, before);
     }
     return time;
+  }
+
+  /**
+   * Whether one of the steps from {@code first} on may have put the clock back where it was. A
+   * suspension is a step forward too, so if all were measured, their sizes must match to 1%.
+   */
+  private boolean isReversed(int step, int first) {
+    boolean isEstimate = false;
+    for (int later = step; later < steps.size(); later++) {
+      isEstimate |= steps.get(later).isEstimate();
+      long left = Math.abs(steps.get(later).offset() - offsetBefore(step));
+      if (later >= first && (isEstimate || left <= TOLERANCE_MILLIS + sizeOf(step) / 100)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -141,7 +162,7 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
   }
 
   /** Adds that the wall clock stepped at a timestamp, and then read {@code time}. */
-  ClockHistory stepped(long at, long time) {
+  ClockHistory stepped(long at, long time, boolean isEstimate) {
     long offset = at - time;
     long highest = offset > offset() ? Math.max(highestTime, at - offset()) : highestTime;
     long lowest = lowestTime;
@@ -159,7 +180,7 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
     if (all.size() == MAX_STEPS) {
       all.remove(smallestStep());
     }
-    all.add(new Step(at, offset));
+    all.add(new Step(at, offset, isEstimate));
     return new ClockHistory(highest, lowest, List.copyOf(all));
   }
 

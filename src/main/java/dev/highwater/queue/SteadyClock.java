@@ -44,8 +44,7 @@ final class SteadyClock implements InstantSource {
     this.wall = wall;
     this.nanoTime = nanoTime;
     this.last = new Reading(nanoTime.getAsLong(), wall.millis(), nanoTime.getAsLong());
-    long reached =
-        stored.steps().isEmpty() ? lastAt : Math.max(lastAt, stored.steps().getLast().at());
+    long reached = stored.reached(lastAt);
     long downtime = last.time() + stored.offset() - reached;
     long corrected = stored.offsetIfCorrected(last.time(), reached);
     if (downtime < -TOLERANCE_MILLIS) {
@@ -54,11 +53,13 @@ final class SteadyClock implements InstantSource {
               + "from that write",
           Instant.ofEpochMilli(last.time()),
           format(downtime));
-      this.history = stored.stepped(reached + 1, last.time());
+      this.history = stored.stepped(reached + 1, last.time(), /* isEstimate= */ true);
     } else if (corrected != stored.offset()) {
       log.info(
           "The clock may have been put right since it stepped back, so that much of the downtime does not count");
-      this.history = stored.stepped(Math.max(reached + 1, last.time() + corrected), last.time());
+      this.history =
+          stored.stepped(
+              Math.max(reached + 1, last.time() + corrected), last.time(), /* isEstimate= */ true);
     } else {
       if (reached > 0 && downtime > LONG_DOWNTIME.toMillis()) {
         log.warn(
@@ -80,7 +81,7 @@ final class SteadyClock implements InstantSource {
     if (moved > maxElapsed + TOLERANCE_MILLIS || moved < minElapsed - TOLERANCE_MILLIS) {
       // At least 1, so that no timestamp lies on both sides of the step.
       long at = last.time() + history.offset() + Math.max(1, minElapsed);
-      history = history.stepped(at, now.time());
+      history = history.stepped(at, now.time(), /* isEstimate= */ false);
       onStep.run();
       log.warn(
           "The clock stepped {} by {} to {}. New hooks are dated by it, but retries, retention and "

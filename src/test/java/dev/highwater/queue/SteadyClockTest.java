@@ -131,6 +131,43 @@ class SteadyClockTest {
   }
 
   @Test
+  void aSlowClockMayBeCorrectedInTwoSteps() {
+    long early = stampAfter(10, 0);
+    pass(60_000);
+    wall -= 100 * HOUR;
+    var restarted = start(early);
+    for (int hours : List.of(98, 2)) {
+      pass(10);
+      wall += hours * HOUR;
+      var _ = restarted.millis();
+    }
+
+    assertThat(restarted.history().timeOf(early)).isEqualTo(START + 10);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 10})
+  void aSuspensionDoesNotReverseTheCorrectionOfAFastClock(int hours) {
+    stampAfter(10, -8 * HOUR);
+    long died = stampAfter(10, 0);
+    long time = wall;
+
+    stampAfter(10, hours * HOUR);
+
+    assertThat(clock.history().timeOf(died)).isEqualTo(time);
+  }
+
+  @Test
+  void aStepBackThatIsReversedDaysLaterLeavesEarlierTimes() {
+    long early = stampAfter(10, 0);
+    stampAfter(10, -8 * HOUR);
+
+    stampAfter(48 * HOUR, 8 * HOUR + 5_000);
+
+    assertThat(clock.history().timeOf(early)).isEqualTo(START + 10);
+  }
+
+  @Test
   void timesRiseWithTimestampsAfterAnySteps() {
     var random = new Random(7);
     List<Long> stamps = new ArrayList<>();

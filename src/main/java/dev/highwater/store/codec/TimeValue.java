@@ -16,8 +16,16 @@ public record TimeValue(long highestTime, long lowestTime, List<Step> steps, Lis
 
   private static final int VERSION = 1;
 
-  /** From timestamp {@code at} on, timestamps are that far ahead of the wall clock. */
-  public record Step(long at, long offset) {}
+  /**
+   * From timestamp {@code at} on, timestamps are that far ahead of the wall clock.
+   *
+   * @param isEstimate whether it was found at a start, where an unknown downtime hides its size
+   */
+  public record Step(long at, long offset, boolean isEstimate) {
+    public Step(long at, long offset) {
+      this(at, offset, false);
+    }
+  }
 
   /**
    * The hooks from one seq to the next span.
@@ -28,13 +36,15 @@ public record TimeValue(long highestTime, long lowestTime, List<Step> steps, Lis
   public record Span(long firstSeq, long firstAt, long minLag, long maxLag) {}
 
   public byte[] encode() {
-    var writer = new ByteWriter(25 + 16 * steps.size() + 32 * spans.size());
+    var writer = new ByteWriter(25 + 17 * steps.size() + 32 * spans.size());
     writer.u8(VERSION).i64(highestTime).u16(steps.size());
     steps.forEach(step -> writer.i64(step.at).i64(step.offset));
     writer.u16(spans.size());
     spans.forEach(
         span -> writer.i64(span.firstSeq).i64(span.firstAt).i64(span.minLag).i64(span.maxLag));
-    return writer.i64(lowestTime).toBytesWithChecksum();
+    writer.i64(lowestTime);
+    steps.forEach(step -> writer.u8(step.isEstimate ? 1 : 0));
+    return writer.toBytesWithChecksum();
   }
 
   public static TimeValue decode(byte[] value) {
@@ -49,6 +59,9 @@ public record TimeValue(long highestTime, long lowestTime, List<Step> steps, Lis
       spans.add(new Span(reader.i64(), reader.i64(), reader.i64(), reader.i64()));
     }
     long lowestTime = reader.atEnd() ? 0 : reader.i64();
+    if (!reader.atEnd()) {
+      steps.replaceAll(step -> new Step(step.at, step.offset, reader.u8() == 1));
+    }
     return new TimeValue(highestTime, lowestTime, List.copyOf(steps), List.copyOf(spans));
   }
 }
