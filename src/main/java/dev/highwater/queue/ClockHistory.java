@@ -59,11 +59,6 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
     return corrected;
   }
 
-  /** The later of that timestamp and the last step's. */
-  long reached(long lastAt) {
-    return steps.isEmpty() ? lastAt : Math.max(lastAt, steps.getLast().at());
-  }
-
   private long offsetBefore(int step) {
     return step == 0 ? 0 : steps.get(step - 1).offset();
   }
@@ -99,14 +94,18 @@ public record ClockHistory(long highestTime, long lowestTime, List<Step> steps) 
 
   /**
    * Whether one of the steps from {@code first} on may have put the clock back where it was. A
-   * suspension is a step forward too, so if all were measured, their sizes must match to 1%.
+   * suspension is a step forward too, so a measured step must match to 1%, alone or with those
+   * between.
    */
   private boolean isReversed(int step, int first) {
-    boolean isEstimate = false;
-    for (int later = step; later < steps.size(); later++) {
-      isEstimate |= steps.get(later).isEstimate();
-      long left = Math.abs(steps.get(later).offset() - offsetBefore(step));
-      if (later >= first && (isEstimate || left <= TOLERANCE_MILLIS + sizeOf(step) / 100)) {
+    long tolerance = TOLERANCE_MILLIS + sizeOf(step) / 100;
+    for (int later = first; later < steps.size(); later++) {
+      long offset = steps.get(later).offset();
+      if (offset < offsetBefore(later)
+          && (steps.get(step).isEstimate()
+              || steps.get(later).isEstimate()
+              || Math.abs(offset - offsetBefore(step)) <= tolerance
+              || Math.abs(sizeOf(later) - sizeOf(step)) <= tolerance)) {
         return true;
       }
     }

@@ -44,7 +44,8 @@ final class SteadyClock implements InstantSource {
     this.wall = wall;
     this.nanoTime = nanoTime;
     this.last = new Reading(nanoTime.getAsLong(), wall.millis(), nanoTime.getAsLong());
-    long reached = stored.reached(lastAt);
+    long reached =
+        stored.steps().isEmpty() ? lastAt : Math.max(lastAt, stored.steps().getLast().at());
     long downtime = last.time() + stored.offset() - reached;
     long corrected = stored.offsetIfCorrected(last.time(), reached);
     if (downtime < -TOLERANCE_MILLIS) {

@@ -10,7 +10,6 @@ import dev.highwater.store.Store;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
-import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.TimeValue;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -63,12 +62,7 @@ public final class Timekeeper {
             new CorruptionTolerantHookCursor(handle, 0, Long.MAX_VALUE, Direction.BACKWARD)) {
       TimeValue stored = read(handle);
       var history = new ClockHistory(stored.highestTime(), stored.lowestTime(), stored.steps());
-      // The step of a slow clock must come after the dead letters, which do not raise lastAt.
-      boolean isSlow =
-          wall.millis() + history.offset()
-              < history.reached(lastAt) - ClockHistory.TOLERANCE_MILLIS;
-      long reached = isSlow ? Math.max(lastAt, newestDeath(handle)) : lastAt;
-      var time = new Timekeeper(wall, new SteadyClock(wall, nanoTime, history, reached), stored);
+      var time = new Timekeeper(wall, new SteadyClock(wall, nanoTime, history, lastAt), stored);
       // An older release may have run since, and recorded nothing.
       HookHead newest = !stored.spans().isEmpty() && hooks.next() ? hooks.head() : null;
       if (newest != null && newest.seq() >= stored.spans().getLast().firstSeq()) {
@@ -76,27 +70,6 @@ public final class Timekeeper {
       }
       return time;
     }
-  }
-
-  /** Reads one key for each sink that has dead letters. */
-  private static long newestDeath(StoreHandle handle) throws StoreException {
-    byte[] lower = HookKeyCodec.ofSink(RowKind.DEAD, 0);
-    long newest = 0;
-    for (int sink = Integer.MAX_VALUE; sink > 0; ) {
-      byte[] upper = HookKeyCodec.ofSink(RowKind.DEAD, sink);
-      try (var letters = handle.scan(RowKind.DEAD, lower, upper, Direction.BACKWARD)) {
-        if (!letters.next()) {
-          break;
-        }
-        HookKeyCodec.Position last = HookKeyCodec.positionOf(letters.key());
-        newest = Math.max(newest, last.at());
-        sink = last.sinkId();
-      } catch (UnreadableValueException e) {
-        log.error("The newest dead letters may show a wrong time: {}", e.getMessage());
-        break;
-      }
-    }
-    return newest;
   }
 
   private static TimeValue read(StoreHandle handle) throws StoreException {

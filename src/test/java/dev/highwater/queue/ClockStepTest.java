@@ -6,9 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.store.RowKind;
-import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreHandle;
-import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.TimeValue;
 import java.nio.file.Path;
@@ -105,28 +103,20 @@ class ClockStepTest {
   }
 
   @Test
-  void aDeadLetterFromAfterTheLastHookKeepsItsTimeThroughASlowStart() throws Exception {
+  void aTimeThatIsRestoredAfterASlowStartSurvivesARestart() throws Exception {
     var rig = WritePathRig.fresh(directory);
     try {
       WritePathRig.get(rig.submit("a"));
-      rig.advance(Duration.ofMinutes(30));
-      long died = rig.stamps.now();
-      try (StoreHandle handle = rig.store.acquire()) {
-        var batch = new StoreBatch();
-        batch.put(RowKind.DEAD, HookKeyCodec.dead(1, died, 1), new byte[4]);
-        batch.put(RowKind.DEAD, HookKeyCodec.dead(2, died - 60_000, 1), new byte[4]);
-        handle.write(batch);
-        handle.syncWal();
-      }
+      long stored = rig.hooks().getLast().at();
       rig.close();
-      rig.clock.stepWall(Duration.ofHours(-99));
+      rig.clock.stepWall(Duration.ofHours(-90));
       rig = rig.restart();
       rig.clock.stepWall(Duration.ofHours(100));
       WritePathRig.get(rig.submit("b"));
       rig.close();
       rig = rig.restart();
 
-      assertThat(rig.inspector.clockHistory().timeOf(died)).isEqualTo(died);
+      assertThat(rig.inspector.clockHistory().timeOf(stored)).isEqualTo(stored);
     } finally {
       rig.close();
     }

@@ -157,10 +157,12 @@ class SteadyClockTest {
     assertThat(clock.history().timeOf(died)).isEqualTo(time);
   }
 
-  @Test
-  void aStepBackThatIsReversedDaysLaterLeavesEarlierTimes() {
+  @ParameterizedTest
+  @ValueSource(longs = {0, HOUR / 4})
+  void aStepBackThatIsReversedDaysLaterLeavesEarlierTimes(long suspension) {
     long early = stampAfter(10, 0);
     stampAfter(10, -8 * HOUR);
+    stampAfter(10, suspension);
 
     stampAfter(48 * HOUR, 8 * HOUR + 5_000);
 
