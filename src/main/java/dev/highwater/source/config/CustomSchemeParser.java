@@ -191,7 +191,7 @@ final class CustomSchemeParser {
         list.time() != TimePosition.NONE
             && timestamp != null
             && timestamp.format() == TimestampRule.Format.RFC_3339;
-    String inValues = inSignature + (hasDate ? "-:" : "");
+    String inValues = inSignature + (hasDate ? "-:.+" : "");
     if (Character.isLetterOrDigit(list.separator()) || inValues.indexOf(list.separator()) >= 0) {
       throw invalid(
           ".signature.separator",

@@ -95,7 +95,13 @@ class CustomSchemeParserTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a, hex, s", "/, base64, s", "_, base64-lenient, s", ":, hex, rfc3339"})
+  @CsvSource({
+    "a, hex, s",
+    "/, base64, s",
+    "_, base64-lenient, s",
+    ":, hex, rfc3339",
+    "., hex, rfc3339"
+  })
   void refusesASeparatorThatAnEntryCanHold(String separator, String encoding, String unit) {
     source("scheme.encoding", encoding);
     source("scheme.timestamp.position", "first");
