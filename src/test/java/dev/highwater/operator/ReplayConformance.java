@@ -155,6 +155,36 @@ public abstract class ReplayConformance extends OperatorConformance {
     assertThat(sent).allSatisfy(id -> assertThat(consumer.deliveriesOf(id)).hasSize(5));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"dead-letters", "stored"})
+  protected void aJobDoesNotWaitForADownSinkForWhichItHasNothing(String kind) {
+    deadLetters(4, "one");
+    String sink = "{'name':'%s','type':'http','url':'%s','breaker':{'failures':1}}";
+    consumer.respondWith(source + "-down", 503);
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        sink.formatted("down", consumer.url(source + "-down"))
+            + ","
+            + sink.formatted("one", consumer.url(source)));
+    List<String> waiting = List.of(send(0, "a"), send(1, "b"));
+    for (ConformanceNode node : nodes) {
+      DispatchStats stats = node.beans().getBean(Dispatcher.class).stats();
+      await()
+          .until(
+              () ->
+                  stats.sinksOf(SourceRef.of(source)).stream()
+                      .anyMatch(one -> one.breaker().holdsDeliveries()));
+    }
+
+    String job =
+        replay(kind.equals("stored") ? "'kind':'stored','was':['dead']" : "'kind':'dead-letters'");
+
+    assertThat(awaitReplay(b, job, "done").path("delivered").asInt()).isEqualTo(4);
+    define(UNSIGNED, "down", "one");
+    waiting.forEach(id -> awaitState(a, id, "delivered"));
+  }
+
   @Test
   protected void aPausedSinkHoldsUpOnlyItsOwnDeadLetters() {
     deadLetters(MANY, "one", "two");

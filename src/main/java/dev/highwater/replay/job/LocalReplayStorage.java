@@ -77,13 +77,18 @@ public record LocalReplayStorage(
   @Override
   public int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException {
+    int maxFound = Math.max(1, limit);
     ReplayJob scanned = pass.scanned();
     List<StoredHookReplayScanner.Target> targets = targets(job, pass.sinks());
     var detector = new StaleReadDetector(queue);
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
-            ? ReadBudget.PROCESS.inBackground(() -> search.stored(scanned, source, targets, limit))
-            : search.deadLetters(scanned, targets, limit);
+            ? ReadBudget.PROCESS.inBackground(
+                () -> search.stored(scanned, source, targets, maxFound))
+            : search.deadLetters(scanned, targets, maxFound);
+    if (limit == 0 && !found.candidates().isEmpty()) {
+      return NEEDS_ROOM;
+    }
     countQueued(job, found.candidates(), 1);
     var parts = search.partition(job, found.candidates());
     List<RequestOutcome> outcomes =

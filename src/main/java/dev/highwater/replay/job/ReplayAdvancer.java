@@ -137,7 +137,7 @@ public final class ReplayAdvancer {
     throttle.observeBreakers(view, targets, now);
     String reason = throttle.pauseReason(view, unfinished);
     if (reason != null) {
-      return pause(job, reason);
+      return skipAhead(job, source, positions, throttle, now) ? Turn.HELD : pause(job, reason);
     }
     int allowed = throttle.available(job, now);
     if (allowed < 1 || (runsFilters(job) && pacer.isResting(job.id(), now))) {
@@ -162,6 +162,7 @@ public final class ReplayAdvancer {
     }
     SinkPositions.Pass pass = throttle.nextPass(positions, room);
     if (pass == null) {
+      skipAhead(job, source, positions, throttle, now);
       return Turn.HELD;
     }
     int limit =
@@ -188,10 +189,46 @@ public final class ReplayAdvancer {
     } catch (IOException e) {
       return pause(job, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      // For example, a corrupt row. Other jobs continue.
-      log.error("{} failed unexpectedly; pausing it", job, e);
-      return pause(job, ReplayService.FAILED);
+      return fail(job, e);
     }
+  }
+
+  /**
+   * Moves a sink that takes no deliveries past a range that has none for it, so that the job never
+   * waits for a sink to which it has nothing to send.
+   *
+   * @return false if something is left for every unfinished sink
+   */
+  private boolean skipAhead(
+      ReplayJob job, Source source, SinkPositions positions, ReplayThrottle throttle, long now)
+      throws StoreException {
+    if (job.kind().storesBodies() || ReplayThrottle.retriesWaiting(job)) {
+      return false;
+    }
+    try {
+      SinkPositions.Pass pass;
+      while ((pass = throttle.nextUnscanned(positions)) != null) {
+        if (runsFilters(job) && pacer.isResting(job.id(), now)) {
+          return true;
+        }
+        int result = storage.requeueNext(job, source, pass, 0);
+        pacer.stepped(job.id(), now, nanoTime.getAsLong());
+        if (result != ReplayStorage.NEEDS_ROOM) {
+          return true;
+        }
+        throttle.needsRoom(pass);
+      }
+      return false;
+    } catch (RuntimeException e) {
+      fail(job, e);
+      return true;
+    }
+  }
+
+  /** For example, on a corrupt row. Other jobs continue. */
+  private Turn fail(ReplayJob job, RuntimeException cause) throws StoreException {
+    log.error("{} failed unexpectedly; pausing it", job, cause);
+    return pause(job, ReplayService.FAILED);
   }
 
   /** Any other job is slow only when the disk or the database is. */

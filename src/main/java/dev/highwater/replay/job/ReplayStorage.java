@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * rate.
  */
 public interface ReplayStorage {
+  int NEEDS_ROOM = -1;
 
   /** The state of the sink, over all nodes. */
   SinkBacklog state(SinkStats sink);
@@ -48,7 +49,10 @@ public interface ReplayStorage {
   /** Numbers the job's sinks as {@link #requeueArchived} expects. */
   List<StoredHookReplayScanner.Target> targets(ReplayJob job, List<SinkDefinition> sinks);
 
-  /** Scans and requeues the next dead letters or stored hooks. */
+  /**
+   * Scans and requeues the next dead letters or stored hooks. With a limit of 0, the job moves on
+   * only if the scan finds none; otherwise the result is {@link #NEEDS_ROOM}.
+   */
   int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException;
 

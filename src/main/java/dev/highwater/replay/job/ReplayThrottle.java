@@ -89,6 +89,7 @@ public final class ReplayThrottle {
 
   private int lastServed = -1;
   private final Set<String> askedToProbe = new HashSet<>();
+  private final Set<Integer> needingRoom = new HashSet<>();
 
   /**
    * The number of pending deliveries at one sink.
@@ -168,8 +169,19 @@ public final class ReplayThrottle {
     SinkPositions.Pass pass = positions.next(lastServed, sink -> room[sink] > 0);
     if (pass != null) {
       lastServed = pass.leader();
+      needingRoom.clear();
     }
     return pass;
+  }
+
+  /** Chooses sinks for which the job is not known to have a delivery, or returns null. */
+  SinkPositions.@Nullable Pass nextUnscanned(SinkPositions positions) {
+    return positions.next(lastServed, sink -> !needingRoom.contains(sink));
+  }
+
+  /** Spares these sinks further scans until the job takes its next step. */
+  void needsRoom(SinkPositions.Pass pass) {
+    needingRoom.addAll(pass.served());
   }
 
   /**
