@@ -8,6 +8,8 @@ import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionInput;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds a body for parts that, on a request that stayed whole, would stand for all its events. */
 final class UnsplitTransformCheck {
@@ -20,7 +22,8 @@ final class UnsplitTransformCheck {
         && hook.headers().first("ce-id") == null
         && body.readsOneElementOf(lists)
         && lists.stream()
-            .anyMatch(list -> hasElements(hook.body(), list) || hasListInOtherShape(hook, list));
+            .anyMatch(
+                list -> hasElements(hook.body(), list) || hasListInOtherShape(body, hook, list));
   }
 
   /** Also if only a later item of an enclosing list has some. */
@@ -37,14 +40,29 @@ final class UnsplitTransformCheck {
   }
 
   /** A provider's has one shape: the object of GitLab's {@code changes} holds no events. */
-  private static boolean hasListInOtherShape(ExpressionInput hook, List<String> list) {
+  private static boolean hasListInOtherShape(
+      Expression body, ExpressionInput hook, List<String> list) {
     BodyLists lists = hook.body().lists();
     return !list.isEmpty()
         && hook.mayHaveLoneElement()
-        && (lists.hasListInString(list) || isMapOfEvents(lists.objectsAt(list, 2)));
+        && (lists.hasListInString(list) || isMapOfEvents(body, hook, list));
   }
 
-  private static boolean isMapOfEvents(BodyLists.MemberObjects objects) {
-    return objects.keys().size() > 1 && !objects.hasOtherValues();
+  /** With other values, such as a count, it is one event unless it lacks what the body reads. */
+  private static boolean isMapOfEvents(Expression body, ExpressionInput hook, List<String> list) {
+    BodyLists.MemberObjects objects = hook.body().lists().objectsAt(list, 2);
+    Predicate<String> isOnlyInMembers =
+        field ->
+            !has(hook, List.of(), field)
+                && !has(hook, list, field)
+                && objects.keys().stream().allMatch(key -> has(hook, list, key, field));
+    return objects.keys().size() > 1
+        && (!objects.hasOtherValues()
+            || body.eventValuesIn(hook).contains("")
+            || body.bodyFieldNames().stream().anyMatch(isOnlyInMembers));
+  }
+
+  private static boolean has(ExpressionInput hook, List<String> object, String... path) {
+    return hook.body().select(Stream.concat(object.stream(), Stream.of(path)).toList()).isPresent();
   }
 }

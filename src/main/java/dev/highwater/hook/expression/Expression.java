@@ -110,6 +110,11 @@ public final class Expression {
                         || tree.envelopeFields().reachesItemsAt(list));
   }
 
+  /** The fields that it names directly in {@code body}. */
+  public List<String> bodyFieldNames() {
+    return List.copyOf(tree.bodyFields().names());
+  }
+
   /** Whether the expression names {@code query}. */
   public boolean readsQuery() {
     return tree.nodes().stream().anyMatch(node -> node.isVariable("query"));

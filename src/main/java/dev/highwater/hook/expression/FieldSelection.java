@@ -4,6 +4,7 @@ import dev.highwater.hook.body.MaskedEnvelope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a JSON value that are needed. The rest of a large body is skipped, not held. */
@@ -80,6 +81,11 @@ final class FieldSelection {
   /** What is needed of a list's items; null if nothing. */
   @Nullable FieldSelection ofItems() {
     return whole ? this : items;
+  }
+
+  /** The fields that are named. */
+  Set<String> names() {
+    return fields.keySet();
   }
 
   /** What is needed of a field; null if nothing. */
