@@ -101,11 +101,12 @@ public final class EventField {
 
   /**
    * The same for a provider's field, if the source splits a list that the provider does not know.
+   * The request's own value comes first, since the provider names it by that.
    */
   public EventField inElementsOf(SplitRule split, Provider provider) {
     boolean hasBodyPath = description.replaceAll("header `[^`]*`", "").contains("`");
     return hasBodyPath && split.isOn() && !split.isWithin(provider.batchLists())
-        ? readingElementsOf(split)
+        ? or(readingElementsOf(split))
         : this;
   }
 

@@ -107,15 +107,18 @@ final class UnsplitFilter {
 
   private static boolean holds(
       Rule rule, ExpressionInput hook, List<String> list, BodyValues event) {
+    // In an array of requests, the enclosing fields are in the array's item.
+    var element =
+        new ElementValues(event, list.indexOf("0") == 0 ? List.of(list, List.of()) : List.of(list));
     return switch (rule) {
       case HeaderRule _ -> true;
+      // A provider's field prefers the request's own value, but a part would have the element's.
       case WhenRule(var expression) ->
-          !expression.readsEvent() || mayHold(expression, hook.at(event));
+          !expression.readsEvent()
+              || mayHold(expression, hook.at(event))
+              || mayHold(expression, hook.at(element));
       case BodyRule(var path, var condition) -> {
-        // In an array of requests, the enclosing fields are in the array's item.
-        List<List<String>> lists =
-            list.indexOf("0") == 0 ? List.of(list, List.of()) : List.of(list);
-        BodyPathResult value = path.select(new ElementValues(event, lists));
+        BodyPathResult value = path.select(element);
         yield value.isUnreadable() || condition.holds(value);
       }
     };

@@ -197,6 +197,9 @@ class UnsplitRequestTest {
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body.e[0].p] | true
           $     | {} {}                         | event.id                | true
           e     | {'e':{'a':{},'b':{}}}         | event.id                | true
+          e     | {'e':{'a':{},'b':{},'n':2}}   | event.id                | true
+          e     | {'e':{'a':{'t':1},'b':{'t':2},'n':2}} | has(body.t)     | true
+          e     | {'e':{'a':{},'b':{},'n':2}}   | has(body.t)             | false
           e     | {'e':'[1]'}                   | event.id                | true
           $     | [{},{},]                      | event.id                | true
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body]        | false
@@ -290,16 +293,12 @@ class UnsplitRequestTest {
           """
           svix        | {'e':[{'type':'new'},%s,]}                |
           svix        | [{'e':[{'type':'new'},%s]}]               |
-          stripe      | {'type':'batch','e':[{'type':'new'},%s,]} | b
+          stripe      | {'e':[{'type':'new'},%s,]}                | b
           stripe      | {'e':%s}                                  | b
           cloudevents | {'e':[{'id':'a','type':'new'},%s,]}       | b
           """)
   void aProvidersIdAndTypeAreReadInAListThatItDoesNotKnow(String type, String request, String id) {
-    Source source =
-        ExpressionFixtures.source(
-            """
-            {type: %s, secrets: [whsec_%s], split: e, sinks: [{name: a, type: http, url: 'https://example.com/', filter: [{when: 'event.type == "paid"'}]}]}"""
-                .formatted(type, "B".repeat(32)));
+    Source source = sourceOfPaid(type);
     String paid = request.formatted("{'id':'b','type':'paid'}");
 
     assertThat(isSelected(source, paid)).isTrue();
@@ -308,5 +307,26 @@ class UnsplitRequestTest {
     if (request.contains("[")) {
       assertThat(isSelected(source, paid.replace("paid", "old"))).isFalse();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"paid, line, true", "batch, paid, true", "batch, line, false"})
+  void aRequestKeepsItsProvidersIdAndPassesByItsOwnTypeOrAnElements(
+      String own, String inner, boolean passes) {
+    Source stripe = sourceOfPaid("stripe");
+    String request =
+        "{'id':'evt','type':'%s','e':[{'type':'line'},{'id':'b','type':'%s'}]}"
+            .formatted(own, inner);
+
+    assertThat(isSelected(stripe, request)).isEqualTo(passes);
+    assertThat(stripe.events().eventsOf(Headers.none(), LazyDecodedBody.of(whole(request))).all())
+        .containsOnly(new EventRule.Event("evt", own));
+  }
+
+  private static Source sourceOfPaid(String type) {
+    return ExpressionFixtures.source(
+        """
+            {type: %s, secrets: [whsec_%s], split: e, sinks: [{name: a, type: http, url: 'https://example.com/', filter: [{when: 'event.type == "paid"'}]}]}"""
+            .formatted(type, "B".repeat(32)));
   }
 }
