@@ -95,8 +95,8 @@ public final class LocalReplayService extends ReplayService {
   }
 
   @Override
-  protected long latestTimestamp(SourceRef source, List<String> sinks) {
-    return queue.stamp();
+  protected long latestTimestamp(SourceRef source, List<String> sinks) throws StoreException {
+    return estimator.latestDeath(source, sinks, queue.stamp());
   }
 
   @Override

@@ -10,6 +10,8 @@ import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.replay.deadletter.FailedDeliveryReader;
+import dev.highwater.replay.deadletter.LocalFailedDeliveryReader;
 import dev.highwater.replay.job.ReplayThrottle;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.ColumnFamily;
@@ -551,6 +553,40 @@ class ReplayServiceTest {
 
   private static String[] bodies(int many) {
     return IntStream.range(0, many).mapToObj(i -> "n" + i).toArray(String[]::new);
+  }
+
+  @Test
+  void aDeadLetterFromTheFutureIsListedAndReplayedAndNoneIsSentTwice() throws Exception {
+    rig.failsPermanently("main");
+    rig.accept("a", "b", "c");
+    rig.settle();
+    rig.failsTransiently("main");
+    rig.accept("late");
+    await()
+        .until(
+            () -> {
+              rig.path.advance(Duration.ofMillis(5));
+              rig.dispatcher.durable(List.of(), 0);
+              return rig.delivery(4, ReplayRig.MAIN).isFailing();
+            });
+    rig.failsPermanently("main");
+    rig.path.advance(Duration.ofHours(2));
+    rig.settle();
+    rig.path.kill(1_000);
+    rig.dispatcher.stop(Duration.ZERO);
+    rig.path.clock.stepWall(Duration.ofHours(-1));
+    rig = rig.crashAndRestart(1_000);
+    assertThat(rig.delivery(4, ReplayRig.MAIN).due()).isGreaterThan(rig.path.inspector.stamp());
+    var reader = new LocalFailedDeliveryReader(rig.path.store, rig.path.inspector);
+    assertThat(
+            reader.page(SOURCE, "main", FailedDeliveryReader.Scan.NEWEST_DEAD, null).deliveries())
+        .hasSize(4);
+
+    HookId job = created(deadLetters("", 1));
+    rig.runToTheEnd();
+
+    assertThat(view(job).job().state()).isEqualTo(State.DONE);
+    assertThat(view(job).tally().dead()).isEqualTo(4);
   }
 
   private static ReplayRequest deadLetters(String key, int perSecond) {

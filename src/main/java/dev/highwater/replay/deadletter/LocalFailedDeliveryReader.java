@@ -48,14 +48,16 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
         scan == Scan.DEAD_BY_SEQ
             ? firstBySeq(sinkId, from == null ? 0 : from.seq(), began)
             : List.of();
+    Predicate<Delivery> wasDead =
+        delivery -> delivery.state() == Delivery.State.DEAD && diedBefore(delivery.due(), began);
     Page page;
     try (StoreHandle handle = store.acquire()) {
       var read = new PageRead(handle, sinkId, began, detector.durableSeq());
       page =
           switch (scan) {
             case FAILING -> read.failing(from);
-            case NEWEST_DEAD, OLDEST_DEAD -> read.dead(scan, from);
-            case DEAD_BY_SEQ -> read.load(first, LocalFailedDeliveryReader::isDead, null);
+            case NEWEST_DEAD, OLDEST_DEAD -> read.dead(scan, from, wasDead);
+            case DEAD_BY_SEQ -> read.load(first, wasDead, null);
           };
     }
     detector.requireValid();
@@ -72,11 +74,16 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
       try (StoreHandle handle = store.acquire()) {
         chunk =
             positions(
-                handle.rows(RowKind.DEAD).after(last).below(HookKeyCodec.afterDead(sinkId, diedBy)),
+                handle
+                    .rows(RowKind.DEAD)
+                    .after(last)
+                    .below(HookKeyCodec.ofSink(RowKind.DEAD, sinkId + 1)),
                 KEYS_PER_HANDLE);
       }
       for (HookKeyCodec.Position row : chunk) {
-        if (row.seq() > afterSeq && (first.size() < PAGE_ROWS || row.seq() < first.lastKey())) {
+        if (row.seq() > afterSeq
+            && diedBefore(row.at(), diedBy)
+            && (first.size() < PAGE_ROWS || row.seq() < first.lastKey())) {
           first.put(row.seq(), row);
           if (first.size() > PAGE_ROWS) {
             first.pollLastEntry();
@@ -115,8 +122,9 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
     return heads;
   }
 
-  private static boolean isDead(Delivery delivery) {
-    return delivery.state() == Delivery.State.DEAD;
+  /** A timestamp in the future is from before a start with a wrong clock, so it is old too. */
+  private boolean diedBefore(long diedAt, long began) {
+    return diedAt <= began || diedAt > queue.stamp();
   }
 
   private record PageRead(StoreHandle handle, int sinkId, long began, long durableSeq) {
@@ -143,16 +151,17 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
           new Position(0, 0, began));
     }
 
-    Page dead(Scan scan, @Nullable Position from) throws StoreException {
+    Page dead(Scan scan, @Nullable Position from, Predicate<Delivery> wanted)
+        throws StoreException {
       byte[] first = HookKeyCodec.dead(sinkId, 0, 0);
-      byte[] end = HookKeyCodec.afterDead(sinkId, began);
+      byte[] end = HookKeyCodec.ofSink(RowKind.DEAD, sinkId + 1);
       byte[] last = from == null ? null : HookKeyCodec.dead(sinkId, from.at(), from.seq());
       RowScan rows = handle.rows(RowKind.DEAD);
       return read(
           scan == Scan.OLDEST_DEAD
               ? rows.after(last == null ? first : last).below(end)
               : rows.from(first).below(last == null ? end : last).backward(),
-          LocalFailedDeliveryReader::isDead,
+          wanted,
           null);
     }
 

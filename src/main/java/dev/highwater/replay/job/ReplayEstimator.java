@@ -65,6 +65,15 @@ public final class ReplayEstimator {
     };
   }
 
+  /** The timestamp of the sinks' newest dead letter, or {@code now} if that is later. */
+  public long latestDeath(SourceRef source, List<String> sinks, long now) throws StoreException {
+    long latest = now;
+    for (String sink : sinks) {
+      latest = search.latestDeath(sinkIds.idOf(source, sink), latest);
+    }
+    return latest;
+  }
+
   public ArchiveReader archive() {
     return archive;
   }

@@ -86,8 +86,13 @@ public final class StoredHookReplayScanner {
           if (found.size() == limit) {
             return new ReplayCandidates<>(found, sink, position.at(), position.seq(), limit, false);
           }
-          found.add(
-              new Candidate(position.seq(), sinkId, HookKeyCodec.numberOf(cursor.value()), null));
+          var letter =
+              new Candidate(position.seq(), sinkId, HookKeyCodec.numberOf(cursor.value()), null);
+          // The range can reach into the future, where the job meets its own dead letters.
+          Delivery delivery = RedeliveryBatch.read(handle, letter);
+          if (delivery == null || !job.id().equals(delivery.replay())) {
+            found.add(letter);
+          }
         }
       }
       at = job.from();
@@ -256,6 +261,21 @@ public final class StoredHookReplayScanner {
       }
     }
     return count;
+  }
+
+  /** After a start with a wrong clock, a dead letter can be dated after {@code now}. */
+  long latestDeath(int sinkId, long now) throws StoreException {
+    try (StoreHandle handle = store.acquire();
+        var later =
+            handle.scan(
+                RowKind.DEAD,
+                HookKeyCodec.afterDead(sinkId, now),
+                HookKeyCodec.ofSink(RowKind.DEAD, sinkId + 1),
+                Direction.BACKWARD)) {
+      return later.next() ? HookKeyCodec.positionOf(later.key()).at() : now;
+    } catch (UnreadableValueException e) {
+      throw new StoreException("the index of a sink's dead letters is corrupt", e);
+    }
   }
 
   /** Returns the seqs from the first hook that arrived in the time range to the last. */
