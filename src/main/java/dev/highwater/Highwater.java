@@ -2,8 +2,8 @@ package dev.highwater;
 
 import dev.highwater.boot.DeferredFrameworkBeans;
 import dev.highwater.boot.HeapLimitReport;
-import dev.highwater.boot.IdleMemoryTask;
 import dev.highwater.boot.LargeBodyMemoryReport;
+import dev.highwater.boot.MemoryTasks;
 import dev.highwater.boot.StartupReport;
 import dev.highwater.boot.WalModeFilter;
 import dev.highwater.boot.check.CheckResult;
@@ -117,8 +117,7 @@ public class Highwater {
     try {
       var application = new SpringApplication(Highwater.class);
       application.addInitializers(new DeferredFrameworkBeans());
-      application.run(settings);
-      IdleMemoryTask.start();
+      MemoryTasks.start(application.run(settings));
     } catch (SpringApplication.AbandonedRunException e) {
       throw e; // a tool that only wanted the context prepared
     } catch (RuntimeException | Error e) {

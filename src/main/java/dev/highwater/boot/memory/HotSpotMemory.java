@@ -1,16 +1,24 @@
 package dev.highwater.boot.memory;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import com.sun.management.VMOption;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** This JVM's memory. Whatever the user has tuned with JVM options is left alone. */
 public final class HotSpotMemory implements ProcessMemory {
   private static final String MIN_FREE = "MinHeapFreeRatio";
   private static final String MAX_FREE = "MaxHeapFreeRatio";
+  private static final Pattern RESIDENT = Pattern.compile("RssAnon:\\s+(\\d+) kB");
 
   private final HotSpotDiagnosticMXBean options;
   private final ThreadMXBean threads;
@@ -68,6 +76,16 @@ public final class HotSpotMemory implements ProcessMemory {
   @Override
   public long committedHeapBytes() {
     return Runtime.getRuntime().totalMemory();
+  }
+
+  @Override
+  public long residentBytes() {
+    try {
+      Matcher size = RESIDENT.matcher(Files.readString(Path.of("/proc/self/status"), ISO_8859_1));
+      return size.find() ? Long.parseLong(size.group(1)) << 10 : 0;
+    } catch (IOException notLinux) {
+      return 0;
+    }
   }
 
   @Override

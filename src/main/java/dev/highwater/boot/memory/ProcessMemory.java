@@ -7,6 +7,9 @@ public interface ProcessMemory {
 
   long committedHeapBytes();
 
+  /** Without mapped files, which the system can take back. 0 if it is not known. */
+  long residentBytes();
+
   /** Whether the heap should grow well beyond its live data, which makes collections rarer. */
   void preferThroughput(boolean preferred);
 

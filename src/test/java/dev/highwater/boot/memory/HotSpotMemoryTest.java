@@ -8,6 +8,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +39,13 @@ class HotSpotMemoryTest {
 
     assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).contains(expected);
     assertThat(process.waitFor()).isZero();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void readsTheResidentSizeInBytes() {
+    assertThat(HotSpotMemory.ofThisProcess().orElseThrow().residentBytes())
+        .isBetween(16L << 20, 64L << 30);
   }
 
   static final class GrowThenShrink {

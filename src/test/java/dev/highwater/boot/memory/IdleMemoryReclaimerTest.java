@@ -2,8 +2,6 @@ package dev.highwater.boot.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -79,39 +77,6 @@ class IdleMemoryReclaimerTest {
     for (long elapsed = 0; elapsed < seconds; elapsed += interval) {
       memory.allocated += interval * megabytesPerSecond * MB;
       reclaimer.poll();
-    }
-  }
-
-  private static final class FakeMemory implements ProcessMemory {
-    final List<String> actions = new ArrayList<>();
-    long allocated = 900 * MB;
-    long committed = 160 * MB;
-    boolean prefersThroughput;
-
-    @Override
-    public void preferThroughput(boolean preferred) {
-      prefersThroughput = preferred;
-    }
-
-    @Override
-    public long allocatedBytes() {
-      return allocated;
-    }
-
-    @Override
-    public long committedHeapBytes() {
-      return committed;
-    }
-
-    @Override
-    public void shrinkHeap() {
-      actions.add("shrink");
-      committed = 50 * MB;
-    }
-
-    @Override
-    public void trimNativeHeap() {
-      actions.add("trim");
     }
   }
 }
