@@ -1,4 +1,4 @@
-/** Returns memory to the operating system while the process is nearly idle. */
+/** Returns memory to the operating system while the process is idle or near its size. */
 @NullMarked
 package dev.highwater.boot.memory;
 
