@@ -22,6 +22,7 @@ import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.ReplayJobCodec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lifecycle of replay jobs. */
 class ReplayServiceTest {
@@ -555,8 +558,10 @@ class ReplayServiceTest {
     return IntStream.range(0, many).mapToObj(i -> "n" + i).toArray(String[]::new);
   }
 
-  @Test
-  void aDeadLetterFromTheFutureIsListedAndReplayedAndNoneIsSentTwice() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aDeadLetterFromTheFutureIsListedAndReplayedAndNoneIsSentTwice(int jobCount)
+      throws Exception {
     rig.failsPermanently("main");
     rig.accept("a", "b", "c");
     rig.settle();
@@ -582,11 +587,14 @@ class ReplayServiceTest {
             reader.page(SOURCE, "main", FailedDeliveryReader.Scan.NEWEST_DEAD, null).deliveries())
         .hasSize(4);
 
-    HookId job = created(deadLetters("", 1));
+    List<HookId> jobs = new ArrayList<>();
+    while (jobs.size() < jobCount) {
+      jobs.add(created(deadLetters("", 1)));
+    }
     rig.runToTheEnd();
 
-    assertThat(view(job).job().state()).isEqualTo(State.DONE);
-    assertThat(view(job).tally().dead()).isEqualTo(4);
+    assertThat(jobs).allMatch(job -> view(job).job().state() == State.DONE);
+    assertThat(jobs.stream().mapToLong(job -> view(job).tally().dead()).sum()).isEqualTo(4);
   }
 
   private static ReplayRequest deadLetters(String key, int perSecond) {

@@ -109,7 +109,7 @@ final class ClusterReplayScanner {
     boolean needsContent = job.choice().needsBodies();
     // Most hooks have been delivered.
     boolean selectsFew = needsContent || !job.choice().was().contains(PriorOutcome.DELIVERED);
-    int maxHooks = selectsFew ? MAX_FILTERED_HOOKS : limit;
+    int maxHooks = selectsFew || limit == 0 ? MAX_FILTERED_HOOKS : limit;
     long first = job.cursor().seq();
     long end = endOfWindow(tx, job);
     List<RoutedHook> window = hooksBelow(tx, job, end, maxHooks + 1);

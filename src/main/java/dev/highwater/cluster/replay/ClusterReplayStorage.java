@@ -154,15 +154,14 @@ final class ClusterReplayStorage implements ReplayStorage {
   @Override
   public int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException {
-    int maxFound = Math.max(1, limit);
     ReplayJob scanned = pass.scanned();
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
             ? ReadBudget.PROCESS.inBackground(
                 () ->
                     database.transaction(
-                        tx -> scanner.stored(tx, scanned, source, pass.sinks(), maxFound)))
-            : database.transaction(tx -> scanner.deadLetters(tx, scanned, maxFound));
+                        tx -> scanner.stored(tx, scanned, source, pass.sinks(), limit)))
+            : database.transaction(tx -> scanner.deadLetters(tx, scanned, Math.max(1, limit)));
     if (limit == 0 && !found.candidates().isEmpty()) {
       return NEEDS_ROOM;
     }

@@ -77,15 +77,14 @@ public record LocalReplayStorage(
   @Override
   public int requeueNext(ReplayJob job, Source source, SinkPositions.Pass pass, int limit)
       throws StoreException {
-    int maxFound = Math.max(1, limit);
     ReplayJob scanned = pass.scanned();
     List<StoredHookReplayScanner.Target> targets = targets(job, pass.sinks());
     var detector = new StaleReadDetector(queue);
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
-            ? ReadBudget.PROCESS.inBackground(
-                () -> search.stored(scanned, source, targets, maxFound))
-            : search.deadLetters(scanned, targets, maxFound);
+            ? ReadBudget.PROCESS.inBackground(() -> search.stored(scanned, source, targets, limit))
+            : search.deadLetters(
+                scanned, targets, Math.max(1, limit), at -> isSinceCreation(job, at));
     if (limit == 0 && !found.candidates().isEmpty()) {
       return NEEDS_ROOM;
     }
@@ -117,6 +116,12 @@ public record LocalReplayStorage(
     }
     countQueued(job, found.candidates(), -1);
     return 0;
+  }
+
+  /** False once the job's range has ended, since no dead letter can then enter it. */
+  private boolean isSinceCreation(ReplayJob job, long stamp) {
+    long now = queue.stamp();
+    return stamp <= now && now < job.to() && queue.clockHistory().timeOf(stamp) >= job.createdAt();
   }
 
   private void countQueued(ReplayJob job, List<Candidate> deliveries, int change) {

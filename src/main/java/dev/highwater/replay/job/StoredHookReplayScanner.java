@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,8 +66,10 @@ public final class StoredHookReplayScanner {
    *
    * @param targets the job's sinks, in order
    * @param limit maximum deliveries
+   * @param isSinceCreation whether a timestamp lies between the job's creation and now
    */
-  ReplayCandidates<Candidate> deadLetters(ReplayJob job, List<Target> targets, int limit)
+  ReplayCandidates<Candidate> deadLetters(
+      ReplayJob job, List<Target> targets, int limit, LongPredicate isSinceCreation)
       throws StoreException {
     List<Candidate> found = new ArrayList<>();
     int sink = job.cursor().sink();
@@ -88,9 +91,10 @@ public final class StoredHookReplayScanner {
           }
           var letter =
               new Candidate(position.seq(), sinkId, HookKeyCodec.numberOf(cursor.value()), null);
-          // The range can reach into the future, where the job meets its own dead letters.
+          // The range can reach into the future, where jobs meet what has died again.
           Delivery delivery = RedeliveryBatch.read(handle, letter);
-          if (delivery == null || !job.id().equals(delivery.replay())) {
+          HookId replay = delivery == null ? null : delivery.replay();
+          if (replay == null || !(replay.equals(job.id()) || isSinceCreation.test(position.at()))) {
             found.add(letter);
           }
         }
