@@ -4,6 +4,7 @@ import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyLists;
 import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.MemberValues;
 import dev.highwater.hook.expression.Expression;
 import dev.highwater.hook.expression.ExpressionInput;
 import java.util.List;
@@ -58,8 +59,19 @@ final class UnsplitTransformCheck {
                 && objects.keys().stream().allMatch(key -> has(hook, list, key, field));
     return objects.keys().size() > 1
         && (!objects.hasOtherValues()
-            || body.eventValuesIn(hook).contains("")
+            || hasEventsInMembers(body, hook, list, objects.keys())
             || body.bodyFieldNames().stream().anyMatch(isOnlyInMembers));
+  }
+
+  /** Whether each member has an id or type that the expression reads and the object lacks. */
+  private static boolean hasEventsInMembers(
+      Expression body, ExpressionInput hook, List<String> list, List<String> keys) {
+    var object = new MemberValues(hook.body(), list);
+    int missing = body.missingEventFields(hook.at(object));
+    return keys.stream()
+        .allMatch(
+            key ->
+                body.missingEventFields(hook.at(new MemberValues(object, List.of(key)))) < missing);
   }
 
   private static boolean has(ExpressionInput hook, List<String> object, String... path) {

@@ -6,17 +6,15 @@ import dev.highwater.hook.body.BodyPathResult;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.ElementValues;
 import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.expression.Expression;
+import dev.highwater.hook.body.MemberValues;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.filter.HookFilter.BodyRule;
 import dev.highwater.hook.filter.HookFilter.Rule;
 import dev.highwater.hook.filter.HookFilter.WhenRule;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the body rules that were written for parts to a request that has something else in place
@@ -27,29 +25,6 @@ final class LoneObjectFilter {
 
   /** Each member can cost a pass over the body, so a larger map passes unread. */
   private static final int MAX_MEMBERS = 8;
-
-  /** Reads an object within the body as if it were the body. */
-  private record MemberValues(BodyValues body, List<String> member) implements BodyValues {
-    @Override
-    public BodyPathResult scan(List<String> path) {
-      return select(path);
-    }
-
-    @Override
-    public BodyPathResult select(List<String> path) {
-      return body.select(join(member, path));
-    }
-
-    @Override
-    public byte[] sha256() {
-      return body.sha256();
-    }
-
-    @Override
-    public @Nullable LazyDecodedBody query() {
-      return null;
-    }
-  }
 
   private LoneObjectFilter() {}
 
@@ -104,11 +79,7 @@ final class LoneObjectFilter {
         .anyMatch(
             rule ->
                 rule instanceof WhenRule(var when)
-                    && missingFields(when, event) < missingFields(when, hook));
-  }
-
-  private static int missingFields(Expression when, ExpressionInput event) {
-    return Collections.frequency(when.eventValuesIn(event), "");
+                    && when.missingEventFields(event) < when.missingEventFields(hook));
   }
 
   /** Covers the later items of enclosing lists, and an enclosing list that is itself an object. */

@@ -197,7 +197,8 @@ class UnsplitRequestTest {
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body.e[0].p] | true
           $     | {} {}                         | event.id                | true
           e     | {'e':{'a':{},'b':{}}}         | event.id                | true
-          e     | {'e':{'a':{},'b':{},'n':2}}   | event.id                | true
+          e     | {'e':{'a':{'id':1},'b':{'id':2},'n':2}} | event.id      | true
+          e     | {'e':{'a':{},'b':{},'id':1}}  | [event.id, event.type]  | false
           e     | {'e':{'a':{'t':1},'b':{'t':2},'n':2}} | has(body.t)     | true
           e     | {'e':{'a':{},'b':{},'n':2}}   | has(body.t)             | false
           e     | {'e':'[1]'}                   | event.id                | true
