@@ -22,7 +22,7 @@ public final class MemoryTasks {
               BackgroundTask.periodic("memory", IdleMemoryReclaimer.INTERVAL, reclaimer::poll)
                   .start();
               var trimmer = new NativeHeapTrimmer(memory, configuredBytes);
-              BackgroundTask.periodic("memory-trim", NativeHeapTrimmer.INTERVAL, trimmer::poll)
+              BackgroundTask.paced("memory-trim", NativeHeapTrimmer.INTERVAL, trimmer::poll)
                   .start();
             });
   }

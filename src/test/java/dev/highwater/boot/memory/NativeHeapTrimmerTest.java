@@ -17,6 +17,14 @@ class NativeHeapTrimmerTest {
         .containsExactly(910, 950, 905);
   }
 
+  @Test
+  void looksMoreOftenWhenItIsNear() {
+    var far = trimmer.poll();
+    memory.resident = 800L << 20;
+
+    assertThat(trimmer.poll()).isLessThan(far);
+  }
+
   private boolean trimsAt(int megabytes) {
     memory.resident = (long) megabytes << 20;
     trimmer.poll();
