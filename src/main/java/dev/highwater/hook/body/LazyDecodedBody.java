@@ -343,7 +343,10 @@ public final class LazyDecodedBody implements BodyValues {
     return sizeUpTo(bytes) > bytes;
   }
 
-  /** The larger of its sizes as received and decompressed. Stops counting once over the limit. */
+  /**
+   * The larger of its sizes as received and decompressed. Stops counting just over the limit, so
+   * that results can be added.
+   */
   public long sizeUpTo(int limit) {
     ContentEncoding encoding =
         raw.length <= limit && ContentEncoding.isDeclared(headers)
@@ -351,7 +354,7 @@ public final class LazyDecodedBody implements BodyValues {
             : null;
     return encoding == null
         ? raw.length
-        : Math.max(raw.length, encoding.inflatedLength(raw, limit));
+        : Math.max(raw.length, Math.min(limit + 1L, encoding.inflatedLength(raw, limit)));
   }
 
   /**
