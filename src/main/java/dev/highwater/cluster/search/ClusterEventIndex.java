@@ -38,6 +38,10 @@ final class ClusterEventIndex {
   private static final int MAX_CANDIDATES = 5_000;
   private static final int MAX_HOOKS_PER_STEP = 200;
   private static final long MAX_BYTES_PER_STEP = 4L * 1024 * 1024;
+
+  /** Few compressed bytes can take long to parse, and their rows are locked meanwhile. */
+  private static final Duration MAX_TIME_PER_STEP = Duration.ofSeconds(1);
+
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final Duration RULE_LEASE = Duration.ofHours(1);
 
@@ -180,7 +184,10 @@ final class ClusterEventIndex {
             MAX_BYTES_PER_STEP);
     List<EventKey> read = new ArrayList<>();
     int batchIds = 0;
-    while (read.size() < stale.size() && batchIds < EventKey.MAX_BATCH_IDS_PER_WRITE) {
+    long deadline = System.nanoTime() + MAX_TIME_PER_STEP.toNanos();
+    while (read.size() < stale.size()
+        && batchIds < EventKey.MAX_BATCH_IDS_PER_WRITE
+        && (read.isEmpty() || System.nanoTime() - deadline < 0)) {
       read.add(keyOf(tx, rule, stale.get(read.size())));
       batchIds += read.getLast().batch().length;
     }

@@ -3,6 +3,7 @@ package dev.highwater.operator.search;
 import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.queue.UnsyncedWriter;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
@@ -43,7 +44,9 @@ final class LocalEventIndexer {
 
   private static final int MAX_ROWS_PER_STEP = 20_000;
   private static final int MAX_HOOKS_PER_STEP = 500;
-  private static final long MAX_BYTES_PER_STEP = 8L * 1024 * 1024;
+
+  /** Counted after decompression, because a fenced store cannot reopen while a step parses. */
+  private static final int MAX_BYTES_PER_STEP = 8 * 1024 * 1024;
 
   /** A pass costs a seek per source, so it waits for this many new hooks or for the interval. */
   private static final int MIN_HOOKS_PER_PASS = 2_000;
@@ -138,7 +141,8 @@ final class LocalEventIndexer {
             keys.put(
                 last,
                 hook == null ? new EventKey(rule.fingerprint(), 0) : rule.keyOf(hook.content()));
-            bytes += hook == null ? 0 : hook.content().body().length;
+            bytes +=
+                hook == null ? 0 : LazyDecodedBody.of(hook.content()).sizeUpTo(MAX_BYTES_PER_STEP);
           }
           more =
               read == MAX_ROWS_PER_STEP

@@ -5,8 +5,10 @@ import static dev.highwater.queue.WritePathRig.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.EventKey;
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.IntakeResult;
+import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.queue.WritePathRig;
 import dev.highwater.queue.command.ErasureDispatchLock;
 import dev.highwater.queue.command.RedeliveryRetentionGuard;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the local event index over the real write path. */
 @Tag("fast")
@@ -80,6 +84,20 @@ class EventIndexTest {
     assertThat(index()).isFalse();
     assertThat(hooksReadToFind("id-599")).isOne();
     assertThat(new StoreVerifier(rig.store, _ -> {}).run().faults()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 2", "9, 4"})
+  void aStepCountsCompressedHooksByTheirInflatedSize(int megabytes, int left) throws Exception {
+    byte[] body = ExpressionFixtures.gzip("{\"id\":\"a\"" + " ".repeat(megabytes << 20) + "}");
+    get(rig.submit(hook(0)));
+    for (int i = 1; i <= 5; i++) {
+      get(rig.submit(hook(i).with(Headers.of("content-encoding", "gzip")).with(body)));
+    }
+
+    assertThat(index()).isTrue();
+
+    assertThat(hooksReadToFind("id-0")).isEqualTo(1 + left);
   }
 
   @Test
