@@ -35,6 +35,7 @@
       "source::schema",
       "source::signature",
       "ingest::rejection",
+      "ingest::tomcat",
       "quarantine",
       "dispatch",
       "pull",

@@ -27,6 +27,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -122,22 +123,27 @@ final class HookExport {
     return hooks.page(query, below, (int) Math.min(remaining, HookSearch.MAX_PAGE_SIZE));
   }
 
-  void writeTo(OutputStream out) throws IOException {
+  void writeTo(OutputStream out, BooleanSupplier isClientGone) throws IOException {
     try (var _ = ReadBudget.PROCESS.open(MAX_WAIT)) {
       writePage(out);
       while (remaining > 0 && page.next().isPresent()) {
         below = page.next().getAsLong();
+        // Without matches there is no write that could fail. A half-closed client still reads.
+        if (page.hooks().isEmpty() && isClientGone.getAsBoolean()) {
+          writeIncomplete(out, "the client closed the connection");
+          return;
+        }
         page = nextPage();
         writePage(out);
       }
     } catch (StoreException | ReadBudgetExceededException e) {
-      write(
-          out,
-          new ErrorLine(
-              "The export is incomplete because hooks cannot be read; continue with this cursor.",
-              null,
-              Long.toString(below)));
+      writeIncomplete(out, "hooks cannot be read");
     }
+  }
+
+  private void writeIncomplete(OutputStream out, String cause) throws IOException {
+    String error = "The export is incomplete because " + cause + "; continue with this cursor.";
+    write(out, new ErrorLine(error, null, Long.toString(below)));
   }
 
   private void writePage(OutputStream out) throws IOException, StoreException {

@@ -1,6 +1,7 @@
 package dev.highwater.operator.hook;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.ingest.tomcat.ClientDisconnects;
 import dev.highwater.operator.deadletter.DeadLetterErrorMapper;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
@@ -108,7 +109,7 @@ final class SearchResultsController {
       response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"hooks.ndjson\"");
       OutputStream out = AuditedDownload.of(request).start(-1);
       if (out != null) {
-        export.writeTo(out);
+        export.writeTo(out, () -> ClientDisconnects.isGone(request));
       }
     } catch (IOException e) {
       if (ReadBudgetFilter.isCutOff(e)) {

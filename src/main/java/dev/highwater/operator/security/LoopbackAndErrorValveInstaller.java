@@ -1,5 +1,6 @@
 package dev.highwater.operator.security;
 
+import dev.highwater.ingest.tomcat.ClientDisconnects;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.catalina.Context;
@@ -9,7 +10,7 @@ import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.core.Ordered;
 
-/** Installs the security valves in the operator port's Tomcat. */
+/** Installs the valves of the operator port's Tomcat. */
 final class LoopbackAndErrorValveInstaller
     implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
 
@@ -17,6 +18,7 @@ final class LoopbackAndErrorValveInstaller
   public void customize(TomcatServletWebServerFactory factory) {
     List<Valve> valves = new ArrayList<>(factory.getEngineValves());
     valves.addFirst(new LoopbackDetectionValve());
+    valves.add(ClientDisconnects.valve());
     factory.setEngineValves(valves);
     factory.addContextCustomizers(LoopbackAndErrorValveInstaller::customizeContext);
   }
