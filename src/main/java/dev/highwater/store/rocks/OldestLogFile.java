@@ -10,9 +10,6 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * would show the loss. RocksDB's own tracking would add writes of the manifest to the fsync of
  * hooks.
  *
- * <p>The name may be stale or missing, since RocksDB is asked whether it still needs the file. Not
- * thread-safe.
+ * <p>The name may be stale or missing, since the manifest tells whether the file is still needed.
+ * Not thread-safe.
  */
 final class OldestLogFile {
   private static final Logger log = LoggerFactory.getLogger(OldestLogFile.class);
@@ -55,30 +52,23 @@ final class OldestLogFile {
     }
   }
 
-  /** The named logs that are gone or empty. */
+  /** The named logs that the closed database needs, and that are gone or empty. */
   List<Path> missing() throws IOException {
     String text = Files.exists(file) ? Files.readString(file, ISO_8859_1) : "";
     if (!text.matches("(\\d{1,18}\n)++")) {
       return List.of();
     }
+    long firstNeeded = ManifestScan.minLogToKeep(database);
     List<Path> missing = new ArrayList<>();
     for (String number : text.lines().toList()) {
       Path named = RocksLogSalvageReader.log(database, Long.parseLong(number));
-      if (!Files.exists(named)
-          || Files.size(named) == 0
-          || RocksLogSalvageReader.startsWithZeros(named)) {
+      if (Long.parseLong(number) >= firstNeeded
+          && (!Files.exists(named)
+              || Files.size(named) == 0
+              || RocksLogSalvageReader.startsWithZeros(named))) {
         missing.add(named);
       }
     }
     return missing;
-  }
-
-  /** Those of the logs that have rows which the closed database lacks. Changes no file. */
-  List<Path> neededOf(List<Path> logs) throws RocksDBException {
-    try (var options = new Options().setMaxOpenFiles(32);
-        var opened = RocksDB.openReadOnly(options, database.toString())) {
-      long first = opened.getLongProperty(DeletedLogDetector.FIRST_NEEDED);
-      return logs.stream().filter(named -> RocksLogSalvageReader.number(named) >= first).toList();
-    }
   }
 }

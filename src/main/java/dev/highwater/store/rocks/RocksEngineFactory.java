@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -30,9 +31,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens RocksDB, and refuses to if acknowledged data is missing.
  *
- * <p>In order: locks the directory, tells a new database from one that lost its CURRENT file, opens
- * it (consulting {@link WalDataLossCheck} on corruption), checks family ids, effective options and
- * format, and checks that nothing below {@code durable.mark} is missing.
+ * <p>In order: locks the directory, tells a new database from one that lost its CURRENT file, drops
+ * a torn end of the manifest ({@link TornManifestRepair}), opens the database (consulting {@link
+ * WalDataLossCheck} on corruption), checks family ids, effective options and format, and checks
+ * that nothing below {@code durable.mark} is missing.
  */
 public final class RocksEngineFactory implements StorageEngine.Factory {
   private static final Logger log = LoggerFactory.getLogger(RocksEngineFactory.class);
@@ -81,11 +83,12 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
 
   private StorageEngine open(StorageEngine.DirectoryLock lock) throws StoreException {
     var lossCheck = new WalDataLossCheck(settings);
-    lossCheck.removeLeftovers();
+    new ProbeCopy(settings).remove();
     long acknowledged = readMark();
     if (isNew(settings.database())) {
       checkEmptyIsExpected(acknowledged);
     } else {
+      new TornManifestRepair(settings).run(acknowledged);
       try {
         checkFamiliesKnown();
       } catch (StoreException e) {
@@ -183,7 +186,8 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
   }
 
   /** Rejects files on which RocksDB's open would hang. */
-  static void checkNoRecycledRecords(Path database, boolean withLogs) throws StoreException {
+  private static void checkNoRecycledRecords(Path database, boolean withLogs)
+      throws StoreException {
     try {
       var files = new ArrayList<>(RocksLogSalvageReader.manifest(database));
       if (withLogs && !files.isEmpty()) {
@@ -293,8 +297,11 @@ public final class RocksEngineFactory implements StorageEngine.Factory {
 
   /** The highest seq ever assigned according to the store; 0 for a new one. */
   public static long lastSeq(StorageEngine engine) throws StoreException {
-    byte[] next = engine.get(ColumnFamily.DEFAULT, MetadataKeyCodec.nextSeq());
-    return next == null ? 0 : HookKeyCodec.numberOf(next) - 1;
+    return lastSeq(engine.get(ColumnFamily.DEFAULT, MetadataKeyCodec.nextSeq()));
+  }
+
+  static long lastSeq(byte @Nullable [] nextSeqMarker) {
+    return nextSeqMarker == null ? 0 : HookKeyCodec.numberOf(nextSeqMarker) - 1;
   }
 
   /** Adds the advice to restore a backup if the cause is corruption rather than the disk. */

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -35,11 +36,11 @@ final class RocksLogSalvageReader {
   static final int WHOLE = 1;
   static final int FIRST = 2;
   static final int LAST = 4;
+  static final int HEADER = 7;
 
   private static final Pattern LOG_NAME = Pattern.compile("\\d{1,18}\\.log");
 
   private static final int BLOCK = 32 * 1024;
-  private static final int HEADER = 7;
   private static final int TYPE = 6;
   private static final int MASK_DELTA = 0xA282EAD8;
 
@@ -72,7 +73,7 @@ final class RocksLogSalvageReader {
       return List.of();
     }
     String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
-    return name.matches("MANIFEST-\\d+") && Files.exists(database.resolve(name))
+    return name.matches("MANIFEST-\\d{1,18}") && Files.exists(database.resolve(name))
         ? List.of(database.resolve(name))
         : List.of();
   }
@@ -96,10 +97,26 @@ final class RocksLogSalvageReader {
     return Long.parseLong(name.substring(0, name.indexOf('.')));
   }
 
+  /** Where the record after one that ends at this offset starts. */
+  static long skipPadding(long end) {
+    long left = BLOCK - end % BLOCK;
+    return left < HEADER ? end + left : end;
+  }
+
   /** After a truncation RocksDB writes on at its former offset, behind zeros. */
   static boolean startsWithZeros(Path log) throws IOException {
     try (var in = Files.newInputStream(log)) {
       return Arrays.equals(in.readNBytes(HEADER), new byte[HEADER]);
+    }
+  }
+
+  /** RocksDB's sequence number of the first write in a log; 0 if there is none. */
+  static long firstSequence(Path log) throws IOException {
+    try (var in = Files.newInputStream(log)) {
+      byte[] start = Arrays.copyOf(in.readNBytes(HEADER + Long.BYTES), HEADER + Long.BYTES);
+      return ByteBuffer.wrap(start).order(ByteOrder.LITTLE_ENDIAN).getLong(HEADER);
+    } catch (NoSuchFileException _) {
+      return 0;
     }
   }
 

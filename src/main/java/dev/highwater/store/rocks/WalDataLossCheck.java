@@ -8,13 +8,9 @@ import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.rocksdb.RocksDBException;
 import org.rocksdb.WALRecoveryMode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,25 +27,14 @@ final class WalDataLossCheck {
   private static final Logger log = LoggerFactory.getLogger(WalDataLossCheck.class);
 
   private final StoreSettings settings;
-  private final Path probe;
+  private final ProbeCopy probe;
 
   WalDataLossCheck(StoreSettings settings) {
     this.settings = settings;
-    this.probe = settings.directory().resolve("recovery-probe");
+    this.probe = new ProbeCopy(settings);
   }
 
   private record ProbeResult(long lastSeq, long knownDurable) {}
-
-  /** Removes a copy that a crash left. */
-  void removeLeftovers() throws StoreException {
-    try {
-      if (Files.exists(probe)) {
-        removeProbe();
-      }
-    } catch (IOException e) {
-      throw new StoreException("cannot remove " + probe + ": " + e, e);
-    }
-  }
 
   /**
    * Rejects a log with a hole below the acknowledged seq, which RocksDB would not report.
@@ -71,20 +56,14 @@ final class WalDataLossCheck {
 
   /** Rejects a log that has lost its first file, which RocksDB would not report either. */
   void checkOldestLogExists() throws StoreException {
-    var oldest = new OldestLogFile(settings.database());
     List<Path> missing;
     try {
-      missing = oldest.missing();
-      if (missing.isEmpty()) {
-        return;
-      }
-      RocksEngineFactory.checkNoRecycledRecords(settings.database(), true);
-      missing = oldest.neededOf(missing);
-      if (missing.isEmpty()) {
-        return;
-      }
-    } catch (IOException | RocksDBException | StoreException _) {
+      missing = new OldestLogFile(settings.database()).missing();
+    } catch (IOException _) {
       // The open meets the same damage, and says more about it.
+      return;
+    }
+    if (missing.isEmpty()) {
       return;
     }
     requireAccepted(
@@ -131,8 +110,7 @@ final class WalDataLossCheck {
           Math.max(acknowledged, probeWith(WALRecoveryMode.SkipAnyCorruptedRecords).knownDurable());
       readable = probeWith(WALRecoveryMode.PointInTimeRecovery).lastSeq();
     } catch (StoreException e) {
-      String probeMessage =
-          String.valueOf(e.getMessage()).replace(probe.toString(), settings.database().toString());
+      String probeMessage = probe.describe(e);
       // Usually the same error; do not repeat it.
       String more =
           probeMessage.equals(refusal.getMessage())
@@ -169,9 +147,8 @@ final class WalDataLossCheck {
 
   private ProbeResult probeWith(WALRecoveryMode mode) throws StoreException {
     try {
-      copy();
-      neutralizeRecycledRecords(probe);
-      var engine = RocksEngineFactory.openDatabase(probe, settings, mode, () -> {});
+      probe.create(/* readOnly= */ false);
+      var engine = RocksEngineFactory.openDatabase(probe.path(), settings, mode, () -> {});
       try {
         byte[] durable = engine.get(ColumnFamily.DEFAULT, MetadataKeyCodec.knownDurable());
         return new ProbeResult(
@@ -183,42 +160,9 @@ final class WalDataLossCheck {
     } catch (UnreadableValueException e) {
       throw new StoreException("a store marker is corrupt: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new StoreException("cannot copy the database to " + probe + ": " + e, e);
+      throw new StoreException("cannot copy the database to " + probe.path() + ": " + e, e);
     } finally {
-      removeLeftovers();
-    }
-  }
-
-  /** Links the immutable table and blob files, and copies those that opening modifies. */
-  private void copy() throws IOException {
-    Files.createDirectory(probe);
-    try (var files = Files.list(settings.database())) {
-      for (Path file : files.toList()) {
-        String name = file.getFileName().toString();
-        Path target = probe.resolve(name);
-        if (name.endsWith(".sst") || name.endsWith(".blob")) {
-          linkOrCopy(file, target);
-        } else if (!name.startsWith("LOG") && !name.equals("LOCK") && Files.isRegularFile(file)) {
-          Files.copy(file, target);
-        }
-      }
-    }
-  }
-
-  private static void linkOrCopy(Path file, Path target) throws IOException {
-    try {
-      Files.createLink(target, file);
-    } catch (UnsupportedOperationException | FileSystemException e) {
-      log.debug("Copying {} because it cannot be linked: {}", file, e.toString());
-      Files.copy(file, target);
-    }
-  }
-
-  private void removeProbe() throws IOException {
-    try (var files = Files.walk(probe)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+      probe.remove();
     }
   }
 }

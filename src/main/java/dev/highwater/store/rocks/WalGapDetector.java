@@ -5,6 +5,9 @@ import dev.highwater.store.codec.MetadataKeyCodec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /**
  * Finds holes in the write-ahead log that RocksDB does not report: zeros in place of a record, a
@@ -25,6 +28,7 @@ final class WalGapDetector implements RocksLogSalvageReader.Visitor {
   private long sequenceEnd = -1;
   private long nextSeq;
   private long seqBeforeHole = -1;
+  private long sequenceOfHole;
   private long knownDurable;
 
   // The markers of the current batch, which count once it is whole.
@@ -45,12 +49,37 @@ final class WalGapDetector implements RocksLogSalvageReader.Visitor {
 
   static Findings of(Path database) throws IOException {
     var scan = new WalGapDetector();
+    long firstNeeded = ManifestScan.minLogToKeep(database);
     for (Path log : RocksLogSalvageReader.logs(database)) {
+      if (RocksLogSalvageReader.number(log) < firstNeeded) {
+        // Flushed logs are deleted in any order, so a crash can leave gaps among them.
+        continue;
+      }
       scan.file = log.getFileName().toString();
       scan.inBatch = false;
       RocksLogSalvageReader.read(log, scan);
     }
-    return new Findings(scan.location, scan.knownDurable, scan.seqBeforeHole);
+    return new Findings(
+        scan.location,
+        scan.knownDurable,
+        scan.seqBeforeHole == 0 ? scan.lastSeqInTables(database) : scan.seqBeforeHole);
+  }
+
+  /**
+   * A node that only delivers writes no group, so the log may name no seq before the hole. Returns
+   * 0 if the tables cannot be read, or have rows from beyond the hole.
+   */
+  private long lastSeqInTables(Path database) {
+    RocksDB.loadLibrary();
+    String withoutLogs = database.toAbsolutePath().resolveSibling("").toString();
+    try (var options = new Options().setMaxOpenFiles(32).setWalDir(withoutLogs);
+        var tables = RocksDB.openReadOnly(options, database.toString())) {
+      return tables.getLatestSequenceNumber() < sequenceOfHole
+          ? RocksEngineFactory.lastSeq(tables.get(NEXT_SEQ))
+          : 0;
+    } catch (RocksDBException _) {
+      return 0;
+    }
   }
 
   @Override
@@ -97,6 +126,7 @@ final class WalGapDetector implements RocksLogSalvageReader.Visitor {
     }
     if (sequenceEnd >= 0 && batch.sequence() != sequenceEnd && seqBeforeHole < 0) {
       seqBeforeHole = Math.max(0, nextSeq - 1);
+      sequenceOfHole = sequenceEnd;
       if (location.isEmpty()) {
         location = " (records are missing before byte " + at + " of " + file + ")";
       }

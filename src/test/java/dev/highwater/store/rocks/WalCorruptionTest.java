@@ -2,9 +2,11 @@ package dev.highwater.store.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.EnduranceMode;
 import dev.highwater.store.ColumnFamily;
+import dev.highwater.store.DataFiles;
 import dev.highwater.store.DurableMarkFile;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
@@ -31,6 +33,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -222,6 +226,24 @@ class WalCorruptionTest {
         .hasMessageContaining("are missing");
   }
 
+  /** RocksDB deletes flushed logs in any order, and a crash can come between two. */
+  @Test
+  void aGapAmongFlushedLogsIsNoHole() throws Exception {
+    Path first = acknowledgedInSeveralLogs().getFirst();
+    byte[] rows = Files.readAllBytes(first);
+    try (var crash = new Crash()) {
+      crash.engine.write(TestStores.group(3001, 3000, 1000), true);
+      crash.now();
+    }
+    for (Path log :
+        RocksLogSalvageReader.logs(settings().database()).reversed().stream().skip(1).toList()) {
+      Files.delete(log);
+    }
+    Files.write(first, rows);
+
+    assertThat(hooksAfterOpening()).isEqualTo(3001);
+  }
+
   @Test
   void detectsATruncatedEarlierLogAsAHole() throws Exception {
     var logs = acknowledgedInSeveralLogs();
@@ -349,6 +371,40 @@ class WalCorruptionTest {
       crash.now();
     }
     assertThat(hooksAfterOpening()).as("the repaired log has no hole").isEqualTo(kept + 100);
+  }
+
+  /** A node that only delivers writes no group, so no record before the hole names a seq. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHoleAmongOutcomesIsALossOnlyIfItHeldAHook(boolean heldAHook) throws Exception {
+    acknowledged(HOOKS);
+    long holeAt;
+    try (var crash = new Crash()) {
+      await().until(() -> RocksLogSalvageReader.logs(settings().database()).size() == 1);
+      writeOutcome(crash.engine);
+      holeAt = Files.size(log());
+      if (heldAHook) {
+        crash.engine.write(TestStores.group(HOOKS + 1, HOOKS, 10), true);
+      }
+      for (int i = 0; i < 100; i++) {
+        writeOutcome(crash.engine);
+      }
+      crash.now();
+    }
+    new DurableMarkFile(settings().durableMark()).write(heldAHook ? HOOKS + 1 : HOOKS);
+    zero(log(), holeAt, (int) (4096 - holeAt));
+
+    if (heldAHook) {
+      assertThatThrownBy(this::open).hasMessageContaining("(seq 101 to 101) are missing");
+    } else {
+      assertThat(hooksAfterOpening()).isEqualTo(HOOKS);
+    }
+  }
+
+  private static void writeOutcome(StorageEngine engine) throws StoreException {
+    var outcome = new StoreBatch();
+    outcome.put(ColumnFamily.DELIVERIES, HookKeyCodec.delivery(1, 1), DataFiles.body(1, 100));
+    engine.write(outcome, false);
   }
 
   @Test
