@@ -50,6 +50,9 @@ public final class CrashSafeFile {
     var slot = readNewest();
     newest = slot;
     known = true;
+    if (slot != null) {
+      syncIfPossible();
+    }
     return slot == null ? null : slot.payload().clone();
   }
 
@@ -92,10 +95,19 @@ public final class CrashSafeFile {
       newest = null;
       known = true;
       if (Files.deleteIfExists(file)) {
-        syncDirectory();
+        syncDirectoryOf(file);
       }
     } catch (IOException e) {
       throw new StoreException("cannot delete " + file + ": " + e, e);
+    }
+  }
+
+  /** A killed process may have left the newest slot unsynced, and the next write relies on it. */
+  private void syncIfPossible() {
+    try (var channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      channel.force(false);
+    } catch (IOException _) {
+      // The payload was read, and a write reports a failing disk.
     }
   }
 
@@ -112,10 +124,10 @@ public final class CrashSafeFile {
       channel.force(true);
     }
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    syncDirectory();
+    syncDirectoryOf(file);
   }
 
-  private void syncDirectory() throws IOException {
+  static void syncDirectoryOf(Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory != null) {
       try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {

@@ -120,12 +120,17 @@ public final class DataDirectory {
       Files.createDirectories(parent);
     }
     try {
-      return hasPermissions(path)
-          ? Files.createDirectory(path, PosixFilePermissions.asFileAttribute(OWNER_ONLY))
-          : Files.createDirectory(path);
+      if (hasPermissions(path)) {
+        Files.createDirectory(path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+      } else {
+        Files.createDirectory(path);
+      }
     } catch (FileAlreadyExistsException e) {
       return path; // created concurrently; the lock decides who uses it
     }
+    // Not every file system saves a directory's name with the files in it.
+    CrashSafeFile.syncDirectoryOf(path);
+    return path;
   }
 
   /** An existing directory, such as a mounted volume, keeps its permissions. */

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -18,11 +19,11 @@ import org.rocksdb.RocksDBException;
 /**
  * Notices that a file of the write-ahead log was deleted or emptied, as by a clean-up of {@code
  * *.log}. RocksDB goes on without it, and no restart would find its rows. Owned by the store
- * thread.
+ * thread, except for {@link #synced}.
  */
 final class DeletedLogDetector {
   /** RocksDB deletes only the files below this number. */
-  static final String FIRST_NEEDED = "rocksdb.min-log-number-to-keep";
+  private static final String FIRST_NEEDED = "rocksdb.min-log-number-to-keep";
 
   private record Seen(@Nullable Object identity, boolean hadRecord) {}
 
@@ -33,12 +34,19 @@ final class DeletedLogDetector {
   /** By number, the files that RocksDB needs. */
   private final NavigableMap<Long, Seen> needed = new TreeMap<>();
 
+  private final AtomicLong syncedSequence = new AtomicLong();
+
   private boolean wasMissing;
 
   DeletedLogDetector(RocksDB database) {
     this.database = database;
     this.directory = Path.of(database.getName());
     this.oldest = new OldestLogFile(directory);
+  }
+
+  /** Notes that a sync has covered the write with this sequence number of RocksDB. */
+  void synced(long sequence) {
+    syncedSequence.accumulateAndGet(sequence, Math::max);
   }
 
   /**
@@ -68,7 +76,7 @@ final class DeletedLogDetector {
       needed.headMap(firstNeeded).clear();
       lost.headSet(firstNeeded).clear();
       SortedSet<Long> required = new TreeSet<>();
-      if (needed.size() > 1) {
+      if (needed.size() > 1 && hasSyncedRows(needed.firstKey())) {
         required.add(needed.firstKey());
       }
       if (!lost.isEmpty() && hasUnflushedRows()) {
@@ -80,6 +88,12 @@ final class DeletedLogDetector {
     } catch (IOException | UncheckedIOException _) {
       return false;
     }
+  }
+
+  /** If not, a power cut may empty the file, and that is no loss. */
+  private boolean hasSyncedRows(long number) throws IOException {
+    Path file = RocksLogSalvageReader.log(directory, number);
+    return RocksLogSalvageReader.firstSequence(file) <= syncedSequence.get();
   }
 
   private boolean hasUnflushedRows() throws RocksDBException {

@@ -153,7 +153,13 @@ public final class RocksEngine implements StorageEngine {
       if (batch.hasLargeValues()) {
         new RocksBatchFiller(rows, this::handle).addAll(batch);
       }
-      database.write(sync ? synced : unsynced, rows);
+      if (sync) {
+        long first = database.getLatestSequenceNumber() + 1;
+        database.write(synced, rows);
+        logFile.synced(first);
+      } else {
+        database.write(unsynced, rows);
+      }
     } catch (RocksDBException e) {
       throw failure(sync ? "a synced write failed" : "a write failed", e);
     }
@@ -163,7 +169,9 @@ public final class RocksEngine implements StorageEngine {
   public void syncWal() throws StoreException {
     checkOpen();
     try {
+      long covered = database.getLatestSequenceNumber();
       database.syncWal();
+      logFile.synced(covered);
     } catch (RocksDBException e) {
       throw failure("a sync failed", e);
     }

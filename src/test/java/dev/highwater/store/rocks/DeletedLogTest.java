@@ -132,6 +132,24 @@ class DeletedLogTest {
     assertThat(TestStores.hooks(engine)).isEqualTo(2);
   }
 
+  /** A power cut can empty a log that no sync has covered. */
+  @Test
+  void aFileWithoutSyncedRowsIsNotNamed() throws Exception {
+    engine.close();
+    engine = open();
+    await().until(() -> logs.stream().noneMatch(Files::exists));
+    engine.write(TestStores.group(3, 2, 100), false);
+    engine.reclaimSpace(1L << 40, SpaceLevel.LOW);
+    Path named = settings().database().resolve("oldest-wal");
+
+    poll();
+    assertThat(named).doesNotExist();
+
+    engine.syncWal();
+    poll();
+    assertThat(named).exists();
+  }
+
   @Test
   void afterACleanStopTheLogHoldsNothing() throws Exception {
     engine.close();
