@@ -9,9 +9,11 @@
  *     pwrite MANIFEST errno 28 -1     every one fails with ENOSPC, until the rule is taken away
  *     write /db/ errno 5 1 after 6    six go well, the seventh fails
  *     statvfs data free 100 -1        the file system seems to have 100 MB free
+ *     fsync /data stop 1 -1           before each one, all threads stop until the process gets SIGCONT
  *
  * The number before "after" is how often. Counting is per process and starts anew when the file
- * changes. A rule that struck is reported by appending "call path" to the file named by DISKFAULT_TRACE.
+ * changes. A rule that struck is reported by appending "call path", or "stop path", to the file named by
+ * DISKFAULT_TRACE.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -19,6 +21,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -64,7 +67,7 @@ static void read_rules(char *text) {
 /* The errno the call is to fail with, or 0; *delay_ms is how long it waits first, by those rules. */
 static int strike(const char *call, int fd, const char *name_of_file, long *delay_ms, char *rules) {
   char text[TEXT], path[PATH_MAX];
-  int error = 0, rule = 0;
+  int error = 0, rule = 0, stop = 0;
   *delay_ms = 0;
   read_rules(text);
   if (text[0] == 0) return 0;
@@ -88,7 +91,13 @@ static int strike(const char *call, int fd, const char *name_of_file, long *dela
     if (count >= 0 && used[i] >= count) continue;
     used[i]++;
     if (strcmp(what, "delay") == 0) *delay_ms += value;
+    else if (strcmp(what, "stop") == 0) stop = 1;
     else if (error == 0) error = (int)value;
+  }
+  if (stop && !error) {
+    /* Under the lock, so that each stop has its own line in the trace. */
+    trace("stop", path);
+    raise(SIGSTOP);
   }
   pthread_mutex_unlock(&lock);
   if (error || *delay_ms) trace(call, path);
