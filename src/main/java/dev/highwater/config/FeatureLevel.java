@@ -16,10 +16,13 @@ public enum FeatureLevel {
    * An owner applies requests to retry or give up its pending deliveries. Also the source types,
    * settings and values that are newer than level 1. Release 1.1.0.
    */
-  DELIVERY_REQUESTS(2);
+  DELIVERY_REQUESTS(2),
+
+  /** Computed order keys and versions, and a sink's fixed {@code Host}. */
+  COMPUTED_KEYS(3);
 
   /** The level of this release. */
-  public static final FeatureLevel CURRENT = DELIVERY_REQUESTS;
+  public static final FeatureLevel CURRENT = COMPUTED_KEYS;
 
   private final int number;
 
