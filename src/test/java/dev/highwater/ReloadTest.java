@@ -73,6 +73,31 @@ class ReloadTest extends ReloadingNodeFixture {
         .isEqualTo(204);
   }
 
+  @Test
+  void aStoredSinksFixedHostMustBeAllowedLikeItsUrl() throws IOException {
+    apply("egress.stored-sources.allow: [localhost]");
+    String source = "/api/v1/tenants/default/sources/shopfront";
+    String url = consumer.url("shopfront").replace("127.0.0.1", "localhost");
+    var saved =
+        api.call(
+            "POST",
+            source,
+            """
+            {"type": "none", "sinks": [{"name": "out", "type": "http", "url": "%s",
+              "headers": {"Host": "shop.example.com"}}]}
+            """
+                .formatted(url));
+    String advice = saved.json().at("/egress/refused/0/advice").asString();
+    assertThat(advice).startsWith("add shop.example.com to");
+    String waiting = send("shopfront");
+    awaitDelivery(waiting, "/tries/0/error", advice);
+
+    apply("egress.stored-sources.allow: [localhost, shop.example.com]");
+    awaitDelivery(waiting, "/state", "delivered");
+    String revision = '"' + saved.json().path("revision").asString() + '"';
+    assertThat(api.call("DELETE", source, "", "If-Match", revision).status()).isEqualTo(204);
+  }
+
   private static void awaitDelivery(String hook, String field, String text) {
     await()
         .untilAsserted(

@@ -2,10 +2,13 @@ package dev.highwater.boot;
 
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.PostgresUrl;
+import dev.highwater.sink.SinkMapReader;
+import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.egress.EgressAdvice;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.sink.egress.EgressResolver;
+import dev.highwater.sink.egress.FixedHostEgressPolicy;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.SinkEgressCheck;
 import dev.highwater.source.Source;
@@ -35,7 +38,7 @@ record ResolvingSinkEgressCheck(
   private static final Pattern URL =
       Pattern.compile("\\s*(\\w+)://(?:[^/?#]*@)?(\\[[^]]+]|[^:/?#\\s]+)(?::(\\d{1,5}))?");
 
-  private record Destination(String sink, String host) {}
+  private record Destination(String sink, String host, EgressPolicy policy) {}
 
   @Override
   public Result check(Source source) {
@@ -55,7 +58,7 @@ record ResolvingSinkEgressCheck(
     List<EgressAdvice> allowable = new ArrayList<>();
     for (Destination to : destinations) {
       List<InetAddress> found = addresses.get(to.host);
-      EgressAdvice advice = found == null ? null : policy.advice(to.host, found);
+      EgressAdvice advice = found == null ? null : to.policy.advice(to.host, found);
       if (found == null) {
         unresolved.add(to.host);
       } else if (advice != null) {
@@ -88,7 +91,7 @@ record ResolvingSinkEgressCheck(
       return sink.settings().entrySet().stream()
           .filter(setting -> URL_SETTING.matcher(setting.getKey()).matches())
           .flatMap(url -> PostgresUrl.parse(url.getValue()).hosts().stream())
-          .map(host -> new Destination(sink.name(), host.name()));
+          .map(host -> new Destination(sink.name(), host.name(), policy));
     }
     // An SQS sink with an endpoint never connects to the host of its queue.
     String endpoint = sink.settings().get("endpoint");
@@ -99,11 +102,13 @@ record ResolvingSinkEgressCheck(
                 .entrySet().stream()
                     .filter(setting -> URL_SETTING.matcher(setting.getKey()).matches())
                     .map(Map.Entry::getValue);
+    UrlHost fixed = sink.type().equals("http") ? SinkMapReader.fixedHostIn(sink.settings()) : null;
+    EgressPolicy forUrl = fixed == null ? policy : new FixedHostEgressPolicy(policy, fixed.name());
     return urls.flatMap(
             url -> sink.type().equals("http") ? Stream.of(url) : Stream.of(url.split(",")))
         .map(URL::matcher)
-        .filter(url -> url.lookingAt() && !isLeftToProxy(url, policy))
-        .map(url -> new Destination(sink.name(), url.group(2)));
+        .filter(url -> url.lookingAt() && !isLeftToProxy(url, forUrl))
+        .map(url -> new Destination(sink.name(), url.group(2), forUrl));
   }
 
   private boolean isLeftToProxy(Matcher url, EgressPolicy policy) {

@@ -113,6 +113,11 @@ public final class SinkMapReader {
     return Map.copyOf(readParameters(bound).entries);
   }
 
+  /** The fixed {@code Host} in the flat settings of a valid HTTP sink, or null. */
+  public static @Nullable UrlHost fixedHostIn(Map<String, String> settings) {
+    return UrlHost.fixedIn(below(HEADERS, settings));
+  }
+
   /** Finds what would not be sent as meant, in the flat settings of an HTTP sink. */
   public static List<Mistake> mistakesIn(Map<String, String> settings) {
     boolean authenticates = settings.keySet().stream().anyMatch(AUTHENTICATION.asMatchPredicate());
@@ -129,6 +134,9 @@ public final class SinkMapReader {
         name -> {
           if (!ForwardedHeaderSelector.isToken(name)) {
             return "does not start with a header name; write \"name: value\"";
+          }
+          if (name.equalsIgnoreCase("host")) {
+            return "names Host, which needs headers to be a map of names and values";
           }
           if (ForwardedHeaderSelector.isReserved(name)) {
             return "names a reserved header";

@@ -1,8 +1,11 @@
 package dev.highwater.sink;
 
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The host and port of a URL. {@link URI} reports neither when the host has an underscore, as the
@@ -14,6 +17,8 @@ import java.util.regex.Pattern;
 public record UrlHost(String name, int port) {
   private static final Pattern WITH_UNDERSCORE =
       Pattern.compile("(?=.*_)(?!.*\\.\\.)(\\w[\\w.-]{0,253})(?::([0-9]{1,9})?)?");
+  private static final Pattern HOST_HEADER =
+      Pattern.compile("([\\w.-]{1,254}|\\[[\\p{XDigit}:.]+])(:[0-9]{1,5})?");
 
   /** Takes a URL that has already passed {@link #parse}. */
   public static UrlHost of(URI url) {
@@ -42,6 +47,30 @@ public record UrlHost(String name, int port) {
       throw new IllegalArgumentException(key + " must have a port of 1 to 65535");
     }
     return new UrlHost(name, port);
+  }
+
+  /**
+   * The host and port in an HTTP sink's {@code Host} header; null if it has none.
+   *
+   * @throws IllegalArgumentException if the value is anything else
+   */
+  public static @Nullable UrlHost fixedIn(Map<String, String> headers) {
+    for (var header : headers.entrySet()) {
+      if (header.getKey().equalsIgnoreCase("host")) {
+        String key = "headers." + header.getKey();
+        String value = header.getValue().strip();
+        if (!HOST_HEADER.matcher(value).matches()) {
+          throw new IllegalArgumentException(
+              key + " must be a host with an optional port, such as shop.example.com");
+        }
+        try {
+          return parse(key, new URI("//" + value));
+        } catch (URISyntaxException _) {
+          throw new IllegalArgumentException(key + " has no valid host name");
+        }
+      }
+    }
+    return null;
   }
 
   public int portOr(int fallback) {

@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.sink.egress.EgressResolver;
+import dev.highwater.sink.egress.FixedHostEgressPolicy;
 import dev.highwater.source.OfflineProviderClients;
 import dev.highwater.source.config.ConfiguredSources;
 import dev.highwater.source.config.SourcesProperties;
@@ -14,6 +16,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +64,35 @@ class EgressByOriginTest {
   private static boolean mayReach(
       EgressPolicySelector rules, SourceRef source, String host, String address) {
     return rules.policyFor(source).allows(host, InetAddress.ofLiteral(address));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      other.test          | 1.1.1.1  | shop.test   |
+      10.0.0.0/8          | 10.0.0.1 | shop.test   |
+      lb.test,shop.test   | 10.0.0.1 | SHOP.test   |
+      lb.test             | 10.0.0.1 | shop.test   | add shop.test to highwater.egress.stored-sources.allow
+      lb.test             | 10.0.0.1 | 10.0.0.2    | add 10.0.0.2 to highwater.egress.stored-sources.allow
+      10.0.0.0/8          | 10.0.0.1 | admin.test. | remove it from highwater.egress.stored-sources.deny
+      10.0.0.0/8          | 10.0.0.1 | 10.9.9.9    | remove it from highwater.egress.stored-sources.deny
+      """)
+  void aFixedHostIsNeverDeniedAndIsListedIfTheUrlIsAllowedOnlyByName(
+      String allow, String address, String fixedHost, @Nullable String advice) {
+    var policy =
+        new FixedHostEgressPolicy(
+            rules("stored-sources.allow=" + allow, "stored-sources.deny=admin.test,10.9.9.9")
+                .policyFor(STORED),
+            fixedHost);
+    InetAddress resolved = InetAddress.ofLiteral(address);
+
+    assertThat(policy.allows("lb.test", resolved)).isEqualTo(advice == null);
+    if (advice != null) {
+      assertThat(requireNonNull(policy.advice("lb.test", List.of(resolved))).text())
+          .contains(advice);
+    }
   }
 
   @Test

@@ -262,6 +262,31 @@ class RenewedSignatureTest {
     assertThat(rig.header("Signature")).isEqualTo(request.headers().first("Signature"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "type: twilio, secrets: [s]",
+        "type: square, secrets: [s]",
+        "type: http-signature, secrets: [s], http-signature: {algorithm: hmac-sha256,"
+            + " components: ['@target-uri', host]}"
+      })
+  void signsTheUrlThatTheConsumerRebuildsFromAFixedHost(String source) throws Exception {
+    UnverifiedRequest request = rig.sample(source + PUBLIC_URL);
+    String proto = "X-Forwarded-Proto: https";
+
+    rig.deliver(
+        rig.sink(source + PUBLIC_URL, RENEW + ", headers: {Host: shop.example.com, " + proto + "}"),
+        request,
+        LATER);
+    assertThat(rig.header("Host")).isEqualTo("shop.example.com");
+    assertThat(rig.isAcceptedBy(source + ", external-url: 'https://shop.example.com/hooks'"))
+        .isTrue();
+
+    rig.deliver(
+        rig.sink(source + PUBLIC_URL, RENEW + ", headers: {" + proto + "}"), request, LATER);
+    assertThat(rig.isAcceptedBy(source + at("/hooks"))).as("without Host").isTrue();
+  }
+
   @Test
   void signsTheForwardedPathAndQuery() throws Exception {
     String square = "type: square, secrets: [s]";

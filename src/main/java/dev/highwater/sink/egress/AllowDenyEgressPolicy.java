@@ -93,6 +93,19 @@ public final class AllowDenyEgressPolicy implements EgressPolicy {
     return new EgressAdvice(name, texts, setting + ".allow", byName ? List.of(name) : texts);
   }
 
+  @Override
+  public @Nullable EgressAdvice adviceOnHostHeader(String host, boolean mustBeListed) {
+    InetAddress literal = Localhost.literal(host);
+    String name = literal == null ? host : textOf(literal);
+    if (denied.hosts.contains(host) || (literal != null && isDenied(literal))) {
+      return new EgressAdvice(name, List.of(name), setting + ".deny", List.of());
+    }
+    boolean isListed = literal == null ? allowed.hosts.contains(host) : allows(host, literal);
+    return mustBeListed && !isListed
+        ? new EgressAdvice(name, List.of(name), setting + ".allow", List.of(name))
+        : null;
+  }
+
   /** As it is written in a list: without a zone, and with the longest run of zeros left out. */
   private static String textOf(InetAddress address) {
     String text = address.getHostAddress().replaceFirst("%.*", "");

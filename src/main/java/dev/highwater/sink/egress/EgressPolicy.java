@@ -47,4 +47,13 @@ public interface EgressPolicy {
   default @Nullable EgressAdvice advice(String host, List<InetAddress> addresses) {
     return null;
   }
+
+  /**
+   * How to let requests have this name or literal address as their {@code Host}; null if they may.
+   *
+   * @param mustBeListed whether it is not enough that the host is not denied
+   */
+  default @Nullable EgressAdvice adviceOnHostHeader(String host, boolean mustBeListed) {
+    return null;
+  }
 }

@@ -8,6 +8,7 @@ import dev.highwater.sink.ClaimCheckReference;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryHeaders;
 import dev.highwater.sink.ForwardedHeaderSelector;
+import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
 import java.net.URI;
 import java.time.InstantSource;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.message.BasicHttpRequest;
+import org.apache.hc.core5.net.URIAuthority;
 
 /** Builds the request for an attempt. Immutable. */
 final class HttpRequestBuilder {
@@ -47,12 +49,23 @@ final class HttpRequestBuilder {
     template.setHeader("user-agent", userAgent);
     Map<String, String> configured = configuredHeaders(settings);
     configured.forEach(template::setHeader);
+    String scheme = template.getScheme();
+    UrlHost fixed = settings.fixedHost();
+    if (fixed != null) {
+      template.removeHeaders(HOST);
+      template.setAuthority(new URIAuthority(fixed.name(), fixed.port()));
+      // A signature must cover the URL that the consumer rebuilds from these two headers.
+      Header proto = template.getFirstHeader("x-forwarded-proto");
+      if (proto != null && proto.getValue().strip().matches("(?i)https?")) {
+        scheme = proto.getValue().strip();
+      }
+    }
     this.configuredNames =
         configured.keySet().stream()
             .map(ForwardedHeaderSelector::normalize)
             .collect(Collectors.toUnmodifiableSet());
     this.authority = template.getAuthority().toString();
-    this.origin = template.getScheme().toLowerCase(Locale.ROOT) + "://" + authority;
+    this.origin = scheme.toLowerCase(Locale.ROOT) + "://" + authority;
     this.clock = clock;
   }
 

@@ -14,10 +14,12 @@ import dev.highwater.sink.SinkMapReader;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.UnusableBundleException;
+import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.egress.CurrentEgressPolicy;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.sink.egress.EgressResolver;
+import dev.highwater.sink.egress.FixedHostEgressPolicy;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
 import dev.highwater.sink.http.auth.OAuth2TokenClient;
 import dev.highwater.sink.http.auth.SharedTokenRegistry;
@@ -34,6 +36,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.ssl.SSLContexts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +58,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
   private final String userAgent;
   private final EgressPolicySelector egress;
   private final TlsBundles bundles;
+  private final OutboundProxy proxy;
   private final Supplier<DefaultClientTlsStrategy> tls;
   private final SharedTokenRegistry tokens;
   private final HttpTransportFactory transports;
@@ -126,6 +130,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     this.userAgent = userAgent;
     this.egress = egress;
     this.bundles = bundles;
+    this.proxy = proxy;
     this.tls = tls;
     this.tokens = new SharedTokenRegistry(this::endpoint);
     this.transports = new HttpTransportFactory(lookup, proxy, idle);
@@ -157,7 +162,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
             settings.isHttp2(),
             settings.connectTimeout(),
             settings.maxConnections(),
-            policy,
+            withFixedHost(policy, settings),
             tls(spec.source(), settings.sslBundle()));
     return new HttpSink(
         spec.source(),
@@ -169,6 +174,20 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
         transports.create(to),
         new HttpOutcomeMapper(settings, clock),
         bounds(spec, settings));
+  }
+
+  private EgressPolicy withFixedHost(EgressPolicy policy, HttpSinkSettings settings) {
+    UrlHost fixed = settings.fixedHost();
+    if (fixed == null) {
+      return policy;
+    }
+    HttpHost to = HttpUrlParser.host(settings.target());
+    SinkSettingsBinder.require(
+        HttpUrlParser.isTls(settings.target()) || !proxy.appliesTo(to.getHostName(), to.getPort()),
+        "headers.Host cannot pass a forward proxy over plain http; use an https:// url, or add its host to "
+            + OutboundProxy.SETTING
+            + ".no-proxy");
+    return new FixedHostEgressPolicy(policy, fixed.name());
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.highwater.config.SettingValueParser;
 import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.SharedSetting;
 import dev.highwater.sink.SinkMapReader;
+import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.http.auth.OAuth2TokenClient;
 import java.net.URI;
 import java.time.Duration;
@@ -158,6 +159,7 @@ public record HttpSinkSettings(
         connectTimeout.toMillis() >= 1 && connectTimeout.compareTo(timeout) <= 0,
         "connect-timeout must be 1ms to timeout");
     checkHeaders(HttpRequestBuilder.configuredHeaders(this));
+    var _ = fixedHost();
     checkAuthentication(bearerToken, basic, oauth2, headers);
     for (int status : Objects.requireNonNullElse(permanentStatuses, Set.<Integer>of())) {
       require(
@@ -181,6 +183,10 @@ public record HttpSinkSettings(
 
   public URI target() {
     return HttpUrlParser.parse("url", url);
+  }
+
+  @Nullable UrlHost fixedHost() {
+    return UrlHost.fixedIn(headers);
   }
 
   boolean renewsSignature() {
@@ -240,7 +246,9 @@ public record HttpSinkSettings(
         (name, value) -> {
           require(
               ForwardedHeaderSelector.isToken(name), "headers." + name + " is not a header name");
-          require(!ForwardedHeaderSelector.isReserved(name), "headers." + name + " is reserved");
+          require(
+              name.equalsIgnoreCase("host") || !ForwardedHeaderSelector.isReserved(name),
+              "headers." + name + " is reserved");
           require(
               ForwardedHeaderSelector.isAsciiValue(value),
               "headers." + name + " must be printable ASCII without a line break");

@@ -36,6 +36,10 @@ final class RenewalSettingsCheck {
   }
 
   private static @Nullable String conflict(HttpSinkSettings settings, String header) {
+    if (header.equals("host")) {
+      // The signature covers whichever one is sent.
+      return null;
+    }
     for (String configured : HttpRequestBuilder.configuredHeaders(settings).keySet()) {
       if (ForwardedHeaderSelector.normalize(configured)
           .equals(ForwardedHeaderSelector.normalize(header))) {

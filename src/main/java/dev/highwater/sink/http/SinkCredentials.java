@@ -41,7 +41,8 @@ final class SinkCredentials {
   private static final List<Pattern> SEPARATORS =
       Stream.of("[ ;,=]", "[\"']", "[ ;,=\"':|&]").map(Pattern::compile).toList();
 
-  private static final Set<String> PUBLIC_HEADERS = Set.of("accept", "content-type", "user-agent");
+  private static final Set<String> PUBLIC_HEADERS =
+      Set.of("accept", "content-type", "host", "user-agent");
 
   private final Set<String> values = new HashSet<>();
 

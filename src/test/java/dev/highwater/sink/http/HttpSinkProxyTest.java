@@ -2,6 +2,7 @@ package dev.highwater.sink.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.SourceRef;
@@ -89,6 +90,38 @@ class HttpSinkProxyTest {
         .isEqualTo("HTTP 200");
     assertThat(proxied()).containsExactly("CONNECT localhost:" + port);
     assertReceivedWithoutProxyLogin(path, "localhost", version);
+  }
+
+  /** The certificate does not name the fixed host. */
+  @ParameterizedTest
+  @CsvSource({"http, 1.1, false", "http, h2c, false", "https, 1.1, true", "https, 2, true"})
+  void aFixedHostChangesNeitherTheAddressNorTheTlsName(
+      String scheme, String version, boolean viaProxy) throws Exception {
+    int port = nginx.port(scheme, version);
+    String path = "/fixed-" + scheme + version;
+    assertThat(
+            TestAttempts.deliverOne(
+                factory(EgressPolicy.ANY, viaProxy ? proxy.settings() : OutboundProxy.NONE),
+                Map.of(
+                    "url",
+                    scheme + "://localhost:" + port + path,
+                    "http-version",
+                    version,
+                    "headers.Host",
+                    "shop.example.com")))
+        .isEqualTo("HTTP 200");
+    assertThat(proxied()).isEqualTo(viaProxy ? List.of("CONNECT localhost:" + port) : List.of());
+    assertReceivedWithoutProxyLogin(path, "shop.example.com", version);
+  }
+
+  @Test
+  void aFixedHostIsRefusedForPlainHttpThroughTheProxy() {
+    assertThatThrownBy(
+            () ->
+                TestAttempts.deliverOne(
+                    factory(EgressPolicy.ANY, proxy.settings()),
+                    Map.of("url", origin(), "headers.Host", "shop.example.com")))
+        .hasMessageContainingAll("headers.Host", "no-proxy");
   }
 
   @Test

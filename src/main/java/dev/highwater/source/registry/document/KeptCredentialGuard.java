@@ -234,6 +234,9 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
               if (name.equals("url") && PostgresUrl.hasItsScheme(value.toString())) {
                 // Its parameters decide whether the server must prove who it is.
                 hosts.add(name + "=" + value);
+              } else if (name.equals("headershost")) {
+                // One server may serve many names, each with another owner.
+                hosts.add((child + "=" + value).toLowerCase(Locale.ROOT));
               } else if (HOST_KEYS.contains(name) || SettingSecrecy.isUrl(key + "." + child)) {
                 ORIGIN
                     .matcher(value.toString().toLowerCase(Locale.ROOT))

@@ -116,6 +116,25 @@ class KeptCredentialGuardTest {
         .hasMessageStartingWith("sinks[0].bearer-token, sinks[0].headers: must be given again");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      'headers':{'A':'a'} | 'headers':{'A':'a','Host':'b'}
+      'headers':{'Host':'a'} | 'HEADERS.host':'b'
+      'headers':{'Host':'a'} | 'headers':{'H-ost':'a'}
+      """)
+  void anotherFixedHostNeedsTheCredentials(String stored, String edited) throws Exception {
+    String token = "'url':'https://a','bearer-token':'t',";
+    String kept = "'url':'https://a','bearer-token':*,";
+
+    assertThatThrownBy(() -> merge(token + stored, kept + edited))
+        .hasMessageStartingWith("sinks[0].bearer-token: must be given again");
+    assertThat(merge(token + stored, kept + "'headers':*")).isEqualTo(sink(token + stored));
+  }
+
   @Test
   void theRefusalDoesNotConfirmAGuessedPassword() {
     for (String guess : new String[] {"'password':'right'", "'password':'wrong'"}) {
