@@ -43,7 +43,7 @@ services:
     image: curlimages/curl:8.17.0
     command: >-
       -sSf --retry 60 --retry-delay 1 --retry-all-errors -u highwater:not-a-real-secret -X PUT
-      -H content-type:application/json -d {"durable":true} http://rabbitmq:15672/api/queues/%2F/hooks
+      -H content-type:application/json -d '{"durable":true}' http://rabbitmq:15672/api/queues/%2F/hooks
     depends_on: [rabbitmq]
 
   nats:

@@ -18,9 +18,8 @@ final class UnsplitTransformCheck {
 
   static boolean losesEvents(Expression body, ExpressionInput hook) {
     List<List<String>> lists = hook.unsplitLists();
-    // In CloudEvents' binary mode, a list is the data of one event.
     return !lists.isEmpty()
-        && hook.headers().first("ce-id") == null
+        && !hook.isDataOfOneEvent()
         && body.readsOneElementOf(lists)
         && lists.stream()
             .anyMatch(

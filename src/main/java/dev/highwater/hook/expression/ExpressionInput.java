@@ -135,6 +135,11 @@ public final class ExpressionInput {
     return lists.isEmpty() || HookPart.isPart(hook.headers()) ? List.of() : lists;
   }
 
+  /** In CloudEvents' binary mode a list is the data of one event, unless the user splits it. */
+  public boolean isDataOfOneEvent() {
+    return scope.splitsAtProvidersLists() && hook.headers().first("ce-id") != null;
+  }
+
   /** Whether an object in place of such a list may be its only element. A provider's never is. */
   public boolean mayHaveLoneElement() {
     return !scope.splitsAtProvidersLists();

@@ -51,9 +51,8 @@ final class UnsplitFilter {
   /** Whether the request has no event, so that an expression for parts has nothing to read. */
   static boolean isEmptyBatch(ExpressionInput hook) {
     List<List<String>> lists = hook.unsplitLists();
-    // In CloudEvents' binary mode, an empty list is the data of one event.
     return !lists.isEmpty()
-        && hook.headers().first("ce-id") == null
+        && !hook.isDataOfOneEvent()
         && Stream.concat(lists.stream(), hook.batch().outerLists().stream())
             .noneMatch(hook.body().lists()::hasItems)
         && ListSplitter.split(hook.body(), lists, List.of())
