@@ -40,6 +40,11 @@ public interface SignatureRenewer {
     return null;
   }
 
+  /** Whether the provider signs a time, so that consumers refuse an old signature. */
+  default boolean expires() {
+    return false;
+  }
+
   /** Whether the request carries a signature of the provider whose time is out of tolerance. */
   default boolean hasExpired(OutgoingRequest request, byte[] body) {
     return false;

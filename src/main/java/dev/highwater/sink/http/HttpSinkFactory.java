@@ -151,6 +151,12 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
           "Sink %s: %s %s. Until that is corrected, it is sent under a wrong name"
               .formatted(spec.label(), mistake.key(), mistake.problem()));
     }
+    if (RenewalSettingsCheck.isAdvisable(settings, spec.providerSignature())) {
+      SettingWarnings.warn(
+          LOG,
+          "Sink %s of source %s passes on a signature that expires, so an application that checks it refuses late retries. Set renew-signature: true on the sink, or false if nothing checks it"
+              .formatted(spec.name(), spec.source()));
+    }
     var signer = new RequestSigner(settings, spec.providerSignature());
     var success = new SuccessRule(spec.source(), settings.success());
     URI url = settings.target();

@@ -5,7 +5,10 @@ import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.ProviderSignature;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses {@code renew-signature} where the consumer could never verify the result. */
+/**
+ * Refuses {@code renew-signature} where the consumer could never verify the result, and finds the
+ * sinks that probably need it.
+ */
 final class RenewalSettingsCheck {
 
   private RenewalSettingsCheck() {}
@@ -16,6 +19,14 @@ final class RenewalSettingsCheck {
     if (obstacle != null) {
       throw new IllegalArgumentException("renew-signature cannot be used because " + obstacle);
     }
+  }
+
+  /** Whether late attempts carry only an expired signature, and the sink has not chosen that. */
+  static boolean isAdvisable(HttpSinkSettings settings, ProviderSignature signature) {
+    return settings.renewSignature() == null
+        && settings.secrets().isEmpty()
+        && signature.renewer().expires()
+        && obstacle(settings, signature) == null;
   }
 
   /** Why the sink cannot renew the signature and what to do instead, or null. */

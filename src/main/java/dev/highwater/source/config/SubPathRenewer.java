@@ -44,6 +44,11 @@ record SubPathRenewer(SignatureRenewer base, Function<String, @Nullable RequestV
   }
 
   @Override
+  public boolean expires() {
+    return base.expires();
+  }
+
+  @Override
   public boolean hasExpired(OutgoingRequest request, byte[] body) {
     return base.hasExpired(request, body);
   }

@@ -71,6 +71,11 @@ final class MultiSchemeRenewer implements SignatureRenewer {
   }
 
   @Override
+  public boolean expires() {
+    return candidates.stream().anyMatch(candidate -> lifetimeOf(candidate).isPositive());
+  }
+
+  @Override
   public boolean hasExpired(OutgoingRequest request, byte[] body) {
     UnverifiedRequest sent = UnverifiedRequest.of(request, body);
     return candidates.stream()

@@ -115,6 +115,11 @@ record MessageSignatureRenewer(
   }
 
   @Override
+  public boolean expires() {
+    return true;
+  }
+
+  @Override
   public boolean hasExpired(OutgoingRequest request, byte[] body) {
     if (request.headers().first(INPUT) == null || request.headers().first(SIGNATURE) == null) {
       return false;
