@@ -78,11 +78,13 @@ public final class SinkInstance {
             "none", SecretLocations.NONE, List.of(), EventRule.NONE, SplitRule.NONE, List.of());
 
     static SourceTraits of(Source source, SinkDefinition sink) {
-      // The rows of a postgres sink have the event's id and type.
+      // A broker's messages and a table's rows have the event's id and type.
       List<Object> inputs =
-          sink.type().equals("postgres")
-              ? List.of(source.events())
-              : ProviderSignatures.traits(source, sink);
+          switch (sink.type()) {
+            case "kafka", "nats", "postgres", "rabbitmq", "redis", "sqs" ->
+                List.of(source.events());
+            default -> ProviderSignatures.traits(source, sink);
+          };
       return new SourceTraits(
           source.type(),
           source.secretLocations(),

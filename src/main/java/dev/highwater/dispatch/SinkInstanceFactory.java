@@ -14,6 +14,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.UnusableBundleException;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -160,7 +161,9 @@ final class SinkInstanceFactory {
               definition.settings(),
               orderValueReader(source, policies.order()),
               ProviderSignatures.of(source, definition, transform),
-              EventReader.of(source),
+              source.events().equals(EventRule.NONE)
+                  ? EventReader.NONE
+                  : EventReader.inTurns(source.ref(), source),
               need -> {
                 if (!isTolerated.test(definition.name(), need)) {
                   SinkFactoryInput.REFUSE.accept(need);

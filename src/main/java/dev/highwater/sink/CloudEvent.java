@@ -31,7 +31,7 @@ public record CloudEvent(
   public static final String HEADER_PREFIX = "http-";
 
   private static final String CONTENT_TYPE = "content-type";
-  private static final int MAX_TYPE_ATTRIBUTE = 255;
+  private static final int MAX_ATTRIBUTE_LENGTH = 255;
   private static final String STRUCTURED = "application/cloudevents";
   private static final Set<String> TRACE = Set.of("traceparent", "tracestate");
 
@@ -50,6 +50,9 @@ public record CloudEvent(
       attributes.put("highwaterreplayid", replay.toString());
     }
     attributes.put("highwaterverified", hook.verification().text());
+    EventReader.Event event = spec.events().read(attempt.received());
+    putIfItFits(attributes, "highwatereventtype", event.type());
+    putIfItFits(attributes, "highwatereventid", event.id());
     ClaimCheckReference claim = attempt.claim();
     if (claim != null) {
       attributes.put("dataref", claim.url());
@@ -62,10 +65,7 @@ public record CloudEvent(
     if (body.length == 0 && contentType != null && isStructured(contentType)) {
       // Consumers would ignore the attributes, dataref among them, and parse the empty payload.
       headers.put(CONTENT_TYPE, contentType);
-      if (contentType.length() <= MAX_TYPE_ATTRIBUTE
-          && ForwardedHeaderSelector.isAsciiValue(contentType)) {
-        attributes.put("datacontenttype", contentType);
-      }
+      putIfItFits(attributes, "datacontenttype", contentType);
       contentType = null;
     }
     Map<String, String> prefixed = new LinkedHashMap<>();
@@ -79,6 +79,16 @@ public record CloudEvent(
           }
         });
     return new CloudEvent(attributes, contentType, prefixed, trace, body);
+  }
+
+  /** For a value that the sender chose. */
+  private static void putIfItFits(
+      Map<String, String> attributes, String name, @Nullable String value) {
+    if (value != null
+        && value.length() <= MAX_ATTRIBUTE_LENGTH
+        && ForwardedHeaderSelector.isAsciiValue(value)) {
+      attributes.put(name, value);
+    }
   }
 
   private static boolean isStructured(String contentType) {

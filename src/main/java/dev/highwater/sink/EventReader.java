@@ -2,9 +2,11 @@ package dev.highwater.sink;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
+import dev.highwater.hook.body.TimedStep;
 import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.expression.ExpressionScope;
 import java.util.List;
@@ -29,6 +31,13 @@ public interface EventReader {
 
   /** Takes {@link DeliveryAttempt#received}, since a transform may drop what the rules read. */
   Event read(Hook.Content received);
+
+  /** Like {@link #of}, but waits for a turn if the body is costly to read. */
+  static EventReader inTurns(SourceRef ref, ExpressionScope source) {
+    EventReader reader = of(source);
+    var reading = new TimedStep(ref);
+    return received -> reading.run(LazyDecodedBody.of(received), () -> reader.read(received));
+  }
 
   /**
    * Gives what expressions see as {@code event.id} and {@code event.type}. Of a batch it gives only

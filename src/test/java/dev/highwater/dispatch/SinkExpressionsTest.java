@@ -28,6 +28,7 @@ import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.springframework.util.unit.DataSize;
 class SinkExpressionsTest {
   private final FakeSink transport = new FakeSink();
   private EnvelopeSource envelopes = EnvelopeSource.NONE;
+  private @Nullable SinkFactoryInput created;
 
   private SinkInstance sink(String settings) {
     return sink(
@@ -57,6 +59,7 @@ class SinkExpressionsTest {
           @Override
           public Sink create(SinkFactoryInput spec) {
             assertThat(spec.settings().keySet()).noneMatch(key -> key.startsWith("transform"));
+            created = spec;
             return transport;
           }
         };
@@ -201,6 +204,38 @@ class SinkExpressionsTest {
     assertThat(event.contentType()).isEqualTo("application/json");
     assertThat(event.headers()).isEqualTo(Map.of("http-x-event", "push", "http-x-key", "k"));
     assertThat(sink.order().valueIn(sent().untransformed())).isEqualTo("k");
+  }
+
+  @Test
+  void aBodyForPartsIsRefusedForAWholeRequestAlsoWithACloudEventsId() throws Exception {
+    Sink sink =
+        sink(
+                "type: none, split: $.items, event-id: {body: id}",
+                "transform: {body: '{\"id\": event.id}'}")
+            .sink();
+    byte[] body = "{\"items\":[{\"id\":\"a\"},{\"id\":\"b\"}]}".getBytes(UTF_8);
+
+    for (Headers headers : List.of(Headers.none(), Headers.of("ce-id", "1"))) {
+      assertThat(sink.deliver(TestAttempts.of(1, body, headers)).detail())
+          .contains("its events would be lost");
+    }
+    assertThat(transport.begun()).isEmpty();
+  }
+
+  @Test
+  void aBrokersMessageHasTheProvidersEventTypeAndIdIfTheyFit() throws Exception {
+    Sink sink = sink("type: stripe, secrets: [s]", "transform: {body: body.type}").sink();
+    String body = "{\"id\":\"%s\",\"type\":\"invoice.paid\"}";
+
+    sink.deliver(TestAttempts.of(1, body.formatted("evt_1").getBytes(UTF_8)));
+    assertThat(CloudEvent.of(requireNonNull(created), sent()).attributes())
+        .containsEntry("highwatereventtype", "invoice.paid")
+        .containsEntry("highwatereventid", "evt_1");
+
+    sink.deliver(TestAttempts.of(2, body.formatted("é").getBytes(UTF_8)));
+    assertThat(CloudEvent.of(requireNonNull(created), sent()).attributes())
+        .containsKey("highwatereventtype")
+        .doesNotContainKey("highwatereventid");
   }
 
   @Test

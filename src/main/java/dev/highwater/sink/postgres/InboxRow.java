@@ -36,9 +36,8 @@ record InboxRow(
 
   private static final int REPLACEMENT = 0xFFFD;
 
-  static InboxRow of(SinkFactoryInput spec, DeliveryAttempt attempt) {
+  static InboxRow of(SinkFactoryInput spec, DeliveryAttempt attempt, EventReader.Event event) {
     Hook.Content hook = attempt.hook().content();
-    EventReader.Event event = spec.events().read(attempt.received());
     byte[] body = attempt.claim() == null ? hook.body() : new byte[0];
     return new InboxRow(
         deliveryId(spec.name(), attempt),

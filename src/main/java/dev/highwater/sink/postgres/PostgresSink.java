@@ -6,6 +6,7 @@ import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.EventReader;
 import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
@@ -44,9 +45,10 @@ final class PostgresSink implements Sink {
 
   @Override
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
-    // The row has the event's id and type, for which every event of a batch is read.
+    EventReader.Event event = spec.events().read(attempt.received());
     InboxRow row =
-        building.run(LazyDecodedBody.of(attempt.received()), () -> InboxRow.of(spec, attempt));
+        building.run(
+            LazyDecodedBody.of(attempt.received()), () -> InboxRow.of(spec, attempt, event));
     Duration allowed = AttemptTimeout.forSize(timeout, row.size());
     long deadline = System.nanoTime() + allowed.toNanos();
     try {

@@ -586,7 +586,7 @@ class PostgresSinkTest {
       BatchWriter writer, DeliveryAttempt attempt) {
     var spec = new SinkFactoryInput(attempt.hook().content().source(), "none", "main", Map.of());
     return writer.submit(
-        InboxRow.of(spec, attempt),
+        InboxRow.of(spec, attempt, spec.events().read(attempt.received())),
         MINUTE.multipliedBy(10),
         System.nanoTime() + MINUTE.toNanos(),
         false);
