@@ -77,8 +77,14 @@ async function returnFromIssuer() {
     return;
   }
   history.replaceState(null, '', CONSOLE + (sessionStorage.getItem(LINK) ?? ''));
+  const outcome = await call('finish', Object.fromEntries(query));
+  if (outcome.url) {
+    // The issuer refused a scope, and is asked once more. Nothing is drawn while the page leaves.
+    location.replace(outcome.url);
+    await new Promise(() => {});
+  }
   sessionStorage.removeItem(LINK);
-  ({ failure } = await call('finish', Object.fromEntries(query)));
+  ({ failure } = outcome);
   if (!failure) {
     tabs.postMessage('signed-in');
   }

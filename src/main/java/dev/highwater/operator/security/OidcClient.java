@@ -66,15 +66,26 @@ final class OidcClient {
    *
    * @param console the redirect URI
    * @param expiresAt by the cluster's clock
+   * @param anotherAccount null in the cookie of release 1.1.0, as is the next
+   * @param fewerScopes whether the issuer has refused the scopes of a first try
    */
-  record SignIn(URI console, String state, String nonce, String verifier, long expiresAt) {
-    static SignIn start(URI console, long expiresAt) {
+  record SignIn(
+      URI console,
+      String state,
+      String nonce,
+      String verifier,
+      long expiresAt,
+      @Nullable Boolean anotherAccount,
+      @Nullable Boolean fewerScopes) {
+    static SignIn start(URI console, long expiresAt, boolean anotherAccount, boolean fewerScopes) {
       return new SignIn(
           console,
           new State().getValue(),
           OidcTokenVerifier.CONSOLE_NONCE + new Nonce().getValue(),
           new CodeVerifier().getValue(),
-          expiresAt);
+          expiresAt,
+          anotherAccount,
+          fewerScopes);
     }
   }
 
@@ -124,31 +135,50 @@ final class OidcClient {
   }
 
   /** The issuer's sign-in page. */
-  URI authorizationUri(SignIn signIn, boolean anotherAccount) {
+  URI authorizationUri(SignIn signIn) {
+    URI page = endpoints.require("authorization_endpoint");
+    Scope scope = scope(Boolean.TRUE.equals(signIn.fewerScopes()));
     var request =
-        new AuthenticationRequest.Builder(ResponseType.CODE, scope(), clientId, signIn.console())
-            .endpointURI(endpoints.require("authorization_endpoint"))
+        new AuthenticationRequest.Builder(ResponseType.CODE, scope, clientId, signIn.console())
+            .endpointURI(page)
             .state(new State(signIn.state()))
             .nonce(new Nonce(signIn.nonce()))
             .codeChallenge(new CodeVerifier(signIn.verifier()), CodeChallengeMethod.S256);
     settings.authorizationParameters().forEach(request::customParameter);
-    if (anotherAccount) {
+    if (Boolean.TRUE.equals(signIn.anotherAccount())) {
       String prompt = settings.authorizationParameters().getOrDefault("prompt", "");
-      request.customParameter("prompt", prompt.contains("consent") ? "login consent" : "login");
+      // Google does not offer login, and some other issuers ignore select_account.
+      String ask = "accounts.google.com".equals(page.getHost()) ? "select_account" : "login";
+      request.customParameter("prompt", prompt.contains("consent") ? ask + " consent" : ask);
     }
     return request.build().toURI();
+  }
+
+  /**
+   * The sign-in to try once the issuer has refused this one's scopes, or null. An issuer also lists
+   * the scopes that only its other clients may request.
+   */
+  @Nullable SignIn withFewerScopes(SignIn refused) {
+    return Boolean.TRUE.equals(refused.fewerScopes()) || scope(true).equals(scope(false))
+        ? null
+        : SignIn.start(
+            refused.console(),
+            refused.expiresAt(),
+            Boolean.TRUE.equals(refused.anotherAccount()),
+            /* fewerScopes= */ true);
   }
 
   /**
    * Some issuers refuse a scope that they do not know. Keycloak gives a refresh token without
    * {@code offline_access}, and with it one that outlives the user's session there.
    */
-  private Scope scope() {
+  private Scope scope(boolean onlyUsual) {
     var scope = new Scope("openid");
     if (!settings.scopes().isEmpty()) {
       settings.scopes().forEach(scope::add);
     } else if (endpoints.metadata().get("scopes_supported") instanceof Collection<?> supported) {
       Stream.of("profile", "email", issuer.rolesClaim(), isKeycloak() ? "openid" : "offline_access")
+          .limit(onlyUsual ? 2 : 4)
           .filter(supported::contains)
           .forEach(scope::add);
     } else {
@@ -187,7 +217,7 @@ final class OidcClient {
     boolean entra = endpoints.require("token_endpoint").getPath().endsWith("/oauth2/v2.0/token");
     OIDCTokens granted =
         requestTokens(
-            new RefreshTokenGrant(new RefreshToken(refreshToken)), entra ? scope() : null);
+            new RefreshTokenGrant(new RefreshToken(refreshToken)), entra ? scope(false) : null);
     try {
       return renewalOf(known, granted);
     } catch (OperatorAuthenticationException e) {
@@ -293,7 +323,7 @@ final class OidcClient {
     URI endpoint = endpoints.find("revocation_endpoint");
     // Keycloak's sign-out page ends all but offline tokens. After a revocation it may find no
     // session, and then leaves the user signed in at the provider that Keycloak delegates to.
-    if (endpoint == null || (isKeycloak() && !scope().contains("offline_access"))) {
+    if (endpoint == null || (isKeycloak() && !scope(false).contains("offline_access"))) {
       return;
     }
     var token = new RefreshToken(refreshToken);

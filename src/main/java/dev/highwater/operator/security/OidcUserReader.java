@@ -48,21 +48,28 @@ final class OidcUserReader {
         // Only the name is missing, and the subject can stand in for it.
       }
     }
-    return new User(
-        subject,
-        name != null ? name : Objects.requireNonNullElse(nameIn(sources), subject),
-        groups,
-        tokens.roleOf(groupsIn(List.of(idClaims))) != null);
+    String shown = name != null ? name : Objects.requireNonNullElse(nameIn(sources), subject);
+    if (reliesOnUnverifiedEmail(sources)) {
+      throw new OperatorAuthenticationException(
+          AccessProblemResponse.noRole(
+              shown
+                  + " has no role in Highwater, because the issuer says that the email address is not verified. Verify it there, or have the issuer send email_verified: true."));
+    }
+    return new User(subject, shown, groups, tokens.roleOf(groupsIn(List.of(idClaims))) != null);
   }
 
   private Set<String> groupsIn(List<Map<String, Object>> sources) {
     Set<String> groups = new TreeSet<>();
-    // With some issuers, users can claim any address until it is verified.
-    if (!rolesClaim.equals("email")
-        || sources.stream().noneMatch(OidcUserReader::hasUnverifiedEmail)) {
+    if (!reliesOnUnverifiedEmail(sources)) {
       sources.forEach(claims -> groups.addAll(tokens.groupsIn(claims)));
     }
     return groups;
+  }
+
+  /** With some issuers, users can claim any address until it is verified. */
+  private boolean reliesOnUnverifiedEmail(List<Map<String, Object>> sources) {
+    return rolesClaim.equals("email")
+        && sources.stream().anyMatch(OidcUserReader::hasUnverifiedEmail);
   }
 
   private static boolean hasUnverifiedEmail(Map<String, Object> claims) {

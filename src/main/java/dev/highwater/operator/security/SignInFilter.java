@@ -101,9 +101,16 @@ final class SignInFilter extends HttpFilter {
   private URI start(HttpServletRequest request, HttpServletResponse response, JsonNode body) {
     URI console = consoleOf(body.path("console").asString(""));
     requireSameOrigin(request, console);
-    SignIn signIn = SignIn.start(console, clock.millis() + SIGN_IN_TIME.toMillis());
+    long expiresAt = clock.millis() + SIGN_IN_TIME.toMillis();
     boolean anotherAccount = body.path("anotherAccount").asBoolean(false);
-    URI page = limited(() -> client.authorizationUri(signIn, anotherAccount));
+    return begin(
+        request,
+        response,
+        SignIn.start(console, expiresAt, anotherAccount, /* fewerScopes= */ false));
+  }
+
+  private URI begin(HttpServletRequest request, HttpServletResponse response, SignIn signIn) {
+    URI page = limited(() -> client.authorizationUri(signIn));
     cookies.addSignIn(request, response, signIn, SIGN_IN_TIME);
     return page;
   }
@@ -135,8 +142,13 @@ final class SignInFilter extends HttpFilter {
     }
     String code = body.path("code").asString("");
     if (code.isBlank()) {
-      throw SignInErrors.refused(
-          body.path("error").asString("no code"), body.path("error_description").asString(null));
+      String error = body.path("error").asString("no code");
+      SignIn next =
+          error.equals("invalid_scope") ? limited(() -> client.withFewerScopes(signIn)) : null;
+      if (next != null) {
+        return begin(request, response, next);
+      }
+      throw SignInErrors.refused(error, body.path("error_description").asString(null));
     }
     cookies.setSession(response, limited(() -> sessions.begin(signIn, code)), clock.millis());
     return null;

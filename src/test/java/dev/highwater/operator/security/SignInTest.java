@@ -287,6 +287,43 @@ class SignInTest {
   }
 
   @Test
+  void asksOnceMoreWithoutTheScopesThatItGuessed() throws Exception {
+    metadata.put("scopes_supported", List.of("openid", "email", "roles"));
+    startNode(1);
+    URI page = step("start", Map.of("console", CONSOLE, "anotherAccount", true)).url();
+    assertThat(page).hasParameter("scope", "openid email roles");
+
+    page = refuseScopeOf(page).url();
+    assertThat(page).hasParameter("scope", "openid email").hasParameter("prompt", "login");
+
+    assertThat(refuseScopeOf(page).text()).contains("invalid_scope", "oidc.scopes");
+  }
+
+  private Answer refuseScopeOf(URI page) throws Exception {
+    String state =
+        URLUtils.parseParameters(page.getRawQuery()).getOrDefault("state", List.of()).getFirst();
+    return step("finish", Map.of("state", state, "error", "invalid_scope"));
+  }
+
+  @Test
+  void anUnverifiedAddressIsNamedAsTheCause() throws Exception {
+    rolesClaim = "email";
+    startNode(1);
+
+    assertThat(signIn(Map.of("email", "a@b.example", "email_verified", false), Map.of()).text())
+        .contains("a@b.example has no role", "is not verified");
+  }
+
+  @Test
+  void anotherAccountAtGoogleIsSelected() throws Exception {
+    metadata.put("authorization_endpoint", "https://accounts.google.com/o/oauth2/v2/auth");
+    startNode(1);
+
+    assertThat(step("start", Map.of("console", CONSOLE, "anotherAccount", true)).url())
+        .hasParameter("prompt", "select_account");
+  }
+
+  @Test
   void refusesAnIdTokenThatIsNotForThisSignIn() throws Exception {
     for (String claim : List.of("nonce", "aud", "azp", "iss")) {
       assertThat(signIn(Map.of("roles", "on-call", claim, "another"), Map.of()).text())
