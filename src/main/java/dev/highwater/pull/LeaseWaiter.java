@@ -6,9 +6,12 @@ import dev.highwater.ingest.ProblemResponse;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 
@@ -17,6 +20,8 @@ import org.springframework.context.event.ContextClosedEvent;
  * waiting calls may hold a quarter of the port's connections. Thread-safe.
  */
 final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
+  private static final Logger log = LoggerFactory.getLogger(LeaseWaiter.class);
+
   /** How soon a call notices that its client has gone or its token was revoked. */
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -27,6 +32,7 @@ final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
   private final IntSupplier maxConnections;
   private final BooleanSupplier hasTenants;
   private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicBoolean hasRefused = new AtomicBoolean();
   private volatile boolean isStopping;
 
   /** The call that waits. */
@@ -67,15 +73,25 @@ final class LeaseWaiter implements ApplicationListener<ContextClosedEvent> {
     try {
       int all = waiting.incrementAndGet();
       if (all > limit || (all > limit / 2 && sharersOf(sink, waiters) > limit / 2)) {
-        throw new PullRefusal(
-            ProblemResponse.of(IngestErrorCode.TOO_MANY_PULLERS),
-            PullCallCounts.Result.TOO_MANY_PULLERS);
+        throw tooMany(limit);
       }
       return awaitTurn(waiters, deadline, caller);
     } finally {
       waiting.decrementAndGet();
       signals.leave(sink);
     }
+  }
+
+  private PullRefusal tooMany(int limit) {
+    String detail =
+        "A node lets %d pull calls wait, and %d of them for one %s. Use fewer calls with a higher max. The limit is a quarter of the port's connections, which a larger heap (-Xmx), server.tomcat.max-connections and the limit on open files raise."
+            .formatted(limit, limit / 2, hasTenants.getAsBoolean() ? "tenant" : "sink");
+    if (!hasRefused.getAndSet(true)) {
+      log.warn("Refused a pull call with 429. {}", detail);
+    }
+    return new PullRefusal(
+        ProblemResponse.of(IngestErrorCode.TOO_MANY_PULLERS).withDetail(detail),
+        PullCallCounts.Result.TOO_MANY_PULLERS);
   }
 
   /** Counts the calls that may take half of the places together. */

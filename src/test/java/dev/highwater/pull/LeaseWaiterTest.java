@@ -10,9 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** With 16 connections, four calls may wait. */
 @Tag("fast")
@@ -27,6 +31,7 @@ class LeaseWaiterTest {
   private final OfferSignals signals = new OfferSignals();
   private volatile boolean hasTenants;
   private volatile boolean isPresent = true;
+  private String refusal = "";
   private final LeaseWaiter waiter =
       new LeaseWaiter(EMPTY_BOARD, signals, () -> 16, () -> hasTenants);
 
@@ -52,6 +57,16 @@ class LeaseWaiterTest {
     assertThat(List.of(waits("b", "x"), waits("b", "y"))).containsExactly(true, true);
   }
 
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aRefusalNamesTheLimitAndWhatRaisesItAndIsLoggedOnce(CapturedOutput log) {
+    assertThat(Stream.generate(() -> waits("a", "x")).limit(4))
+        .containsExactly(true, true, false, false);
+
+    assertThat(refusal).contains("2 of them for one sink", "-Xmx");
+    assertThat(log.getAll()).containsOnlyOnce(refusal);
+  }
+
   private boolean waits(String tenant, String sink) {
     var checks = new AtomicInteger();
     var caller =
@@ -72,6 +87,10 @@ class LeaseWaiterTest {
     var call = new FutureTask<>(() -> waiter.await(address, deadline, caller));
     Thread.startVirtualThread(call);
     await().until(() -> call.isDone() || checks.get() > 0);
-    return !call.isDone() || !(call.exceptionNow() instanceof PullRefusal);
+    if (call.isDone() && call.exceptionNow() instanceof PullRefusal refused) {
+      refusal = refused.problem().detail();
+      return false;
+    }
+    return true;
   }
 }
