@@ -3,12 +3,10 @@ package dev.highwater.cli;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Prints what each sink responded to one hook, and why others did not get it. */
@@ -19,15 +17,17 @@ final class AttemptsCommand implements Runnable {
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
 
-  @Parameters(paramLabel = "HOOK", description = "The hook's id, as `search` prints it.")
-  private UUID id = new UUID(0, 0);
+  @Mixin private HookArgument argument = new HookArgument();
 
   @Option(names = "--sink", paramLabel = "NAME", description = "Show only this sink.")
   private @Nullable SinkName only;
 
   @Override
   public void run() {
-    String hook = "/api/v1/hooks/" + id;
+    argument.use(node, out, this::show);
+  }
+
+  private void show(String hook) {
     String sink = only == null ? null : only.nameFor(node, hook);
     JsonNode attempts = node.get(new ApiQuery(hook + "/attempts").with("sink", sink)).path("items");
     List<JsonNode> skipped =

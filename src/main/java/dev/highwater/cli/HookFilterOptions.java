@@ -3,7 +3,9 @@ package dev.highwater.cli;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -105,10 +107,7 @@ final class HookFilterOptions {
     } else if (eventId != null && looksLikeSeveralIds(eventId)) {
       out.note(ONE_EVENT_ID);
     } else if (text != null && CliRunner.isHookId(text)) {
-      out.note(
-          "TEXT searches only bodies. For a hook's own id, use `attempts`; for a provider's, --event-id.");
-    } else if (text != null && eventId == null) {
-      out.note("TEXT searches only bodies. For an id sent in a header, use --event-id.");
+      out.note("For a hook's own id, use `attempts`.");
     } else {
       out.note("Refused requests are not stored; `rejections` lists them.");
     }
@@ -135,7 +134,21 @@ final class HookFilterOptions {
     return applyTo(route, null);
   }
 
+  /** The searches for TEXT as an event id and as an event type, by what they take it for. */
+  Map<String, ApiQuery> otherReadingsOfText(String route) {
+    Map<String, ApiQuery> searches = new LinkedHashMap<>();
+    if (text != null && !text.isBlank() && eventId == null && eventTypes.isEmpty()) {
+      searches.put("event-id", applyTo(route, null, "event-id"));
+      searches.put("event-type", applyTo(route, null, "event-type"));
+    }
+    return searches;
+  }
+
   ApiQuery applyTo(String route, @Nullable SinkName sink) {
+    return applyTo(route, sink, "q");
+  }
+
+  private ApiQuery applyTo(String route, @Nullable SinkName sink, String parameterOfText) {
     Instant from = timeOf("--since", since, times::convert);
     Instant to = timeOf("--until", until, times::end);
     TimeParser.checkNotEmpty(since, until, command);
@@ -146,7 +159,7 @@ final class HookFilterOptions {
         progress == null && state != null && PROGRESSES.contains(state) && !STATES.contains(state);
     return new ApiQuery(route)
         .with(sink == null ? source : sink.narrow(source))
-        .with("q", text)
+        .with(parameterOfText, text)
         .with("event-id", eventId)
         .with("event-type", eventTypes.isEmpty() ? null : String.join(",", eventTypes))
         .with("state", isProgress ? null : state)

@@ -4,6 +4,7 @@ import dev.highwater.config.PastedTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import tools.jackson.databind.JsonNode;
     name = "replay",
     description = "Replay dead letters, stored or archived hooks, or quarantined requests.")
 final class ReplayCommand implements Callable<Integer> {
+  private static final int MAX_REMARKS = 100;
   private static final int POLLS_UNTIL_REMARK = 20;
   private static final long POLL_INTERVAL_NANOS = 500_000_000;
 
@@ -137,20 +139,31 @@ final class ReplayCommand implements Callable<Integer> {
     Set<String> told = new HashSet<>();
     while (isUnderway(replay)) {
       if (state(replay).equals("done") && ++pollsSinceQueued == POLLS_UNTIL_REMARK) {
+        bar.interrupt();
         out.note(
             "Everything is queued. A delivery that fails again follows its retry schedule, which"
                 + " can take days, and one to a paused sink waits for it; `status` shows why.");
       }
       // A delivery that was erased, or taken over by another replay, is never counted.
-      if (pollsSinceQueued > 0 && pollsSinceQueued % POLLS_UNTIL_REMARK == 0 && isIdle(replay)) {
-        replay = node.get(path);
-        break;
+      List<String> news = new ArrayList<>();
+      if (pollsSinceQueued > 0 && pollsSinceQueued % POLLS_UNTIL_REMARK == 0) {
+        List<JsonNode> busy = busySinksOf(replay);
+        if (busy.isEmpty()) {
+          replay = node.get(path);
+          break;
+        }
+        news.addAll(failuresDuring(replay, busy));
       }
       String waits = state(replay).equals("running") ? replay.path("note").asString("") : "";
-      bar.show(replay.path("share").asDouble(), line(replay));
-      if (!waits.isEmpty() && told.add(waits)) {
-        bar.interrupt();
-        out.note("The replay is " + waits + (waits.endsWith(".") ? "" : "."));
+      if (!waits.isEmpty()) {
+        news.add("The replay is " + waits + (waits.endsWith(".") ? "" : "."));
+      }
+      bar.show(shareEnded(replay), line(replay));
+      for (String one : news) {
+        if (told.size() < MAX_REMARKS && told.add(one)) {
+          bar.interrupt();
+          out.note(one);
+        }
       }
       LockSupport.parkNanos(POLL_INTERVAL_NANOS);
       replay = node.get(path);
@@ -267,20 +280,44 @@ final class ReplayCommand implements Callable<Integer> {
 
   /** A replay is done once everything is queued, so also wait for those deliveries. */
   private static boolean isUnderway(JsonNode replay) {
-    long ended = replay.path("delivered").asLong() + replay.path("dead").asLong();
-    return state(replay).equals("running")
-        || (state(replay).equals("done") && ended < replay.path("due").asLong());
+    return state(replay).equals("running") || (state(replay).equals("done") && pending(replay) > 0);
   }
 
-  /** Whether nothing is pending at the replay's sinks. One from the quarantine lists none. */
-  private boolean isIdle(JsonNode replay) {
+  /** The deliveries that the replay has queued, and that have not ended. */
+  private static long pending(JsonNode replay) {
+    return replay.path("due").asLong()
+        - replay.path("delivered").asLong()
+        - replay.path("dead").asLong();
+  }
+
+  private static double shareEnded(JsonNode replay) {
+    double open = (double) Math.max(0, pending(replay)) / Math.max(1, replay.path("due").asLong());
+    return replay.path("share").asDouble() * (1 - open);
+  }
+
+  private static List<String> failuresDuring(JsonNode replay, List<JsonNode> sinks) {
+    Instant start = Instant.parse(replay.path("createdAt").asString(Instant.EPOCH.toString()));
+    return sinks.stream()
+        .filter(sink -> sink.has("lastFailure"))
+        .filter(sink -> !Instant.parse(sink.at("/lastFailure/at").asString()).isBefore(start))
+        .map(
+            sink ->
+                "An attempt at %s failed and will be retried: %s"
+                    .formatted(
+                        sink.path("name").asString(), sink.at("/lastFailure/why").asString()))
+        .toList();
+  }
+
+  /** The replay's sinks at which something is pending. One from the quarantine lists none. */
+  private List<JsonNode> busySinksOf(JsonNode replay) {
     var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
     List<JsonNode> served = replay.path("sinks").valueStream().toList();
     return node.get(new ApiQuery("/api/v1/sinks").with(name).with("limit", "200"))
         .path("items")
         .valueStream()
         .filter(sink -> served.isEmpty() || served.contains(sink.path("name")))
-        .allMatch(sink -> sink.path("pending").asLong() == 0);
+        .filter(sink -> sink.path("pending").asLong() > 0)
+        .toList();
   }
 
   private static String state(JsonNode replay) {
@@ -295,7 +332,10 @@ final class ReplayCommand implements Callable<Integer> {
             + replay.path("dead").asLong()
             + " dead-lettered, ";
     if (left == 0) {
-      return outcomes + "0 remaining";
+      return outcomes
+          + (isUnderway(replay) && pending(replay) > 0
+              ? pending(replay) + " being tried"
+              : "0 remaining");
     }
     long perSecond = Math.max(1, replay.path("rate").asLong());
     String time = DurationFormatter.format(Duration.ofSeconds(left / perSecond + 1));

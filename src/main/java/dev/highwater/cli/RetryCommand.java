@@ -1,6 +1,5 @@
 package dev.highwater.cli;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,9 +23,7 @@ import tools.jackson.databind.JsonNode;
       "%nExample: retry evt_1NG8Du2eZvKYlo2C"
     })
 final class RetryCommand implements Callable<Integer> {
-  private static final int MAX_MATCHES = 200;
   private static final int MAX_NAMED_BATCHES = 5;
-  private static final int NOT_FOUND = 404;
 
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
@@ -91,25 +88,12 @@ final class RetryCommand implements Callable<Integer> {
           return List.of(hook);
         }
       } catch (ApiClientException e) {
-        if (e.status() != NOT_FOUND) {
+        if (e.status() != HookArgument.NOT_FOUND) {
           throw e;
         }
       }
     }
-    ApiQuery query =
-        new ApiQuery("/api/v1/hooks").with(source).with("event-id", id).with("limit", MAX_MATCHES);
-    List<JsonNode> hooks = new ArrayList<>();
-    String cursor = null;
-    do {
-      JsonNode page = node.get(query.with("cursor", cursor));
-      page.path("items").forEach(hooks::add);
-      cursor = page.has("next") ? page.path("next").asString() : null;
-      if (hooks.size() > MAX_MATCHES) {
-        throw new ApiClientException(
-            "More than " + MAX_MATCHES + " hooks have this event id; use `search --replay`.");
-      }
-    } while (cursor != null);
-    return hooks;
+    return HookArgument.withEventId(node, source, id);
   }
 
   private void retry(String hook) {

@@ -26,6 +26,8 @@ final class SearchCommand implements Runnable {
   static final List<String> COLUMNS =
       List.of("RECEIVED", "HOOK", "SOURCE", "STATE", "TYPE", "EVENT ID", "PROGRESS");
 
+  private static final int BAD_REQUEST = 400;
+
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
   @Mixin private HookFilterOptions filter;
@@ -138,12 +140,32 @@ final class SearchCommand implements Runnable {
 
   private void list() {
     List<JsonNode> hooks = limit.read(node, filter.applyTo("/api/v1/hooks"), out);
+    for (var other : filter.otherReadingsOfText("/api/v1/hooks").entrySet()) {
+      if (hooks.isEmpty()) {
+        hooks = readUnlessRefused(other.getValue());
+        if (!hooks.isEmpty()) {
+          out.note("No body has this text; these hooks match it as --" + other.getKey() + ".");
+        }
+      }
+    }
     hooks.forEach(out::json);
     if (hooks.isEmpty()) {
       out.println("No hooks match.");
       filter.explainNoMatch(node, out);
     } else {
       TextTable.print(out, COLUMNS, hooks.stream().map(SearchCommand::row).toList());
+    }
+  }
+
+  /** A text may be too long for an id, or no valid list of types. */
+  private List<JsonNode> readUnlessRefused(ApiQuery search) {
+    try {
+      return limit.read(node, search, out);
+    } catch (ApiClientException e) {
+      if (e.status() != BAD_REQUEST) {
+        throw e;
+      }
+      return List.of();
     }
   }
 

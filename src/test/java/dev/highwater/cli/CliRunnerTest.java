@@ -263,6 +263,54 @@ class CliRunnerTest extends FakeNodeFixture {
   }
 
   @Test
+  void aReplayWhoseDeliveryFailsAgainSaysSoWithTheConsumersAnswer() {
+    String job =
+        """
+        {"id":"j","tenant":"default","source":"shop","sinks":["out"],"state":"done","share":1,
+         "createdAt":"2026-01-31T12:00:00Z","due":1,"delivered":%d}""";
+    responses.put("POST /api/v1/replays", job.formatted(0));
+    responses.put("GET /api/v1/replays/j", job.formatted(0));
+    responses.put(
+        "GET /api/v1/sinks",
+        """
+        {"items":[{"name":"out","pending":1,
+          "lastFailure":{"at":"2026-01-31T12:00:01Z","why":"HTTP 422"}}]}""");
+
+    var exit = CompletableFuture.supplyAsync(() -> run("replay", "shop"));
+    try {
+      await().until(() -> err.toString().contains("at out failed and will be retried: HTTP 422"));
+      assertThat(out.toString()).contains("1 being tried").doesNotContain("#", "0 remaining");
+    } finally {
+      responses.put("GET /api/v1/replays/j", job.formatted(1));
+    }
+    assertThat(exit.join()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "give-up, evt_1",
+    "redeliver, evt_1",
+    "give-up, 72d3162e-cc78-11e3-81ab-4c9367dc0958"
+  })
+  void aHookMayBeNamedByItsEventId(String command, String id) {
+    responses.put("GET /api/v1/hooks", "{\"items\":[{\"id\":\"h\"}]}");
+    responses.put("POST /api/v1/hooks/h/" + command, "{\"deliveries\":1}");
+
+    assertThat(run(command, id)).as("%s", err).isZero();
+    assertThat(queries).anyMatch(query -> query.contains("event-id=" + id));
+    assertThat(requests.getLast()).startsWith("POST /api/v1/hooks/h/" + command);
+  }
+
+  @Test
+  void anEventIdOfSeveralHooksChangesNone() {
+    responses.put("GET /api/v1/hooks", "{\"items\":[{\"id\":\"h1\"},{\"id\":\"h2\"}]}");
+
+    assertThat(run("give-up", "evt_1")).isOne();
+    assertThat(out.toString()).contains("h1", "h2");
+    assertThat(requests).noneMatch(request -> request.startsWith("POST"));
+  }
+
+  @Test
   void aMalformedTokenIsNotReportedAsABadUrl(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "hw_1234\nhw_5678\n");
 
@@ -591,8 +639,7 @@ class CliRunnerTest extends FakeNodeFixture {
     "search --sink x, needs --replay",
     "search x --give-up --limit 1, narrow the search",
     "search x --give-up --replay, Use either",
-    "give-up evt_1, expected a hook id",
-    "attempts evt_1, expected a hook id"
+    "erase --hook-id evt_1, expected a hook id"
   })
   void invalidArgumentsAreExplained(String command, String message) {
     assertThat(run(command.split(" ", -1))).isEqualTo(2);
