@@ -52,6 +52,20 @@ class RefusingDatabaseTest {
     cluster.consumer().awaitDelivery(node.send("shop", "afterwards"));
   }
 
+  @Test
+  void aHookThatMayStayLocalWaitsForOnlyOneTimeoutOfASilentDatabase() {
+    try (var commit = node.proxy().holdCommit("INSERT INTO hw_hook")) {
+      var hook = TwoNodeFixture.inBackground(() -> node.send("impatient", "frozen"));
+      commit.awaitTriggered();
+      node.proxy().blackhole();
+
+      cluster.consumer().awaitDelivery(hook.join());
+      assertThat(node.bean(MemberSession.class).isDatabaseSilent()).isTrue();
+    } finally {
+      node.proxy().restore();
+    }
+  }
+
   private JsonNode details() {
     return node.health("cluster").path("details");
   }

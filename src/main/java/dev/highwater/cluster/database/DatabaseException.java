@@ -1,9 +1,11 @@
 package dev.highwater.cluster.database;
 
 import dev.highwater.store.StoreException;
+import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.core.NestedExceptionUtils;
 
 /** A transaction failed. The message never holds row values or credentials. */
 public final class DatabaseException extends StoreException {
@@ -64,6 +66,11 @@ public final class DatabaseException extends StoreException {
   /** Whether the server ended the session because this node paused within the transaction. */
   public boolean isIdleTimeout() {
     return sqlState.equals("25P03");
+  }
+
+  /** Whether the server sent nothing for longer than its own timeouts allow. */
+  public boolean isServerSilent() {
+    return NestedExceptionUtils.getRootCause(this) instanceof SocketTimeoutException;
   }
 
   /** Whether no connection could be opened. */

@@ -330,7 +330,7 @@ public final class ReplicatorService implements HookSubmitter {
   private boolean admit(
       RequestAwaitingCommit request, IntakeResult.@Nullable Refused localRefusal) {
     boolean outage = session.lastFailure() != null || session.isAbandoned();
-    boolean mustWait = outage || failures.isBackingOff();
+    boolean mustWait = outage || session.isDatabaseSilent() || failures.isBackingOff();
     boolean givenUp = outage || request.failures() >= (failures.isFailing() ? 1 : MAX_FAILURES);
     if (localRefusal != null) {
       request.fail(localRefusal.code(), observer);

@@ -95,6 +95,7 @@ public final class MemberSession {
   private volatile boolean joined;
   private volatile boolean reconciled;
   private volatile boolean newMember;
+  private volatile boolean isDatabaseSilent;
   private volatile @Nullable String failure;
 
   MemberSession(
@@ -183,6 +184,14 @@ public final class MemberSession {
 
   boolean hasUnpublishedPosition() {
     return durablePosition.get() > publishedPosition;
+  }
+
+  /**
+   * Whether a transaction has timed out without an answer, and the heartbeat has not joined since.
+   * Commits fail at once meanwhile, because their senders cannot wait for a second timeout.
+   */
+  public boolean isDatabaseSilent() {
+    return isDatabaseSilent;
   }
 
   /** Whether the store has been compared with the database, as far as the last join required. */
@@ -296,11 +305,11 @@ public final class MemberSession {
 
   /** During an outage the heartbeat holds the lock for whole timeouts. */
   private void lockUnlessUnavailable() throws StoreUnavailableException {
-    if (failure != null) {
+    if (failure != null || isDatabaseSilent) {
       throw unavailable();
     }
     lock.lock();
-    if (failure != null) {
+    if (failure != null || isDatabaseSilent) {
       lock.unlock();
       throw unavailable();
     }
@@ -340,6 +349,7 @@ public final class MemberSession {
       }
       if (e.isOutcomeUnknown() || e.isSessionLost() || e.isSchemaMissing()) {
         joined = false;
+        isDatabaseSilent = e.isServerSilent();
       }
       throw e;
     }
@@ -393,6 +403,7 @@ public final class MemberSession {
     durablePosition.set(0);
     publishedPosition = 0;
     failure = null;
+    isDatabaseSilent = false;
     requireStored(await(submit(new MemberPositionWrite(next.stored(), true, LocalWrite.NOTHING))));
     unusedId = UUID.randomUUID();
     joined = true;
