@@ -66,6 +66,7 @@ public final class CliRunner {
             .addSubcommand(new DeadLettersCommand())
             .addSubcommand(new ReplayCommand(clock))
             .addSubcommand(new ReloadCommand())
+            .addSubcommand(new CheckRollbackCommand())
             .addSubcommand(new NotificationsCommand())
             .addSubcommand(new DrainCommand())
             .addSubcommand(new ForgetMemberCommand())

@@ -88,6 +88,7 @@ final class HookFilterOptions {
   private CommandSpec command = CommandSpec.create();
 
   private final TimeParser times;
+  private boolean isTextReadOtherwise;
 
   HookFilterOptions(Clock clock) {
     this.times = new TimeParser(clock);
@@ -108,6 +109,8 @@ final class HookFilterOptions {
       out.note(ONE_EVENT_ID);
     } else if (text != null && CliRunner.isHookId(text)) {
       out.note("For a hook's own id, use `attempts`.");
+    } else if (text != null && eventId == null && !isTextReadOtherwise) {
+      out.note("Here TEXT searches only bodies. For an id sent in a header, use --event-id.");
     } else {
       out.note("Refused requests are not stored; `rejections` lists them.");
     }
@@ -138,6 +141,7 @@ final class HookFilterOptions {
   Map<String, ApiQuery> otherReadingsOfText(String route) {
     Map<String, ApiQuery> searches = new LinkedHashMap<>();
     if (text != null && !text.isBlank() && eventId == null && eventTypes.isEmpty()) {
+      isTextReadOtherwise = true;
       searches.put("event-id", applyTo(route, null, "event-id"));
       searches.put("event-type", applyTo(route, null, "event-type"));
     }

@@ -1,10 +1,12 @@
 package dev.highwater.config;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a release understands of the state that a cluster shares. During a rolling upgrade, a
  * feature that older nodes would misread waits until every live member has its level. Numbers are
  * stored, so they never change; a new level goes last. A level whose comment names a release is
- * closed to new features.
+ * closed to new features, and is listed in {@link #ofRelease}.
  */
 public enum FeatureLevel {
   /** Release 1.0.0, which reports no level. */
@@ -28,6 +30,15 @@ public enum FeatureLevel {
 
   FeatureLevel(int number) {
     this.number = number;
+  }
+
+  /** The level of an earlier release, such as {@code 1.1.0} or {@code v1.1}; null if unknown. */
+  public static @Nullable FeatureLevel ofRelease(String version) {
+    return switch (version.strip().replaceFirst("^v?(\\d+\\.\\d+)(\\.\\d+)?$", "$1")) {
+      case "1.0" -> INITIAL;
+      case "1.1" -> DELIVERY_REQUESTS;
+      default -> null;
+    };
   }
 
   public int number() {

@@ -112,7 +112,8 @@ class CliRunnerTest extends FakeNodeFixture {
     "dead-letters strpie, no source default/strpie",
     "'search --event-id evt_1,evt_2', one exact id",
     "export --event-id evt_*, one exact id",
-    "search 72d3162e, use --event-id",
+    "search 72d3162e --replay, use --event-id",
+    "search 72d3162e, `rejections`",
     "search --event-id evt_4, `rejections`"
   })
   void anEmptyResultNamesTheLikelyMistake(String command, String hint) {

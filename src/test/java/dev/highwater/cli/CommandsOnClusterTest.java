@@ -374,11 +374,27 @@ class CommandsOnClusterTest {
     String export = outputOf("export --event-type pa* --source " + source);
     assertThat(JsonMapper.shared().readTree(export).path("body").asString()).isEqualTo(body);
     assertThat(outputOf("attempts " + id)).contains("app  attempt 1", "delivered");
+    assertThat(outputOf("attempts e&1+")).contains("app  attempt 1", "delivered");
+    assertThat(outputOf(search + " pa*")).contains(id).doesNotContain(other);
+    assertThat(outputOf(search + " pa* --replay")).contains("deliveries queued: 0");
     assertThat(outputOf(search + " Grüße --replay")).contains("deliveries queued: 1");
     assertThat(outputOf("dead-letters " + source)).contains("No dead letters.");
 
     b.post(source, "{}", "Authorization", "Bearer wrong").is(401);
     await().until(() -> outputOf("rejections " + source), text -> text.contains("no_match"));
+  }
+
+  @Test
+  void aRollbackCheckNamesWhatOnlyALaterReleaseKnows() {
+    createSource("\"type\":\"none\",\"expect-every\":\"30d\"");
+
+    assertThat(run(b.operatorPort(), "check-rollback 1.0.0")).isOne();
+    assertThat(out.toString()).contains(source + ": remove the setting expect-every");
+    out.getBuffer().setLength(0);
+    run(b.operatorPort(), "check-rollback v1.1");
+    assertThat(out.toString()).isNotEmpty().doesNotContain(source);
+    assertThat(run(b.operatorPort(), "check-rollback 9")).isOne();
+    assertThat(err.toString()).contains("such as 1.1.0");
   }
 
   @Test

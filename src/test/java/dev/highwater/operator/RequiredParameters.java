@@ -12,7 +12,10 @@ public final class RequiredParameters {
 
   /** The query that an operation needs, or an empty one. Fails on a name without a value here. */
   public static String of(JsonNode operation, String source, String sink) {
-    var values = Map.of("tenant", "default", "source", source, "sink", sink, "name", "other");
+    var values =
+        Map.of(
+            "tenant", "default", "source", source, "sink", sink, "name", "other", "release",
+            "1.0.0");
     return operation
         .path("parameters")
         .valueStream()

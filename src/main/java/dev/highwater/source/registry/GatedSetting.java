@@ -1,5 +1,6 @@
 package dev.highwater.source.registry;
 
+import static dev.highwater.config.FeatureLevel.COMPUTED_KEYS;
 import static dev.highwater.config.FeatureLevel.DELIVERY_REQUESTS;
 
 import dev.highwater.config.DeclaredSettings;
@@ -97,7 +98,11 @@ public record GatedSetting(
                       settings ->
                           settings.has("scheme.signature.separator")
                               && !settings.has("scheme.signature.assignment")),
-                  value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS)))
+                  value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS),
+                  when(
+                      "Host in a sink's headers",
+                      COMPUTED_KEYS,
+                      settings -> settings.has("sinks.headers.host"))))
           .toList();
 
   /** The types of release 1.0.0. Every other one is gated, so a new provider needs no entry. */
@@ -184,14 +189,15 @@ public record GatedSetting(
    * document need not be valid on this node.
    */
   public static @Nullable GatedSetting newestIn(byte[] document) {
+    return usedIn(document).max(Comparator.comparing(GatedSetting::level)).orElse(null);
+  }
+
+  static Stream<GatedSetting> usedIn(byte[] document) {
     var settings = DocumentSettings.of(document);
     Stream<GatedSetting> types =
         settings.keywords("type").stream()
             .filter(type -> !INITIAL_TYPES.contains(type))
             .map(type -> when("the type " + type, DELIVERY_REQUESTS, _ -> true));
-    return Stream.concat(types, ALL.stream())
-        .filter(gated -> gated.isUsed().test(settings))
-        .max(Comparator.comparing(GatedSetting::level))
-        .orElse(null);
+    return Stream.concat(types, ALL.stream()).filter(gated -> gated.isUsed().test(settings));
   }
 }

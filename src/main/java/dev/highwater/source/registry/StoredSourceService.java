@@ -316,6 +316,24 @@ public final class StoredSourceService {
     return awaiting;
   }
 
+  /** For each stored source that a release of this level would refuse, what it does not know. */
+  public Map<SourceRef, List<String>> settingsAbove(FeatureLevel level) {
+    Map<SourceRef, List<String>> bySource = new LinkedHashMap<>();
+    directory
+        .storedEntries()
+        .forEach(
+            (source, entry) ->
+                bySource.put(
+                    source,
+                    GatedSetting.usedIn(entry.document())
+                        .filter(setting -> setting.level().compareTo(level) > 0)
+                        .map(GatedSetting::description)
+                        .distinct()
+                        .toList()));
+    bySource.values().removeIf(List::isEmpty);
+    return bySource;
+  }
+
   /** The sources that were stored with a mask or a placeholder as a value, by name. */
   public List<SourceRef> damaged() {
     return directory.damaged();

@@ -37,6 +37,7 @@ class GatedSettingTest {
           {'jwt':{'issuer':['*']}}                          | the value * of jwt.issuer
           {'jwt':{'audience':'*'}}                          | the value * of jwt.audience
           {'sinks':[{'type':'postgres','table':'inbox'}]}   | the sink setting table
+          {'sinks':[{'headers':{'HOST':'a'}}]}              | Host in a sink's headers
           {'methods.0':'GET'}                               | the value GET of methods
           {'type':'Basic','secrets':['a:b','key:']}         | a Basic login that ends in a colon
           {'type':'svix','secrets':['v1,whsec_YWJj']}       | a secret that starts with v1,whsec_
