@@ -38,6 +38,9 @@ public record GatedSetting(
       Stream.concat(
               declared(),
               Stream.of(
+                  prefix("order-by", "cel", COMPUTED_KEYS),
+                  prefix("version", "cel", COMPUTED_KEYS),
+                  prefix("version", "header", COMPUTED_KEYS),
                   value("jwt.issuer", "*", DELIVERY_REQUESTS),
                   value("jwt.audience", "*", DELIVERY_REQUESTS),
                   value("sinks.type", "pull", DELIVERY_REQUESTS),
@@ -91,6 +94,7 @@ public record GatedSetting(
                       settings ->
                           Stream.of("sinks.filter.body", "sinks.order-by")
                               .flatMap(path -> settings.values(path).stream())
+                              .filter(value -> !DocumentSettings.startsWith(value, "cel"))
                               .anyMatch(BodyPath::hasNewerSyntax)),
                   when(
                       "a signature list without labels",
@@ -176,6 +180,14 @@ public record GatedSetting(
   static GatedSetting value(String path, String keyword, FeatureLevel level) {
     return when(
         "the value " + keyword + " of " + path, level, settings -> settings.has(path, keyword));
+  }
+
+  /** A new keyword before the colon in a released setting of a sink. */
+  private static GatedSetting prefix(String name, String keyword, FeatureLevel level) {
+    return when(
+        "the prefix " + keyword + ": in the sink setting " + name,
+        level,
+        settings -> settings.hasPrefix("sinks." + name, keyword));
   }
 
   /** A combination of settings that older releases refuse. */

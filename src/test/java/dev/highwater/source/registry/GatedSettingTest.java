@@ -3,7 +3,9 @@ package dev.highwater.source.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.config.FeatureLevel;
 import dev.highwater.source.ProviderRegistry;
+import dev.highwater.source.registry.document.DocumentSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +96,30 @@ class GatedSettingTest {
       String document = ("{'sinks':[" + sink + "]}").replace('\'', '"').formatted(path);
       assertThat(GatedSetting.newestIn(document.getBytes(UTF_8)) != null).isEqualTo(isNew);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          order-by | cel:string(body.id) | the prefix cel: in the sink setting order-by
+          orderBy  | ' CEL :body.id'     | the prefix cel: in the sink setting order-by
+          version  | Cel:[body.v, 1]     | the prefix cel: in the sink setting version
+          version  | header:X-Time       | the prefix header: in the sink setting version
+          order-by | header:cel          |
+          order-by | body:cel:x          |
+          """)
+  void computedKeysAndVersionsWaitForTheirLevel(
+      String setting, String value, @Nullable String description) {
+    String document = "{\"sinks\":[{\"%s\":\"%s\"}]}".formatted(setting, value);
+    var settings = DocumentSettings.of(document.getBytes(UTF_8));
+
+    assertThat(GatedSetting.ALL)
+        .filteredOn(gated -> gated.sinkSetting() == null && gated.isUsed().test(settings))
+        .allMatch(gated -> gated.level() == FeatureLevel.COMPUTED_KEYS)
+        .extracting(GatedSetting::description)
+        .isEqualTo(description == null ? List.of() : List.of(description));
   }
 
   @Test

@@ -54,6 +54,17 @@ public final class DocumentSettings {
     return keywords(path).contains(SettingValueParser.keyword(keyword));
   }
 
+  /** Whether the setting has this keyword before a colon, as {@code cel:body.id} has "cel". */
+  public boolean hasPrefix(String path, String keyword) {
+    return values(path).stream().anyMatch(value -> startsWith(value, keyword));
+  }
+
+  /** The same for one value. */
+  public static boolean startsWith(String value, String keyword) {
+    int colon = value.indexOf(':');
+    return colon >= 0 && SettingValueParser.keyword(value.substring(0, colon)).equals(keyword);
+  }
+
   /** Returns the setting's values as written. */
   public List<String> values(String path) {
     return valuesByPath.getOrDefault(pathOf(path), List.of());
