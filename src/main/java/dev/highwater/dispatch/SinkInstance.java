@@ -11,7 +11,6 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.sink.Sink;
@@ -168,21 +167,30 @@ public final class SinkInstance {
     return rules.newest();
   }
 
-  /** Whether it takes a key or version from the body to skip outdated hooks. */
+  /** Whether it reads the body to skip outdated hooks. */
   public boolean comparesBodies() {
-    return newest().remembersVersions()
-        && (newest().version() != null || order() instanceof OrderRule.ByBody);
+    return newest().remembersVersions() && (newest().version() != null || order().readsBody());
+  }
+
+  /** The paths to the first item of the lists from which the key or version is read. */
+  public List<List<String>> comparedLists() {
+    VersionRule version = newest().version();
+    return version == null
+        ? order().lists()
+        : Stream.concat(order().lists().stream(), version.lists().stream()).toList();
+  }
+
+  /** The steps that computing a hook's key and version has lately taken. */
+  public int comparingSteps() {
+    return (order() instanceof OrderRule.Computed(var key) ? key.averageSteps() : 0)
+        + (newest().version() instanceof VersionRule.Computed(var version)
+            ? version.averageSteps()
+            : 0);
   }
 
   /** Whether the key or version is read from a list, beside which the hook has further events. */
   public boolean missesEventsOf(Hook hook) {
-    VersionRule version = newest().version();
-    List<List<String>> listPaths =
-        Stream.of(
-                order() instanceof OrderRule.ByBody(var key) ? key.steps() : List.<String>of(),
-                version == null ? List.<String>of() : version.path().steps())
-            .filter(Batch::isListPath)
-            .toList();
+    List<List<String>> listPaths = comparedLists();
     if (listPaths.isEmpty()) {
       return false;
     }
@@ -193,6 +201,11 @@ public final class SinkInstance {
 
   private boolean sharesContext(Hook hook, LazyDecodedBody body, List<String> path) {
     return sourceTraits.events().sharesContext(hook.content().headers(), body, path);
+  }
+
+  /** The source's rule if the sink skips outdated hooks, and otherwise one that reads nothing. */
+  public EventRule events() {
+    return sourceTraits.events();
   }
 
   public List<List<String>> eventLists() {
@@ -250,6 +263,7 @@ public final class SinkInstance {
 
   public boolean hasSameConfiguration(SinkInstance other) {
     return definition.equals(other.definition)
+        && order().equals(other.order())
         && unmetNeeds.equals(other.unmetNeeds)
         && sourceTraits.equals(other.sourceTraits)
         && expressionTraits.equals(other.expressionTraits);

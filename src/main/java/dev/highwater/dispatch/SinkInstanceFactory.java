@@ -122,7 +122,7 @@ final class SinkInstanceFactory {
   /** A broker's attempts each read their key, which can mean parsing the whole body. */
   private static Function<Hook.Content, @Nullable String> orderValueReader(
       Source source, OrderRule order) {
-    if (!(order instanceof OrderRule.ByBody)) {
+    if (!order.readsBody()) {
       return order::valueIn;
     }
     var reading = new TimedStep(source.ref());
@@ -150,7 +150,7 @@ final class SinkInstanceFactory {
       var transform =
           TransformCompiler.compile(
               definition.common().transform(), definition.settings().keySet());
-      var policies = SinkPolicies.of(definition.common());
+      var policies = SinkPolicies.of(definition.common(), source);
       List<String> unmetNeeds = new ArrayList<>(eventFieldsLackedBy(source, definition));
       var input =
           new SinkFactoryInput(

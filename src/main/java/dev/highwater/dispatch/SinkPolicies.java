@@ -7,6 +7,7 @@ import dev.highwater.dispatch.ordering.OrderRuleParser;
 import dev.highwater.dispatch.retry.RetryPolicy;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkRateLimit;
+import dev.highwater.source.Source;
 import org.jspecify.annotations.Nullable;
 
 /** The retry, circuit breaker, ordering and rate policies of a sink, independent of its type. */
@@ -18,14 +19,20 @@ public record SinkPolicies(
     NewestPolicy newest) {
 
   public static SinkPolicies defaults() {
-    return of(CommonSinkSettings.DEFAULT);
+    CommonSinkSettings settings = CommonSinkSettings.DEFAULT;
+    return new SinkPolicies(
+        RetryPolicy.of(settings.retry()),
+        BreakerPolicy.of(settings.breaker()),
+        new OrderRule.None(),
+        null,
+        NewestPolicy.NONE);
   }
 
   /**
    * @throws IllegalArgumentException if {@code order-by} or {@code version} is invalid
    */
-  static SinkPolicies of(CommonSinkSettings settings) {
-    OrderRule order = OrderRuleParser.parse(settings.orderBy());
+  static SinkPolicies of(CommonSinkSettings settings, Source source) {
+    OrderRule order = OrderRuleParser.parse(settings.orderBy(), source);
     if (order instanceof OrderRule.Serial
         && (settings.version() != null || settings.debounce() != null)) {
       order = new OrderRule.SingleKey();
@@ -35,6 +42,6 @@ public record SinkPolicies(
         BreakerPolicy.of(settings.breaker()),
         order,
         settings.rateLimit(),
-        NewestPolicy.of(settings, order));
+        NewestPolicy.of(settings, order, source));
   }
 }

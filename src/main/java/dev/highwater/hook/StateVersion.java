@@ -22,6 +22,11 @@ public record StateVersion(boolean isTime, BigDecimal value) {
 
   private static final int MAX_SCALE = 128;
 
+  public static final int MAX_RANK = 999;
+
+  /** A rank takes the three decimal places after these. Stored versions depend on that. */
+  public static final int MAX_RANKED_SCALE = 20;
+
   /**
    * A hexadecimal counter, as S3's sequencer is, must not pass for a huge number: later ones would
    * be skipped.
@@ -97,6 +102,18 @@ public record StateVersion(boolean isTime, BigDecimal value) {
   private static int field(Matcher time, String name) {
     String digits = time.group(name);
     return digits == null ? 0 : Integer.parseInt(digits);
+  }
+
+  /**
+   * Adds a rank that orders equal versions and no others. It is folded into the value, so that the
+   * store and the database compare it like any version.
+   *
+   * @return null if the value has digits where the rank would go
+   */
+  public @Nullable StateVersion withRank(int rank) {
+    return value.stripTrailingZeros().scale() > MAX_RANKED_SCALE
+        ? null
+        : new StateVersion(isTime, value.add(BigDecimal.valueOf(rank, MAX_RANKED_SCALE + 3)));
   }
 
   /** False if the kinds differ. */

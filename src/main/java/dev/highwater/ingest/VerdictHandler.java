@@ -10,6 +10,7 @@ import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LargeBodyTurns;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.UnsplitReason;
+import dev.highwater.hook.expression.ExpressionInput;
 import dev.highwater.hook.expression.WorkLimitException;
 import dev.highwater.ingest.IngestProgress.Result;
 import dev.highwater.ingest.IngestProgress.Submitted;
@@ -196,10 +197,11 @@ final class VerdictHandler {
       }
     }
     content = content.with(source.events().keyOf(content, verified.request().view()));
-    List<SinkDefinition> matching = source.matchingSinks(content, verified.request().view());
+    var input = new ExpressionInput(source, content, verified.request().view());
+    List<SinkDefinition> matching = source.matchingSinks(input);
     int[] sinks = idsOf(source, matching);
     var misses =
-        source.pathMisses().missedBy(verified, content.dedupe() != null, matching, unsplit);
+        source.pathMisses().missedBy(verified, input, content.dedupe() != null, matching, unsplit);
     if (!incoming.sourceIsCurrent().getAsBoolean()) {
       return new Result(ProblemResponse.of(IngestErrorCode.UNKNOWN_SOURCE), body.length);
     }

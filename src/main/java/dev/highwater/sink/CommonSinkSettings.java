@@ -42,7 +42,8 @@ public record CommonSinkSettings(
         @Nullable SinkRateLimit rateLimit,
     @Setting(
             title = "Order by",
-            help = "Delivers in order by `source`, `tenant`, `header:NAME` or `body:PATH`.",
+            help =
+                "Delivers in order by `source`, `tenant`, `header:NAME`, `body:PATH` or `cel:EXPRESSION`.",
             example = "body:order.id",
             group = "Ordering and large bodies")
         @Nullable String orderBy,
@@ -50,7 +51,8 @@ public record CommonSinkSettings(
             title = "Version",
             help =
                 "Skips a hook that is older than one already delivered for its `order-by` key."
-                    + " `body:PATH` names a number or a timestamp.",
+                    + " `body:PATH`, `header:NAME` or `cel:EXPRESSION` gives a number or a"
+                    + " timestamp.",
             example = "body:order.updated_at",
             group = "Ordering and large bodies",
             since = FeatureLevel.DELIVERY_REQUESTS)
@@ -114,7 +116,7 @@ public record CommonSinkSettings(
     }
   }
 
-  /** The keyword of {@code order-by} may have any case; a header's name or a path follows it. */
+  /** The keyword of {@code order-by} may have any case; what follows it keeps its own. */
   public CommonSinkSettings {
     if (orderBy != null) {
       int end = orderBy.contains(":") ? orderBy.indexOf(':') : orderBy.length();

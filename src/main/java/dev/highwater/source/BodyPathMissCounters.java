@@ -1,10 +1,14 @@
 package dev.highwater.source;
 
+import dev.highwater.hook.HookPart;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.StateVersion;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.body.UnsplitReason;
+import dev.highwater.hook.expression.ExpressionInput;
+import dev.highwater.hook.expression.FixedTextMasker;
+import dev.highwater.hook.expression.StateExpression;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.hook.filter.HookFilter;
 import dev.highwater.source.signature.DedupeKeySpec;
@@ -16,15 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Counts the hooks in which a body path of one source found nothing, which is how a misspelt path
- * shows. Holds one counter per configured path and starts at zero when the source is replaced.
- * Thread-safe.
+ * shows. The expression or header of a key or version counts as a path. Holds one counter per
+ * configured path and starts at zero when the source is replaced. Thread-safe.
  */
 public final class BodyPathMissCounters {
   static final BodyPathMissCounters NONE =
@@ -37,6 +42,10 @@ public final class BodyPathMissCounters {
   private static final String ORDER_BY = "order-by";
   private static final String VERSION = "version";
   private static final String BODY = "body:";
+  private static final String HEADER = "header:";
+
+  /** The sender of a large request must not wait for an expression on each part just to count. */
+  private static final int MAX_EVALUATED_PARTS = 32;
 
   /**
    * A setting that has paths.
@@ -51,10 +60,11 @@ public final class BodyPathMissCounters {
   public static final class PathCounter {
     private final Rule rule;
     private final String path;
-    private final Predicate<UnverifiedRequest> misses;
+    private final BiPredicate<UnverifiedRequest, ExpressionInput> misses;
     private final AtomicLong hooks = new AtomicLong();
 
-    private PathCounter(Rule rule, String path, Predicate<UnverifiedRequest> misses) {
+    private PathCounter(
+        Rule rule, String path, BiPredicate<UnverifiedRequest, ExpressionInput> misses) {
       this.rule = rule;
       this.path = path;
       this.misses = misses;
@@ -111,11 +121,11 @@ public final class BodyPathMissCounters {
           new PathCounter(
               DEDUPE,
               path.text(),
-              request ->
+              (request, _) ->
                   Objects.requireNonNullElse(path.read(request.view().orQuery()), "").isEmpty()));
     }
     if (split.configuredPath() != null) {
-      all.add(new PathCounter(SPLIT, split.configuredPath(), _ -> true));
+      all.add(new PathCounter(SPLIT, split.configuredPath(), (_, _) -> true));
     }
     eventParts.forEach((field, parts) -> all.addAll(ofEventField(field, parts, split, sinks)));
     for (SinkDefinition sink : sinks) {
@@ -126,7 +136,7 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule("filter", sink.name()),
                 path.text(),
-                request ->
+                (request, _) ->
                     filter.headersMatch(request.headers())
                         && filter.misses(
                             path,
@@ -140,7 +150,7 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule(ORDER_BY, sink.name()),
                 order.text(),
-                request -> lacksOneKey(order.in(request.view()), events, request.view())));
+                (request, _) -> lacksOneKey(order.in(request.view()), events, request.view())));
       }
       BodyPath version = pathIn(sink.common().version());
       if (version != null) {
@@ -149,10 +159,11 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule(VERSION, sink.name()),
                 version.text(),
-                request ->
+                (request, _) ->
                     StateVersion.parse(version.in(request.view()).readWithClaims(request.view()))
                         == null));
       }
+      all.addAll(ofExpressionsAndHeaders(sink));
     }
     counters = List.copyOf(all);
     paths = named.stream().flatMap(path -> path.scanOrder().stream()).distinct().toList();
@@ -174,12 +185,55 @@ public final class BodyPathMissCounters {
             new PathCounter(
                 new Rule("event-" + field, null),
                 path.text(),
-                request ->
+                (request, _) ->
                     filters.stream().anyMatch(filter -> filter.headersMatch(request.headers()))
                         && value.read(request.headers(), request.view()) == null));
       }
     }
     return all;
+  }
+
+  /** For a computed key or version, and a version in a header. */
+  private static List<PathCounter> ofExpressionsAndHeaders(SinkDefinition sink) {
+    List<PathCounter> all = new ArrayList<>();
+    var ofVersion = new Rule(VERSION, sink.name());
+    String header = after(HEADER, sink.common().version());
+    if (header != null) {
+      all.add(
+          new PathCounter(
+              ofVersion,
+              HEADER + header,
+              (_, input) ->
+                  StateVersion.parse(input.headersWithoutSecrets().first(header)) == null));
+    }
+    try {
+      StateExpression key = StateExpression.ofKey(sink.common().orderBy());
+      if (key != null) {
+        all.add(ofExpression(new Rule(ORDER_BY, sink.name()), key, key::keyIn));
+      }
+      StateExpression version = StateExpression.ofVersion(sink.common().version());
+      if (version != null) {
+        all.add(ofExpression(ofVersion, version, version::versionIn));
+      }
+    } catch (IllegalArgumentException _) {
+      // Dispatch validates the setting and reports the error.
+    }
+    return all;
+  }
+
+  private static PathCounter ofExpression(
+      Rule rule,
+      StateExpression computed,
+      Function<ExpressionInput, StateExpression.Result<?>> evaluation) {
+    String text = computed.expression().text();
+    return new PathCounter(
+        rule,
+        "cel:" + FixedTextMasker.mask(text, text),
+        (_, input) -> {
+          HookPart part = HookPart.of(input.headers());
+          return (part == null || part.number() <= MAX_EVALUATED_PARTS)
+              && evaluation.apply(input).value() == null;
+        });
   }
 
   /** A delivery has one order key, so a batch with several is in order only for its first. */
@@ -191,14 +245,19 @@ public final class BodyPathMissCounters {
 
   /** Counted at intake, because dispatch looks at a hook again for every attempt. */
   private static @Nullable BodyPath pathIn(@Nullable String value) {
-    String setting = Objects.requireNonNullElse(value, "").strip();
+    String path = after(BODY, value);
     try {
-      return setting.regionMatches(true, 0, BODY, 0, BODY.length())
-          ? BodyPath.parse(setting.substring(BODY.length()).strip())
-          : null;
+      return path == null ? null : BodyPath.parse(path);
     } catch (IllegalArgumentException e) {
       return null; // Dispatch validates the setting and reports the error.
     }
+  }
+
+  private static @Nullable String after(String prefix, @Nullable String value) {
+    String setting = Objects.requireNonNullElse(value, "").strip();
+    return setting.regionMatches(true, 0, prefix, 0, prefix.length())
+        ? setting.substring(prefix.length()).strip()
+        : null;
   }
 
   public List<PathCounter> counters() {
@@ -210,21 +269,17 @@ public final class BodyPathMissCounters {
     return paths;
   }
 
-  /** The same as the other {@code missedBy}, for a part or where nothing is split. */
-  public List<PathCounter> missedBy(
-      VerifiedRequest hook, boolean hasDedupeKey, List<SinkDefinition> sinks) {
-    return missedBy(hook, hasDedupeKey, sinks, null);
-  }
-
   /**
    * The counters to increment once this hook is stored; none if it failed verification.
    *
+   * @param input the same hook, for expressions
    * @param hasDedupeKey saves reading the dedupe paths again
    * @param sinks those that get the hook
-   * @param unsplit why a source with {@code split} stores the request whole
+   * @param unsplit why a source with {@code split} stores the request whole; otherwise null
    */
   public List<PathCounter> missedBy(
       VerifiedRequest hook,
+      ExpressionInput input,
       boolean hasDedupeKey,
       List<SinkDefinition> sinks,
       @Nullable UnsplitReason unsplit) {
@@ -246,8 +301,8 @@ public final class BodyPathMissCounters {
                 counter.isOrderOrVersion()
                     ? tested.computeIfAbsent(
                         counter.rule.name() + counter.path,
-                        _ -> counter.misses.test(hook.request()))
-                    : counter.misses.test(hook.request()))
+                        _ -> counter.misses.test(hook.request(), input))
+                    : counter.misses.test(hook.request(), input))
         .toList();
   }
 }

@@ -395,6 +395,11 @@ public final class EventRule {
     return fingerprint != 0;
   }
 
+  /** Says how ids and types are read, in the same words on every node. */
+  public String describeFields() {
+    return id + " " + type;
+  }
+
   /** Identifies how ids are read; see {@link EventKey#rule}. */
   public int fingerprint() {
     return fingerprint;

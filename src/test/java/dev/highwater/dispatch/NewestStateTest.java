@@ -983,6 +983,12 @@ class NewestStateTest extends KeyedOrderFixture {
           order-by=source;debounce.quiet=5s;debounce.at-most=1s | must not be shorter
           order-by=source;version=updated_at                    | version must be body:<path>
           order-by=source;version=body:$..v                     | more than one value
+          order-by=source;version=header:two words              | version: "two words" is not a valid header name
+          order-by=source;version=header:Authorization          | can hold credentials
+          order-by=source;version=cel:body.v +                  | version is invalid at line 1
+          order-by=source;version=cel:body.v > 1                | version must give a number, a timestamp or [version, rank]
+          order-by=cel:[body.a, body.b]                         | order-by must give a string, number or boolean
+          order-by=cel:event.type                               | empty until the source has the setting event-type
           delay=8d                                              | delay
           """)
   void invalidSettingsNameTheirCause(String settings, String error) {

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -111,6 +112,98 @@ public abstract class NewestStateConformance extends OperatorConformance {
     String hooks = "hooks?source=" + source + "&progress=";
     await().until(() -> OperatorCalls.ids(a, hooks + "delivered").size() == 3);
     await().until(() -> OperatorCalls.ids(a, hooks + "superseded").size() == 1);
+  }
+
+  private List<String> progressOf(String... bodies) {
+    List<String> progress = new ArrayList<>();
+    for (String body : bodies) {
+      String id = send(progress.size(), body.replace('\'', '"'));
+      await().until(() -> delivery(id).path("state").asString(), "delivered"::equals);
+      progress.add(delivery(id).path("progress").asString());
+    }
+    return progress;
+  }
+
+  @Test
+  protected void aVersionFromBeforeTheSettingChangedSkipsNothing() {
+    SourceRef ref = SourceRef.of(source);
+    defineSink(ref, VERSIONED);
+    expect(ref, 9, "delivered");
+
+    defineSink(ref, "'order-by':'body:k','version':'cel:[body.v, 1]'");
+    expect(ref, 5, "delivered");
+    expect(ref, 4, "superseded");
+
+    defineSink(ref, VERSIONED);
+    expect(ref, 3, "delivered");
+  }
+
+  @Test
+  protected void aComputedVersionIsBypassedByAReplayAndForgottenByAnErasure() {
+    SourceRef ref = SourceRef.of(source);
+    defineSink(ref, "'order-by':'cel:body.k','version':'cel:[1700000000, body.v]'");
+    String newest = expect(ref, 9, "delivered");
+    String old = expect(ref, 8, "superseded");
+
+    a.post("/api/v1/hooks/" + old + "/redeliver", null).is(202);
+    consumer.awaitDelivery(old);
+    expect(ref, 8, "superseded");
+
+    assertThat(a.delete("/api/v1/hooks/" + newest).is(200).json().has("versionForgotten")).isTrue();
+    expect(ref, 7, "delivered");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cel:body.k, cel:body.v, superseded",
+    "cel:envelope.k, cel:body.v, delivered",
+    "body:k, cel:envelope.v, delivered"
+  })
+  protected void aPartIsNotSkippedIfAnExpressionReadsItsEnvelope(
+      String order, String version, String progress) {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + ",'split':'$.items'",
+        "{'name':'out','type':'http','url':'%s','order-by':'%s','version':'%s'}"
+            .formatted(consumer.url(source), order, version));
+
+    assertThat(
+            progressOf(
+                "{'k':1,'v':9,'items':[{'k':1,'v':9}]}", "{'k':1,'v':2,'items':[{'k':1,'v':2}]}"))
+        .containsExactly("delivered", progress);
+  }
+
+  @Test
+  protected void aBatchThatItsSourceDeclaresIsNotComparedByAComputedVersion() {
+    store(
+        SourceRef.of(source),
+        UNSIGNED + ",'event-id':{'body':'events.0.id'}",
+        "{'name':'out','type':'http','url':'%s','order-by':'body:k','version':'cel:body.v'}"
+            .formatted(consumer.url(source)));
+
+    assertThat(
+            progressOf(
+                "{'k':1,'v':9,'events':[{'id':1},{'id':2}]}",
+                "{'k':1,'v':5,'events':[{'id':3}]}",
+                "{'k':1,'v':2,'events':[{'id':4},{'id':5}]}",
+                "{'k':1,'v':3,'events':[{'id':6}]}"))
+        .containsExactly("delivered", "delivered", "delivered", "superseded");
+  }
+
+  @Test
+  protected void hooksWithoutAComputedKeyOrAHeadersVersionAreDeliveredAndCounted() {
+    defineSink(SourceRef.of(source), "'order-by':'cel:body.k','version':'header:X-Time'");
+
+    consumer.awaitDelivery(send(0, "{}", "x-time", "1"));
+    consumer.awaitDelivery(send(0, "{\"k\":null}", "x-time", "1"));
+    consumer.awaitDelivery(send(0, "{\"k\":1}", "x-time", "soon"));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(a.get(sourcePath()).json().path("pathMisses"))
+                    .extracting(miss -> miss.path("path").asString() + " " + miss.path("hooks"))
+                    .containsExactlyInAnyOrder("cel:body.k 2", "header:X-Time 1"));
   }
 
   @ParameterizedTest

@@ -748,7 +748,12 @@ class BatchTest {
     assertThat(BodyPath.parse(path).select(Headers.none(), body)).isEqualTo("7");
     assertThat(
             new BodyPathMissCounters(List.of(), SplitRule.NONE, EventRule.NONE, Map.of(), sinks)
-                .missedBy(verdict.request(), false, sinks))
+                .missedBy(
+                    verdict.request(),
+                    new ExpressionInput(source, ExpressionFixtures.hook("", body)),
+                    false,
+                    sinks,
+                    null))
         .hasSize(isCounted ? 1 : 0);
   }
 
@@ -766,7 +771,12 @@ class BatchTest {
 
     assertThat(
             new BodyPathMissCounters(List.of(), SplitRule.NONE, events, Map.of(), sinks)
-                .missedBy(verdict.request(), false, sinks))
+                .missedBy(
+                    verdict.request(),
+                    new ExpressionInput(source, ExpressionFixtures.hook("", body)),
+                    false,
+                    sinks,
+                    null))
         .hasSize(isCounted ? 1 : 0);
   }
 

@@ -32,7 +32,9 @@ final class BurstReader {
   /** Bounds the hooks that are compared at a time, and so the pause of other lanes. */
   private static final int MAX_HOOKS = 1_024;
 
-  /** Counts bodies as they are parsed, and a filter's steps as the bytes that take as long. */
+  /**
+   * Counts bodies as they are parsed, and the steps of expressions as the bytes that take as long.
+   */
   private static final int MAX_BYTES = 16 << 20;
 
   private static final int BYTES_PER_STEP = 32;
@@ -147,7 +149,7 @@ final class BurstReader {
       lastSeq = Math.max(lastSeq, row.seq());
       bytes +=
           stored == null ? row.length() : LazyDecodedBody.of(stored.content()).sizeUpTo(MAX_BYTES);
-      bytes += BYTES_PER_STEP * (sink.filterSteps() - stepsBefore);
+      bytes += BYTES_PER_STEP * (sink.filterSteps() - stepsBefore + sink.comparingSteps());
       if (stored != null && sink.filterResults().hasAnyFor(stored.content().id())) {
         bytes += BYTES_PER_LONG_RUN;
       }
@@ -204,7 +206,7 @@ final class BurstReader {
   }
 
   /**
-   * Returns the hook unless it is gone, replayed, forged, unsplit, not uploaded, or would not be
+   * Returns the hook unless it is gone, replayed, forged, exempt, not uploaded, or would not be
    * sent to the sink.
    */
   private @Nullable Hook candidate(DeliveryLane lane, SinkInstance sink, long seq)
@@ -232,7 +234,7 @@ final class BurstReader {
     try {
       return hook != null
               && hook.content().verification() != VerificationStatus.FAILED
-              && !filters.stateOf(lane, sink, hook).isUnsplit()
+              && !filters.stateOf(lane, sink, hook).isExempt()
               && filters.maySupersede(lane, sink, hook)
           ? hook
           : null;

@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** What a hook's body says of the state that it carries, by one sink's rules. */
 sealed interface HookState {
 
-  /** See {@link SinkInstance#isUnsplit}. */
-  boolean isUnsplit();
+  /**
+   * Whether it is never skipped, supersedes nothing and sets no version, because it is {@linkplain
+   * SinkInstance#isUnsplit unsplit} or one of the {@link DoubtfulHooks}.
+   */
+  boolean isExempt();
 
   /** Null if the sink or the hook has none. */
   @Nullable StateVersion version();
@@ -26,14 +29,14 @@ sealed interface HookState {
     }
 
     @Override
-    public boolean isUnsplit() {
-      return sink.isUnsplit(hook);
+    public boolean isExempt() {
+      return sink.isUnsplit(hook) || DoubtfulHooks.include(sink, hook.content(), body);
     }
 
     @Override
     public @Nullable StateVersion version() {
       VersionRule rule = sink.newest().version();
-      return rule == null ? null : rule.of(body, sink.eventLists());
+      return rule == null ? null : rule.of(hook.content(), body, sink.eventLists());
     }
 
     @Override
@@ -45,11 +48,11 @@ sealed interface HookState {
 
     Known readAll() {
       // The version last, since its copies of the body stay.
-      return isUnsplit() ? new Known(true, false, null) : new Known(false, maySkip(), version());
+      return isExempt() ? new Known(true, false, null) : new Known(false, maySkip(), version());
     }
   }
 
   /** Holds no body. */
-  record Known(boolean isUnsplit, boolean maySkip, @Nullable StateVersion version)
+  record Known(boolean isExempt, boolean maySkip, @Nullable StateVersion version)
       implements HookState {}
 }

@@ -86,7 +86,7 @@ public final class NewestJudge {
         row.orderKey() == null
             ? new HookState.Known(false, false, null)
             : filters.stateOf(row.lane(), sink, hook);
-    OrderKey key = policy.remembersVersions() && state.isUnsplit() ? null : row.orderKey();
+    OrderKey key = policy.remembersVersions() && state.isExempt() ? null : row.orderKey();
     VersionRule rule = policy.version();
     StateVersion version =
         key == null || rule == null ? null : versionOf(row.lane(), state, rule, hook);
@@ -169,11 +169,11 @@ public final class NewestJudge {
     StateVersion version = state.version();
     if (version == null && lane.logSuppressor().isFirstVersionless()) {
       log.warn(
-          "Sink {} takes versions from {} but hook {} has no number or timestamp there; such hooks"
+          "Sink {} compares versions but hook {} has none: {}; such hooks"
               + " are never skipped as outdated, and debounce takes them in order of arrival",
           lane,
-          rule.path().text(),
-          hook.content().id());
+          hook.content().id(),
+          rule.describeMiss(hook.content()));
     }
     return version;
   }

@@ -3,14 +3,16 @@ package dev.highwater.dispatch.newest;
 import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.DebounceSettings;
+import dev.highwater.source.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A sink's {@code delay}, {@code debounce} and {@code version}. Times are milliseconds.
  *
  * @param quiet 0 without {@code debounce}
- * @param ruleId identifies what the remembered versions mean. Without {@code version}, a debounced
- *     sink remembers times of arrival in their place
+ * @param ruleId identifies what the remembered versions mean, and so changes with {@code order-by}
+ *     and {@code version}. Without {@code version}, a debounced sink remembers times of arrival in
+ *     their place
  */
 public record NewestPolicy(
     long delay, long quiet, long atMost, @Nullable VersionRule version, long ruleId) {
@@ -22,19 +24,19 @@ public record NewestPolicy(
    *
    * @throws IllegalArgumentException if {@code version} is invalid
    */
-  public static NewestPolicy of(CommonSinkSettings settings, OrderRule order) {
+  public static NewestPolicy of(CommonSinkSettings settings, OrderRule order, Source source) {
     DebounceSettings debounce = settings.debounce();
     OrderRule.Keyed keyed = order instanceof OrderRule.Keyed rule ? rule : null;
     VersionRule version =
         settings.version() == null || keyed == null
             ? null
-            : VersionRule.parse(settings.version(), keyed);
+            : VersionRule.parse(settings.version(), keyed, source);
     return new NewestPolicy(
         settings.delay() == null ? 0 : settings.delay().toMillis(),
         debounce == null ? 0 : debounce.quiet().toMillis(),
         debounce == null ? 0 : debounce.effectiveAtMost().toMillis(),
         version,
-        version != null ? version.id() : keyed == null ? 0 : keyed.id());
+        keyed == null ? 0 : version == null ? keyed.id() : 31 * keyed.id() + version.id());
   }
 
   public boolean isUnused() {

@@ -1,110 +1,110 @@
 package dev.highwater.dispatch.newest;
 
 import dev.highwater.dispatch.ordering.OrderRule;
+import dev.highwater.dispatch.ordering.OrderRuleParser;
+import dev.highwater.dispatch.ordering.SourceExpression;
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.RequestSecrets;
+import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.StateVersion;
-import dev.highwater.hook.body.Batch;
-import dev.highwater.hook.body.BodyValues;
 import dev.highwater.hook.body.LazyDecodedBody;
-import dev.highwater.hook.filter.BodyPath;
+import dev.highwater.hook.expression.StateExpression;
+import dev.highwater.source.Source;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A sink's {@code version} setting.
- *
- * @param keyPath null unless the key is in the body
- * @param id changes with the path and with {@code order-by}, after either of which the remembered
- *     versions mean something else
- */
-public record VersionRule(BodyPath path, @Nullable BodyPath keyPath, long id) {
-
-  private static final String BODY = "body:";
+/** A sink's {@code version} setting. Immutable. */
+public sealed interface VersionRule
+    permits BodyVersionRule, VersionRule.InHeader, VersionRule.Computed {
 
   /**
    * Parses the setting.
    *
    * @throws IllegalArgumentException naming the key, if the value is invalid
    */
-  static VersionRule parse(String value, OrderRule.Keyed order) {
-    String text = value.strip();
-    if (!text.regionMatches(true, 0, BODY, 0, BODY.length())) {
-      throw new IllegalArgumentException(
-          "version must be body:<path>, such as body:updated_at, not \"" + text + "\"");
+  static VersionRule parse(String value, OrderRule.Keyed order, Source source) {
+    StateExpression expression = StateExpression.ofVersion(value);
+    if (expression != null) {
+      return new Computed(new SourceExpression(expression, source));
     }
-    try {
-      BodyPath path = BodyPath.parse(text.substring(BODY.length()).strip());
-      return new VersionRule(
-          path,
-          order instanceof OrderRule.ByBody(var key) ? key : null,
-          31 * order.id() + new OrderRule.ByBody(path).id());
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("version " + e.getMessage(), e);
+    String[] parts = value.strip().split(":", 2);
+    if (parts.length == 2 && parts[0].equalsIgnoreCase("body")) {
+      return BodyVersionRule.parse(parts[1].strip(), order);
+    }
+    if (parts.length == 2 && parts[0].equalsIgnoreCase("header")) {
+      String name = OrderRuleParser.headerName("version", parts[1].strip());
+      if (SecretLocations.isNeverReadable(name) || source.secretLocations().isSecretHeader(name)) {
+        throw new IllegalArgumentException(
+            "version cannot read the header " + name + ", which can hold credentials");
+      }
+      return new InHeader(name, source.secretLocations());
+    }
+    throw new IllegalArgumentException(
+        "version must be body:<path>, header:<name> or cel:<expression>, such as body:updated_at,"
+            + " not \""
+            + value.strip()
+            + "\"");
+  }
+
+  /** Changes with the setting, after which the remembered versions mean something else. */
+  long id();
+
+  /** Returns null if the hook has no readable version. */
+  @Nullable StateVersion of(Hook.Content hook, LazyDecodedBody body, List<List<String>> eventLists);
+
+  /** Says why the hook has none, for the log. */
+  String describeMiss(Hook.Content hook);
+
+  /** The paths to the first item of the lists from which it reads. */
+  List<List<String>> lists();
+
+  /** The first value of a header. */
+  record InHeader(String name, SecretLocations secrets) implements VersionRule {
+    @Override
+    public long id() {
+      return new OrderRule.ByHeader(name).id();
+    }
+
+    @Override
+    public @Nullable StateVersion of(
+        Hook.Content hook, LazyDecodedBody body, List<List<String>> eventLists) {
+      // A version is stored, so it must not come from a header that repeats a secret.
+      return StateVersion.parse(
+          RequestSecrets.forSinks(secrets, hook).stripped().headers().first(name));
+    }
+
+    @Override
+    public String describeMiss(Hook.Content hook) {
+      return "there is no number or timestamp in the header " + name;
+    }
+
+    @Override
+    public List<List<String>> lists() {
+      return List.of();
     }
   }
 
-  /**
-   * Returns null if the hook has no readable version. A number is read as sent, to every digit. A
-   * batch has the highest version among the events of its key, if they all have one of one kind.
-   */
-  @Nullable StateVersion of(LazyDecodedBody body, List<List<String>> eventLists) {
-    return new VersionRule(path.in(body), keyPath == null ? null : keyPath.in(body), id)
-        .read(body, eventLists);
-  }
-
-  private @Nullable StateVersion read(LazyDecodedBody body, List<List<String>> eventLists) {
-    StateVersion first = versionIn(body);
-    if (first == null || path.isRepeatedIn(body) || path.isAmbiguousInPart(body)) {
-      return null;
+  /** The result of an expression. */
+  record Computed(SourceExpression version) implements VersionRule {
+    @Override
+    public long id() {
+      return new OrderRule.Computed(version).id();
     }
-    var batch = new Batch(body, this::followPaths, eventLists);
-    if (!path.variesIn(batch)) {
-      return first;
+
+    @Override
+    public @Nullable StateVersion of(
+        Hook.Content hook, LazyDecodedBody body, List<List<String>> eventLists) {
+      return version.versionIn(hook).value();
     }
-    StateVersion highest = highestIn(batch, keyIn(body), first);
-    if (highest == null || keyPath == null || !batch.hasListsSideBySide(List.of())) {
-      return highest;
+
+    @Override
+    public String describeMiss(Hook.Content hook) {
+      return version.versionIn(hook).failure();
     }
-    // The visit followed the key's list. With several keys there, nothing says whose a version is.
-    var own =
-        new Batch(
-            body,
-            values -> {
-              var _ = path.read(values);
-            });
-    StateVersion inOwnList = highestIn(own, keyIn(body), highest);
-    return highest.equals(inOwnList) || !keyPath.differsWithin(body, List.of()) ? inOwnList : null;
-  }
 
-  private void followPaths(BodyValues body) {
-    if (keyPath != null) {
-      var _ = keyPath.read(body);
+    @Override
+    public List<List<String>> lists() {
+      return version.compiled().lists();
     }
-    var _ = path.read(body);
-  }
-
-  private @Nullable StateVersion highestIn(Batch batch, @Nullable String key, StateVersion first) {
-    StateVersion[] highest = {first};
-    Batch.End end =
-        batch.find(
-            event -> {
-              if (!Objects.equals(key, keyIn(event))) {
-                return false;
-              }
-              StateVersion version = versionIn(event);
-              if (version != null && highest[0].isOlderThan(version)) {
-                highest[0] = version;
-              }
-              return version == null || version.isTime() != first.isTime();
-            });
-    return end == Batch.End.ALL_VISITED ? highest[0] : null;
-  }
-
-  private @Nullable String keyIn(BodyValues event) {
-    return keyPath == null ? null : keyPath.select(event).text();
-  }
-
-  private @Nullable StateVersion versionIn(BodyValues event) {
-    return StateVersion.parse(path.readWithClaims(event));
   }
 }

@@ -2,6 +2,7 @@ package dev.highwater.dispatch.ordering;
 
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.body.Batch;
 import dev.highwater.hook.body.LazyDecodedBody;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,16 @@ public sealed interface OrderRule {
     return null;
   }
 
+  /** Whether finding the value can mean parsing the body. */
+  default boolean readsBody() {
+    return false;
+  }
+
+  /** The paths to the first item of the lists from which it reads. */
+  default List<List<String>> lists() {
+    return List.of();
+  }
+
   /** No ordering. */
   record None() implements OrderRule {}
 
@@ -31,7 +43,7 @@ public sealed interface OrderRule {
 
   /** Orders deliveries whose hooks share a value. */
   sealed interface Keyed extends OrderRule {
-    /** Returns the rule in settings syntax. */
+    /** Says what the rule reads, starting as its setting does. It is the basis of {@link #id}. */
     String text();
 
     @Override
@@ -47,6 +59,11 @@ public sealed interface OrderRule {
     default boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
       // Senders use an empty value for none, so such hooks need not concern the same thing.
       return "".equals(valueIn(hook));
+    }
+
+    /** Says why the hook has no key, for the log. */
+    default String describeMiss(Hook.Content hook) {
+      return "there is no value at " + text();
     }
 
     /** Identifies this rule in stored rows, to detect rule changes. */
@@ -103,6 +120,16 @@ public sealed interface OrderRule {
     }
 
     @Override
+    public boolean readsBody() {
+      return true;
+    }
+
+    @Override
+    public List<List<String>> lists() {
+      return Batch.isListPath(path.steps()) ? List.of(path.steps()) : List.of();
+    }
+
+    @Override
     public boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
       var body = new LazyDecodedBody(hook.headers(), hook.body());
       BodyPath key = path.in(body);
@@ -120,6 +147,43 @@ public sealed interface OrderRule {
     /** A decimal number becomes a key as a double, so different ones can share that. */
     private static boolean isDecimal(String sent, BodyPath key, LazyDecodedBody body) {
       return DECIMAL.matcher(sent).matches() && key.select(body).scalar() instanceof Double;
+    }
+  }
+
+  /** Orders by the result of an expression. */
+  record Computed(SourceExpression key) implements Keyed {
+    @Override
+    public String text() {
+      return key.identity();
+    }
+
+    @Override
+    public @Nullable String valueIn(Hook.Content hook) {
+      return Objects.toString(key.keyIn(hook).value(), null);
+    }
+
+    @Override
+    public boolean readsBody() {
+      return true;
+    }
+
+    @Override
+    public List<List<String>> lists() {
+      return key.compiled().lists();
+    }
+
+    @Override
+    public boolean hasOtherKeys(Hook.Content hook, List<List<String>> eventLists) {
+      // Different decimals can share a double, and different malformed bytes a text.
+      Object value = key.keyIn(hook).value();
+      return value instanceof Double
+          || (value instanceof String text && (text.isBlank() || BodyPath.wellFormed(text) == null))
+          || key.compiled().isAmbiguousIn(LazyDecodedBody.of(hook));
+    }
+
+    @Override
+    public String describeMiss(Hook.Content hook) {
+      return key.keyIn(hook).failure();
     }
   }
 

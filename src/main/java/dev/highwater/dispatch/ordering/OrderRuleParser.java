@@ -1,13 +1,15 @@
 package dev.highwater.dispatch.ordering;
 
+import dev.highwater.hook.expression.StateExpression;
 import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.sink.ForwardedHeaderSelector;
+import dev.highwater.source.Source;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the {@code order-by} setting common to all sink types: {@code source}, {@code tenant},
- * {@code header:<name>} or {@code body:<path>}.
+ * {@code header:<name>}, {@code body:<path>} or {@code cel:<expression>}.
  */
 public final class OrderRuleParser {
   private static final String KEY = "order-by";
@@ -21,7 +23,7 @@ public final class OrderRuleParser {
    *
    * @throws IllegalArgumentException naming the key, if the value is invalid
    */
-  public static OrderRule parse(@Nullable String value) {
+  public static OrderRule parse(@Nullable String value, Source source) {
     if (value == null) {
       return new OrderRule.None();
     }
@@ -30,7 +32,7 @@ public final class OrderRuleParser {
       return new OrderRule.Serial();
     }
     if (text.startsWith(HEADER)) {
-      return new OrderRule.ByHeader(header(text.substring(HEADER.length()).strip()));
+      return new OrderRule.ByHeader(headerName(KEY, text.substring(HEADER.length()).strip()));
     }
     if (text.startsWith(BODY)) {
       try {
@@ -39,14 +41,25 @@ public final class OrderRuleParser {
         throw new IllegalArgumentException(KEY + " " + e.getMessage(), e);
       }
     }
+    StateExpression expression = StateExpression.ofKey(text);
+    if (expression != null) {
+      return new OrderRule.Computed(new SourceExpression(expression, source));
+    }
     throw new IllegalArgumentException(
-        KEY + " must be source, tenant, header:<name> or body:<path>, not \"" + text + "\"");
+        KEY
+            + " must be source, tenant, header:<name>, body:<path> or cel:<expression>, not \""
+            + text
+            + "\"");
   }
 
-  /** Header names are case-insensitive. */
-  private static String header(String name) {
+  /**
+   * Returns the name in lower case.
+   *
+   * @throws IllegalArgumentException naming the setting, if no header can have that name
+   */
+  public static String headerName(String setting, String name) {
     if (!ForwardedHeaderSelector.isToken(name)) {
-      throw new IllegalArgumentException(KEY + ": \"" + name + "\" is not a valid header name");
+      throw new IllegalArgumentException(setting + ": \"" + name + "\" is not a valid header name");
     }
     return name.toLowerCase(Locale.ROOT);
   }

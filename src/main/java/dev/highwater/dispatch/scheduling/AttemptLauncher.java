@@ -266,11 +266,10 @@ final class AttemptLauncher {
     }
     if (lane.logSuppressor().isFirstKeyless()) {
       log.warn(
-          "Sink {} is ordered by {} but hook {} has no such value; hooks without it are "
-              + "delivered unordered",
+          "Sink {} is ordered but hook {} has no key: {}; hooks without one are delivered unordered",
           lane,
-          rule.text(),
-          loaded.hook().content().id());
+          loaded.hook().content().id(),
+          rule.describeMiss(loaded.hook().content()));
     }
     return null;
   }

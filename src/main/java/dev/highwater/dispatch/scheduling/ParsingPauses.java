@@ -1,7 +1,6 @@
 package dev.highwater.dispatch.scheduling;
 
 import dev.highwater.dispatch.SinkInstance;
-import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.body.LazyDecodedBody;
 import java.time.Duration;
@@ -67,7 +66,7 @@ public final class ParsingPauses {
   private static boolean parsesLargeBody(DeliveryLane lane, Hook.Content hook) {
     SinkInstance sink = lane.sinkInstance();
     return sink != null
-        && (sink.order() instanceof OrderRule.ByBody || !sink.newest().isUnused())
+        && (sink.order().readsBody() || !sink.newest().isUnused())
         && new LazyDecodedBody(hook.headers(), hook.body()).sizeUpTo(LARGE_BYTES) > LARGE_BYTES;
   }
 

@@ -8,6 +8,7 @@ import dev.cel.runtime.CelRuntime;
 import dev.highwater.hook.expression.Expression.Kind;
 import java.lang.ref.WeakReference;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ public final class CompiledExpression {
   private static final int HEAP_PER_CONSTANT = 260;
   private static final int HEAP_PER_OTHER_NODE = 390;
   private static final int HEAP_PER_CHAR = 2;
+
+  private static final Set<CelKind> NO_KEYS =
+      Set.of(CelKind.LIST, CelKind.MAP, CelKind.BYTES, CelKind.TIMESTAMP, CelKind.DURATION);
+  private static final Set<CelKind> NO_VERSIONS =
+      Set.of(CelKind.BOOL, CelKind.MAP, CelKind.BYTES, CelKind.DURATION);
 
   /** An entry lasts as long as its program is in use, because only that holds the key. */
   private static final Map<Key, WeakReference<CompiledExpression>> IN_USE = new WeakHashMap<>();
@@ -43,6 +49,13 @@ public final class CompiledExpression {
     }
     if (kind == Kind.HEADER && (result == CelKind.MAP || result == CelKind.LIST)) {
       throw new IllegalArgumentException("must give one value; use toJson() or join()");
+    }
+    if (kind == Kind.KEY && NO_KEYS.contains(result)) {
+      throw new IllegalArgumentException(
+          "must give a string, number or boolean; join several values with + and string()");
+    }
+    if (kind == Kind.VERSION && NO_VERSIONS.contains(result)) {
+      throw new IllegalArgumentException("must give a number, a timestamp or [version, rank]");
     }
     this.tree = new SyntaxTree(ast);
     if (isCondition) {

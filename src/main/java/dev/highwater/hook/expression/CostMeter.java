@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class CostMeter implements CelEvaluationListener {
-  private static final int MAX_STEPS = 1_000_000;
+  static final int MAX_STEPS = 1_000_000;
   private static final int MAX_STEPS_PER_HOOK = 8 * MAX_STEPS;
   private static final int MAX_MEMORY_MIB = 16;
 
@@ -40,6 +40,7 @@ final class CostMeter implements CelEvaluationListener {
 
   private final SyntaxTree tree;
   private final WorkCounter shared;
+  private final int maxSteps;
   private final @Nullable Object[] values;
   private final Map<Integer, FailedStep> failuresByOffset = new HashMap<>();
   private @Nullable SyntaxNode running;
@@ -50,7 +51,8 @@ final class CostMeter implements CelEvaluationListener {
   /** A step that failed, and the types of its arguments. */
   record FailedStep(SyntaxNode node, List<String> types) {}
 
-  CostMeter(SyntaxTree tree, WorkCounter shared) {
+  CostMeter(SyntaxTree tree, WorkCounter shared, int maxSteps) {
+    this.maxSteps = maxSteps;
     this.shared = shared;
     this.tree = tree;
     this.values = new Object[tree.nodes().size()];
@@ -223,15 +225,15 @@ final class CostMeter implements CelEvaluationListener {
 
   private void spend(long amount) {
     work += amount;
-    if (work > (long) MAX_STEPS * STEP) {
-      throw new EvaluationAbort("it takes more than " + MAX_STEPS + " steps");
+    if (work > (long) maxSteps * STEP) {
+      throw new EvaluationAbort("it takes more than " + maxSteps + " steps");
     }
     shared.add(amount);
     checkHookBudget();
   }
 
   int steps() {
-    return (int) Math.min(MAX_STEPS, work / STEP);
+    return (int) Math.min(maxSteps, work / STEP);
   }
 
   /** Many sinks and rules must not multiply the limit. */

@@ -41,7 +41,9 @@ public final class Expression {
     /** A condition on a consumer's response instead of a hook. */
     RESPONSE_CONDITION,
     BODY,
-    HEADER
+    HEADER,
+    KEY,
+    VERSION
   }
 
   /** A computed body. */
@@ -85,6 +87,7 @@ public final class Expression {
   public boolean test(ResponseInput response) throws ExpressionException {
     return evaluate(
         new WorkCounter(),
+        CostMeter.MAX_STEPS,
         name ->
             name.equals(ResponseInput.VARIABLE)
                 ? Optional.of(response.read(tree.responseFields()))
@@ -114,6 +117,24 @@ public final class Expression {
   /** The fields that it names directly in {@code body}. */
   public List<String> bodyFieldNames() {
     return List.copyOf(tree.bodyFields().names());
+  }
+
+  /** The expression as written, which may hold a credential. */
+  public String text() {
+    return compiled.text();
+  }
+
+  SyntaxTree tree() {
+    return tree;
+  }
+
+  boolean readsEnvelope() {
+    return readsEnvelope;
+  }
+
+  /** Whether the expression names {@code headers}. */
+  public boolean readsHeaders() {
+    return tree.nodes().stream().anyMatch(node -> node.isVariable("headers"));
   }
 
   /** Whether the expression names {@code query}. */
@@ -219,6 +240,7 @@ public final class Expression {
   private boolean testWithoutEnvelope(ExpressionInput input) throws ExpressionException {
     return evaluate(
         input.work(),
+        CostMeter.MAX_STEPS,
         name -> {
           if (name.equals("envelope")) {
             // CEL absorbs this where the other side of && or || decides.
@@ -279,11 +301,18 @@ public final class Expression {
     Envelope stored = readsEnvelope ? storedEnvelopeOf(input) : null;
     return evaluate(
         input.work(),
+        CostMeter.MAX_STEPS,
         name ->
             stored != null && name.equals("envelope")
                 ? Optional.of(stored.value(tree.envelopeFields()))
                 : input.variables().find(name, tree),
         converter);
+  }
+
+  /** Loads no stored envelope, and has its own limit. */
+  <T> T evaluateOnHookAlone(ExpressionInput input, int maxSteps, Function<Object, T> converter)
+      throws ExpressionException {
+    return evaluate(input.work(), maxSteps, name -> input.variables().find(name, tree), converter);
   }
 
   private @Nullable Envelope storedEnvelopeOf(ExpressionInput input) throws ExpressionException {
@@ -295,10 +324,13 @@ public final class Expression {
   }
 
   private <T> T evaluate(
-      WorkCounter work, Function<String, Optional<Object>> lookup, Function<Object, T> converter)
+      WorkCounter work,
+      int maxSteps,
+      Function<String, Optional<Object>> lookup,
+      Function<Object, T> converter)
       throws ExpressionException {
     work.checkLimit();
-    var meter = new CostMeter(tree, work);
+    var meter = new CostMeter(tree, work, maxSteps);
     Map<String, Optional<Object>> resolved = new HashMap<>();
     CelVariableResolver variables = name -> resolved.computeIfAbsent(name, lookup);
     try {

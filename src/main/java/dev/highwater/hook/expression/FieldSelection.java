@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a JSON value that are needed. The rest of a large body is skipped, not held. */
@@ -100,6 +101,22 @@ final class FieldSelection {
     }
     FieldSelection next = path.getFirst().equals("0") ? ofItems() : of(path.getFirst());
     return next != null && next.reachesItemsAt(path.subList(1, path.size()));
+  }
+
+  /** The paths to the first item of each list whose items are named by an index or a loop. */
+  Stream<List<String>> firstItems() {
+    Stream<List<String>> own =
+        items == null
+            ? Stream.empty()
+            : Stream.concat(Stream.of(List.of("0")), items.firstItemsBelow("0"));
+    return Stream.concat(
+        own,
+        fields.entrySet().stream()
+            .flatMap(field -> field.getValue().firstItemsBelow(field.getKey())));
+  }
+
+  private Stream<List<String>> firstItemsBelow(String step) {
+    return firstItems().map(path -> Stream.concat(Stream.of(step), path.stream()).toList());
   }
 
   /** Whether a text or name that is needed of an envelope's value was masked. */

@@ -287,7 +287,9 @@ public final class RequestSplitter {
     hooks.add(new IncomingHook(content, ids, replay));
     deliveries += ids.length;
     batchIds += content.eventKey().batch().length;
-    misses.add(source.pathMisses().missedBy(verified, content.dedupe() != null, sinks));
+    var input = new ExpressionInput(source, content, part.view());
+    misses.add(
+        source.pathMisses().missedBy(verified, input, content.dedupe() != null, sinks, null));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.highwater.operator.sink;
 
 import dev.highwater.hook.SecretLocations;
 import dev.highwater.hook.expression.FixedTextMasker;
+import dev.highwater.hook.expression.StateExpression;
 import dev.highwater.hook.filter.FilterRuleSettings;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.RetrySettings;
@@ -61,6 +62,11 @@ final class SinkRules {
   static String ordering(CommonSinkSettings sink) {
     if (sink.orderBy() == null) {
       return "In parallel, in any order";
+    }
+    String expression = StateExpression.textIn(sink.orderBy());
+    if (expression != null) {
+      return "In order for each value of the expression "
+          + FixedTextMasker.mask(expression, expression);
     }
     String[] key = sink.orderBy().split(":", 2);
     return key.length == 1

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param rule {@code dedupe}, {@code split}, {@code event-id}, {@code event-type}, {@code filter},
  *     {@code order-by} or {@code version}
  * @param sink the sink that has the rule; absent for a setting of the source
- * @param path the path as configured
+ * @param path the path as configured, or a key's or version's {@code cel:EXPRESSION} or a version's
+ *     {@code header:NAME}
  * @param hooks hooks accepted without a value at the path, since startup or the last change to the
  *     source
  */

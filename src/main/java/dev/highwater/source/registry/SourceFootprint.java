@@ -4,6 +4,7 @@ import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.hook.expression.CompiledExpression;
 import dev.highwater.hook.expression.Expression.Kind;
+import dev.highwater.hook.expression.StateExpression;
 import dev.highwater.hook.filter.FilterRuleSettings;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -96,6 +97,8 @@ record SourceFootprint(long ownBytes, long outageBytes, List<CompiledExpression>
 
   private static void addExpressions(SinkDefinition sink, Set<CompiledExpression> to) {
     sink.common().filter().forEach(rule -> add(rule.when(), Kind.CONDITION, to));
+    add(StateExpression.textIn(sink.common().orderBy()), Kind.KEY, to);
+    add(StateExpression.textIn(sink.common().version()), Kind.VERSION, to);
     add(sink.common().transform().body(), Kind.BODY, to);
     sink.common().transform().headers().values().forEach(text -> add(text, Kind.HEADER, to));
     sink.settings()

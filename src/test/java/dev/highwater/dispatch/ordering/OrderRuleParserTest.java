@@ -1,12 +1,15 @@
 package dev.highwater.dispatch.ordering;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.dispatch.DispatchRig;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.expression.ExpressionFixtures;
 import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,15 +18,45 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("fast")
 class OrderRuleParserTest {
+  private static final Source SOURCE = source("event-type: {body: type}");
+
+  private static Source source(String setting) {
+    return ExpressionFixtures.source(
+        "{type: none, " + setting + ", sinks: [{name: a, type: http}]}");
+  }
+
   private static OrderRule rule(String value) {
-    return OrderRuleParser.parse(value);
+    return OrderRuleParser.parse(value, SOURCE);
+  }
+
+  private static long idOf(String value, Source source) {
+    return ((OrderRule.Keyed) OrderRuleParser.parse(value, source)).id();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"7", "\"7\"", "2.10", "1e30", "true", "18446744073709551615", "null", "{}"})
+  void anExpressionGivesTheSameKeyAsThePathThatItReads(String json) {
+    var hook = ExpressionFixtures.hook("", ("{\"k\":" + json + "}").getBytes(UTF_8));
+
+    assertThat(rule("cel:body.k").valueIn(hook)).isEqualTo(rule("body:k").valueIn(hook));
+  }
+
+  @Test
+  void aComputedRuleChangesWithTheSettingsOfTheSourceThatItReads() {
+    Source changed = source("event-type: {body: kind}");
+
+    assertThat(idOf("cel:event.type", changed)).isNotEqualTo(idOf("cel:event.type", SOURCE));
+    assertThat(idOf("cel: body.k ", changed)).isEqualTo(idOf("cel:body.k", SOURCE));
+    assertThat(idOf("cel:body.l", SOURCE)).isNotEqualTo(idOf("cel:body.k", SOURCE));
   }
 
   @Test
   void defaultsToUnorderedAndKeepsOtherSettings() {
     var taken = SinkDefinition.of("a", "http", Map.of("url", "https://example.com"));
 
-    assertThat(OrderRuleParser.parse(taken.common().orderBy())).isEqualTo(new OrderRule.None());
+    assertThat(OrderRuleParser.parse(taken.common().orderBy(), SOURCE))
+        .isEqualTo(new OrderRule.None());
     assertThat(taken.settings()).containsOnlyKeys("url");
   }
 
@@ -80,7 +113,12 @@ class OrderRuleParserTest {
         "body:$.items['a','b']",
         "body:$.",
         "body:$[",
-        "body:$['a"
+        "body:$['a",
+        "cel",
+        "cel:",
+        "cel:body.",
+        "cel:[body.a, body.b]",
+        "cel:event.id"
       })
   void rejectsInvalidValuesNamingTheKey(String value) {
     assertThatThrownBy(() -> rule(value))

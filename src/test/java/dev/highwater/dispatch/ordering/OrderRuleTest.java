@@ -8,6 +8,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.hook.filter.BodyPath;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class OrderRuleTest {
             VerificationStatus.VERIFIED,
             "",
             null);
-    var rule = (OrderRule.Keyed) OrderRuleParser.parse("body:id");
+    var rule = new OrderRule.ByBody(BodyPath.parse("id"));
 
     assertThat(rule.hasOtherKeys(hook, List.of())).isEqualTo(hasOthers);
   }

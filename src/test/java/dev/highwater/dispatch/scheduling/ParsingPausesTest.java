@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.dispatch.FakeSink;
 import dev.highwater.dispatch.SinkInstance;
 import dev.highwater.dispatch.SinkPolicies;
-import dev.highwater.dispatch.ordering.OrderRuleParser;
+import dev.highwater.dispatch.ordering.OrderRule;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.filter.BodyPath;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.source.SinkDefinition;
 import java.util.ArrayList;
@@ -72,7 +73,11 @@ class ParsingPausesTest {
     SinkPolicies usual = SinkPolicies.defaults();
     var policies =
         new SinkPolicies(
-            usual.retry(), usual.breaker(), OrderRuleParser.parse("body:id"), null, usual.newest());
+            usual.retry(),
+            usual.breaker(),
+            new OrderRule.ByBody(BodyPath.parse("id")),
+            null,
+            usual.newest());
     lane.open(
         new SinkInstance(
             lane.source(),
