@@ -12,6 +12,7 @@ import dev.highwater.operator.FailureGroupConformance;
 import dev.highwater.operator.NewestStateConformance;
 import dev.highwater.operator.PullConformance;
 import dev.highwater.operator.QuarantineConformance;
+import dev.highwater.operator.RecipeConformance;
 import dev.highwater.operator.ReplayConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
@@ -357,6 +358,14 @@ class LocalSearchTest extends SearchApiConformance {
   class NewestState extends NewestStateConformance {
 
     NewestState() {
+      super(node(), node(), LocalSearchTest.consumer);
+    }
+  }
+
+  @Nested
+  class Recipes extends RecipeConformance {
+
+    Recipes() {
       super(node(), node(), LocalSearchTest.consumer);
     }
   }

@@ -30,6 +30,7 @@ import dev.highwater.operator.NewestStateConformance;
 import dev.highwater.operator.OperatorConformance;
 import dev.highwater.operator.PullConformance;
 import dev.highwater.operator.QuarantineConformance;
+import dev.highwater.operator.RecipeConformance;
 import dev.highwater.operator.ReplayConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
@@ -568,6 +569,14 @@ class ClusterRedeliveryTest extends OperatorConformance {
   class NewestState extends NewestStateConformance {
 
     NewestState() {
+      super(first(), second(), cluster.consumer());
+    }
+  }
+
+  @Nested
+  class Recipes extends RecipeConformance {
+
+    Recipes() {
       super(first(), second(), cluster.consumer());
     }
   }

@@ -1,0 +1,266 @@
+package dev.highwater.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.docs.ReferencePage;
+import dev.highwater.hook.SourceRef;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs the recipes of the guide to newest state, as they are written there, on signed requests of
+ * each provider's shape.
+ */
+public abstract class RecipeConformance extends OperatorConformance {
+  private static final String SECRET = "whsec_a-long-enough-secret";
+
+  protected RecipeConformance(ConformanceNode a, ConformanceNode b, TestConsumer consumer) {
+    super(a, b, consumer);
+  }
+
+  /** Returns the YAML under the provider's heading, or else its row of the table. */
+  private static Map<String, Object> recipe(String provider) throws IOException {
+    String guide = Files.readString(Path.of("docs/guides/newest-state.md"));
+    Matcher block = Pattern.compile("(?s)### " + provider + "\n\n```yaml\n(.*?)```").matcher(guide);
+    if (block.find()) {
+      return new Yaml().load(block.group(1));
+    }
+    String row =
+        guide.lines().filter(line -> line.startsWith("| " + provider)).findFirst().orElseThrow();
+    List<String> cells = ReferencePage.codeSpans(row);
+    return new HashMap<>(Map.of("order-by", cells.get(0), "version", cells.get(1)));
+  }
+
+  private void follow(String fields, Map<String, Object> recipe) {
+    recipe.putAll(Map.of("name", "out", "type", "http", "url", consumer.url(source)));
+    store(
+        SourceRef.of(source),
+        fields + ",'secrets':['" + SECRET + "']",
+        JsonMapper.shared().writeValueAsString(recipe));
+  }
+
+  private static String json(String text) {
+    return text.replace('\'', '"');
+  }
+
+  private static byte[] hmac(String text) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(SECRET.getBytes(UTF_8), "HmacSHA256"));
+    return mac.doFinal(text.getBytes(UTF_8));
+  }
+
+  /** Waits for the end of the hook's delivery. */
+  private String progressOf(String id) {
+    return await()
+        .until(
+            () -> a.get("/api/v1/hooks/" + id).is(200).json().at("/deliveries/0"),
+            delivery -> delivery.path("state").asString().equals("delivered"))
+        .path("progress")
+        .asString();
+  }
+
+  private List<TestConsumer.Received> delivered() {
+    return consumer.deliveries().stream()
+        .filter(delivery -> delivery.path().equals(source))
+        .toList();
+  }
+
+  private String sendStripe(int turn, String change, long created, String status)
+      throws GeneralSecurityException {
+    String body =
+        json(
+            """
+            {'id':'evt_%s','object':'event','api_version':'2023-10-16','created':%d,
+             'data':{'object':{'id':'sub_1','object':'subscription','created':1700000000,
+               'customer':'cus_1','status':'%s',
+               'items':{'object':'list','data':[{'id':'si_1'},{'id':'si_2'}],'has_more':false}}},
+             'livemode':false,'pending_webhooks':1,'request':{'id':null,'idempotency_key':null},
+             'type':'customer.subscription.%s'}"""
+                .formatted(UUID.randomUUID(), created, status, change));
+    long now = Instant.now().getEpochSecond();
+    String signature = "t=" + now + ",v1=" + HexFormat.of().formatHex(hmac(now + "." + body));
+    return send(turn, body, "Stripe-Signature", signature);
+  }
+
+  @Test
+  protected void stripesEventsOfOneSecondAreOrderedAsCreationUpdatesDeletion() throws Exception {
+    follow("'type':'stripe'", recipe("Stripe"));
+    long second = 1_700_000_000;
+
+    assertThat(progressOf(sendStripe(0, "updated", second, "active"))).isEqualTo("delivered");
+    assertThat(progressOf(sendStripe(1, "created", second, "incomplete"))).isEqualTo("superseded");
+    assertThat(progressOf(sendStripe(0, "updated", second, "past_due"))).isEqualTo("delivered");
+    assertThat(progressOf(sendStripe(1, "deleted", second + 1, "canceled"))).isEqualTo("delivered");
+    assertThat(progressOf(sendStripe(0, "updated", second + 1, "active"))).isEqualTo("superseded");
+  }
+
+  @Test
+  protected void debounceKeepsStripesUpdateIfTheCreationArrivesAfterIt() throws Exception {
+    Map<String, Object> recipe = recipe("Stripe");
+    recipe.put("debounce", Map.of("quiet", "1h"));
+    follow("'type':'stripe'", recipe);
+    String active = sendStripe(0, "updated", 1_700_000_000, "active");
+    String incomplete = sendStripe(1, "created", 1_700_000_000, "incomplete");
+
+    // A retry ends the burst, once dispatch has parked the hook.
+    await().until(() -> a.post("/api/v1/hooks/" + incomplete + "/redeliver", null).status() == 202);
+
+    assertThat(progressOf(incomplete)).isEqualTo("superseded");
+    assertThat(delivered()).extracting(TestConsumer.Received::hookId).containsExactly(active);
+  }
+
+  private String sendShopify(int turn, String topic, String triggeredAt, String body)
+      throws GeneralSecurityException {
+    return send(
+        turn,
+        body,
+        "X-Shopify-Topic",
+        topic,
+        "X-Shopify-Webhook-Id",
+        UUID.randomUUID().toString(),
+        "X-Shopify-Triggered-At",
+        triggeredAt,
+        "X-Shopify-Hmac-Sha256",
+        Base64.getEncoder().encodeToString(hmac(body)));
+  }
+
+  @Test
+  protected void shopifysLateUpdateDoesNotBringBackADeletedProduct() throws Exception {
+    follow("'type':'shopify'", recipe("Shopify"));
+    String product =
+        """
+        {'id':%d,'title':'T-Shirt','status':'active','updated_at':'2025-04-22T07:00:05-05:00',
+         'variants':[{'id':71,'price':'29.99'},{'id':72,'price':'31.99'}]}""";
+    String earlier = "2025-04-22T12:00:05.516267807Z";
+
+    String deletion =
+        sendShopify(0, "products/delete", "2025-04-22T12:00:09.234647458Z", json("{'id':7}"));
+    String update = sendShopify(1, "products/update", earlier, json(product.formatted(7)));
+    String other = sendShopify(0, "products/update", earlier, json(product.formatted(8)));
+
+    assertThat(progressOf(deletion)).isEqualTo("delivered");
+    assertThat(progressOf(update)).isEqualTo("superseded");
+    assertThat(progressOf(other)).isEqualTo("delivered");
+  }
+
+  private void sendTelegram(int number, String type, String content) {
+    String body = json("{'update_id':%d,'%s':%s}".formatted(number, type, content));
+    var _ = send(number, body, "X-Telegram-Bot-Api-Secret-Token", SECRET);
+  }
+
+  /** Telegram gets an empty response, so its hooks are known by their numbers. */
+  private List<Integer> deliveredUpdates() {
+    return delivered().stream()
+        .map(delivery -> JsonMapper.shared().readTree(delivery.body()).path("update_id").asInt())
+        .toList();
+  }
+
+  @Test
+  protected void telegramsUpdatesOfOneChatWaitForEachOtherWhateverTheirType() throws Exception {
+    follow("'type':'telegram'", recipe("Telegram"));
+    var slow = new CompletableFuture<Integer>();
+    consumer.respondWith(source, body -> body.contains("slow") ? slow.join() : 204);
+    String from = "'from':{'id':42,'is_bot':false,'first_name':'Ada'}";
+    String message =
+        "{'message_id':1,%s,'chat':{'id':%d,'type':'supergroup'},'date':1700000000,'text':'%s'}";
+    String inChat = message.formatted(from, -1001234567890L, "hello");
+    String callback =
+        "{'id':'1',%s,'message':%s,'chat_instance':'5','data':'yes'}".formatted(from, inChat);
+    try {
+      sendTelegram(1, "message", inChat.replace("hello", "slow"));
+      sendTelegram(2, "callback_query", callback);
+      sendTelegram(3, "edited_message", inChat);
+      sendTelegram(4, "message", message.formatted(from, -1009876543210L, "hello"));
+      sendTelegram(5, "inline_query", "{'id':'2'," + from + ",'query':'a','offset':''}");
+      await().until(() -> deliveredUpdates().containsAll(List.of(4, 5)));
+    } finally {
+      slow.complete(204);
+    }
+
+    await().until(() -> deliveredUpdates().size() == 5);
+    assertThat(deliveredUpdates()).endsWith(1, 2, 3);
+  }
+
+  @Test
+  protected void gitHubsOlderPullRequestIsSkipped() throws Exception {
+    follow("'type':'github'", recipe("GitHub"));
+    String event =
+        """
+        {'action':'edited','number':2,'pull_request':{'id':279147437,'number':2,'state':'open',
+         'updated_at':'2019-05-15T15:20:%dZ'},'repository':{'id':186853002}}""";
+
+    assertThat(progressOf(sendSigned(0, "e1", json(event.formatted(38)), SECRET)))
+        .isEqualTo("delivered");
+    assertThat(progressOf(sendSigned(1, "e2", json(event.formatted(33)), SECRET)))
+        .isEqualTo("superseded");
+  }
+
+  private String sendLinear(int turn, String updatedAt) throws GeneralSecurityException {
+    String body =
+        json(
+            """
+            {'action':'update','type':'Issue','createdAt':'%1$s','webhookTimestamp':%2$d,
+             'data':{'id':'2174add1-f7c8-44e3-bbf3-2d60b5ea8bc9','updatedAt':'%1$s'}}"""
+                .formatted(updatedAt, Instant.now().toEpochMilli()));
+    String signature = HexFormat.of().formatHex(hmac(body));
+    return send(turn, body, "Linear-Delivery", "d" + turn, "Linear-Signature", signature);
+  }
+
+  @Test
+  protected void linearsOlderIssueIsSkipped() throws Exception {
+    follow("'type':'linear'", recipe("Linear"));
+
+    assertThat(progressOf(sendLinear(0, "2020-01-23T12:53:18.084Z"))).isEqualTo("delivered");
+    assertThat(progressOf(sendLinear(1, "2020-01-23T12:53:18.012Z"))).isEqualTo("superseded");
+  }
+
+  @Test
+  protected void hubSpotsOlderEventInOneRequestIsSkipped() throws Exception {
+    follow(
+        "'type':'hubspot','external-url':'https://hooks.example.com/crm','split':true",
+        recipe("HubSpot"));
+    String event =
+        """
+        {'eventId':%d,'subscriptionId':25,'portalId':33,'occurredAt':%d,'attemptNumber':0,
+         'subscriptionType':'contact.propertyChange','objectId':1246965,
+         'propertyName':'lifecyclestage','propertyValue':'subscriber'}""";
+    String body =
+        List.of(json(event.formatted(2, 1462216307945L)), json(event.formatted(1, 1462216307001L)))
+            .toString();
+    byte[] digest = MessageDigest.getInstance("SHA-256").digest((SECRET + body).getBytes(UTF_8));
+
+    send(
+        0,
+        body,
+        "X-HubSpot-Signature-Version",
+        "v1",
+        "X-HubSpot-Signature",
+        HexFormat.of().formatHex(digest));
+
+    await()
+        .until(
+            () -> OperatorCalls.ids(a, "hooks?progress=superseded&source=" + source).size() == 1);
+    assertThat(delivered()).hasSize(1);
+  }
+}
