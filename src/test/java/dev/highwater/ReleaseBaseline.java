@@ -27,6 +27,9 @@ final class ReleaseBaseline {
   /** Whether missing baselines and fixtures are written. Existing ones are never overwritten. */
   static final boolean RECORDING = Boolean.getBoolean("release.record");
 
+  /** Holds the migrations and generated pages: this tree, or a release's to record from. */
+  static final Path CHECKOUT = Path.of(System.getProperty("test.checkout", "."));
+
   private static final String SEPARATOR = " | ";
 
   /** Fields whose presence depends on timing. The OpenAPI baseline holds them. */
@@ -76,6 +79,7 @@ final class ReleaseBaseline {
       List<String> lines = new ArrayList<>();
       factsBySubject.forEach(
           (subject, facts) -> lines.add(subject + SEPARATOR + String.join(SEPARATOR, facts)));
+      Files.createDirectories(file.getParent());
       Files.write(file, lines);
     }
     List<String> lines = Files.readAllLines(file);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.highwater.cluster.TestDatabase;
+import dev.highwater.cluster.TestPostgres;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,12 +27,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Plays a file of requests and commands against a running jar, and serves as the endpoint of its
@@ -46,12 +52,18 @@ final class ReleaseScenario implements AutoCloseable {
 
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final Map<String, Message> deliveries = new ConcurrentHashMap<>();
+  private final Deque<Delivery> deliveries = new ConcurrentLinkedDeque<>();
   private final Map<String, String> variables = new HashMap<>();
+  private final Map<String, String> saved = new TreeMap<>();
+  private final Map<String, HighwaterProcess> started = new HashMap<>();
   private final Path home;
   private final HttpServer sink;
+  private @Nullable TestDatabase database;
+  private boolean recordsFields = true;
 
-  /** A response, a delivery or the output of a command. */
+  private record Delivery(String path, Message message) {}
+
+  /** A response, a delivery, the rows of a query or the output of a command. */
   private record Message(int status, Map<String, String> headers, String text) {
     static Message of(int status, Map<String, List<String>> headers, String text) {
       Map<String, String> first = new TreeMap<>();
@@ -61,17 +73,44 @@ final class ReleaseScenario implements AutoCloseable {
       return new Message(status, first, text);
     }
 
+    static Message ofLines(String text) {
+      return new Message(0, Map.of(), text);
+    }
+
+    /** Lines of JSON count as an array. A command's other lines are remarks. */
     JsonNode json() {
-      return JsonMapper.shared()
-          .readTree(headers.getOrDefault("content-type", "").contains("json") ? text : "");
+      String type = headers.getOrDefault("content-type", "");
+      if (headers.isEmpty() || type.contains("ndjson")) {
+        return JsonMapper.shared()
+            .readTree(
+                text.lines()
+                    .filter(line -> line.startsWith("{") && line.endsWith("}"))
+                    .collect(Collectors.joining(",", "[", "]")));
+      }
+      return JsonMapper.shared().readTree(type.contains("json") ? text : "");
     }
 
     String select(String selector) {
       if (selector.startsWith("/")) {
-        JsonNode value = json().at(selector);
+        JsonNode value = json();
+        for (String step : selector.substring(1).split("/", -1)) {
+          value = child(value, step);
+        }
         return value.isArray() ? Integer.toString(value.size()) : value.asString("");
       }
       return selector.equals("text") ? text : headers.getOrDefault(selector, "");
+    }
+
+    /** A step such as {@code sink=out} selects an item of an array that has no fixed order. */
+    private static JsonNode child(JsonNode parent, String step) {
+      String[] field = step.split("=", 2);
+      return field.length == 1
+          ? parent.at("/" + step)
+          : parent
+              .valueStream()
+              .filter(item -> item.path(field[0]).asString("").equals(field[1]))
+              .findFirst()
+              .orElseGet(MissingNode::getInstance);
     }
   }
 
@@ -87,6 +126,30 @@ final class ReleaseScenario implements AutoCloseable {
     variables.put("token", TOKEN);
     variables.put("home", home.toString());
     variables.put("large", "x".repeat(70_000));
+    variables.put("long", "x".repeat(3_000));
+  }
+
+  /** Sets the database of {@code sql} steps, which settings can name as {@code <database>}. */
+  void use(TestDatabase database) {
+    this.database = database;
+    variables.put("database", database.url());
+    variables.put("user", TestPostgres.USER);
+    variables.put("password", TestPostgres.PASSWORD);
+  }
+
+  /** Makes {@code fields: false} the default, for steps whose expectations say all that matters. */
+  void recordFieldsOnlyIfAsked() {
+    recordsFields = false;
+  }
+
+  /** The variables that steps have saved. */
+  Map<String, String> saved() {
+    return saved;
+  }
+
+  /** Defines variables that an earlier scenario saved. */
+  void define(Map<String, String> values) {
+    variables.putAll(values);
   }
 
   /** A file of the release directory with its variables replaced. */
@@ -96,14 +159,18 @@ final class ReleaseScenario implements AutoCloseable {
 
   void play(String file, HighwaterProcess node, ReleaseBaseline facts) throws Exception {
     variables.put("operator", "http://127.0.0.1:" + node.operatorPort());
+    variables.put("public", "http://127.0.0.1:" + node.publicPort());
     JsonNode steps =
         ReleaseBaseline.parseYaml(Files.readString(ReleaseBaseline.DIRECTORY.resolve(file)));
     for (var entry : steps.properties()) {
       String name = entry.getKey();
       JsonNode step = entry.getValue();
       boolean repeatable =
-          step.has("delivery") || step.has("repeat") || text(step, "api").startsWith("GET");
-      if (repeatable) {
+          Stream.of("delivery", "output", "sql", "repeat").anyMatch(step::has)
+              || text(step, "api").startsWith("GET");
+      if (step.has("start")) {
+        started.put(name, launch(step, "start"));
+      } else if (repeatable) {
         await(name)
             .pollInSameThread()
             .pollDelay(Duration.ZERO)
@@ -147,13 +214,14 @@ final class ReleaseScenario implements AutoCloseable {
     assertThat(result.text()).as(name).contains(text(step, "contains"));
     step.path("save")
         .forEachEntry(
-            (variable, selector) -> variables.put(variable, result.select(selector.asString())));
+            (variable, selector) -> saved.put(variable, result.select(selector.asString())));
+    variables.putAll(saved);
     if (result.status() > 0) {
       facts.add(name, "status " + result.status());
     }
     if (step.has("exact")) {
       facts.addValues(name, result.json());
-    } else {
+    } else if (step.path("fields").asBoolean(recordsFields)) {
       result.headers().keySet().forEach(header -> facts.add(name, header));
       facts.addTypes(name, result.json());
     }
@@ -161,14 +229,17 @@ final class ReleaseScenario implements AutoCloseable {
 
   private Message perform(JsonNode step, HighwaterProcess node) throws Exception {
     if (step.has("delivery")) {
-      return deliveries.getOrDefault(
-          text(step, "delivery"), new Message(404, Map.of(), "not delivered"));
+      return latestDelivery(text(step, "delivery").split(" ", 2), text(step, "contains"));
     }
     if (step.has("command")) {
-      return new Message(
-          0,
-          Map.of(),
-          HighwaterProcess.run(home, map(step, "env"), text(step, "command").split(" ", -1)));
+      return run(step);
+    }
+    if (step.has("output")) {
+      return Message.ofLines(Objects.requireNonNull(started.get(text(step, "output"))).log());
+    }
+    if (step.has("sql")) {
+      String rows = "SELECT row_to_json(found) FROM (" + text(step, "sql") + ") found";
+      return Message.ofLines(String.join("\n", Objects.requireNonNull(database).strings(rows)));
     }
     boolean api = step.has("api");
     String[] line = text(step, api ? "api" : "public").split(" ", 2);
@@ -190,6 +261,32 @@ final class ReleaseScenario implements AutoCloseable {
     return Message.of(response.statusCode(), response.headers().map(), response.body());
   }
 
+  private Message latestDelivery(String[] pathAndId, String contained) {
+    return deliveries.stream()
+        .filter(delivery -> delivery.path().equals(pathAndId[0]))
+        .map(Delivery::message)
+        .filter(sent -> pathAndId.length == 1 || sent.select("webhook-id").equals(pathAndId[1]))
+        .filter(sent -> sent.text().contains(contained))
+        .findFirst()
+        .orElseGet(() -> new Message(404, Map.of(), "not delivered"));
+  }
+
+  private Message run(JsonNode step) throws IOException, InterruptedException {
+    try (var command = launch(step, "command")) {
+      assertThat(command.hasEndedWithin(TestTimeout.DEFAULT_TIMEOUT.multipliedBy(2)))
+          .as("%s has ended:%n%s", step, command.log())
+          .isTrue();
+      assertThat(command.exitCode())
+          .as("exit status of %s:%n%s", step, command.log())
+          .isEqualTo(step.path("exit").asInt(0));
+      return Message.ofLines(command.log());
+    }
+  }
+
+  private HighwaterProcess launch(JsonNode step, String key) throws IOException {
+    return HighwaterProcess.launch(home, map(step, "env"), text(step, key).split(" ", -1));
+  }
+
   private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
@@ -198,7 +295,7 @@ final class ReleaseScenario implements AutoCloseable {
               0,
               exchange.getRequestHeaders(),
               new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-      deliveries.put(path + " " + delivery.select("webhook-id"), delivery);
+      deliveries.addFirst(new Delivery(path, delivery));
       exchange.sendResponseHeaders(
           path.matches("/\\d{3}") ? Integer.parseInt(path.substring(1)) : 204, -1);
     }
@@ -226,6 +323,7 @@ final class ReleaseScenario implements AutoCloseable {
 
   @Override
   public void close() {
+    started.values().forEach(HighwaterProcess::close);
     client.shutdownNow();
     sink.stop(0);
   }
