@@ -52,7 +52,7 @@ class ReleasedClusterDataIT {
 
   @Test
   void aNewNodeTakesOverTheDeadMembersBacklogFromTheDatabase() throws Exception {
-    TestDatabase database = restoreDatabase();
+    TestDatabase database = restore(DUMP);
     read(member(database, "second", "30s")).assertIncludes("member-database");
     assertThat(database.strings("SELECT member_name FROM hw_takeover")).containsExactly("first");
   }
@@ -60,7 +60,7 @@ class ReleasedClusterDataIT {
   @Test
   void theMemberReturnsToItsDatabase() throws Exception {
     ReleasedDataIT.unpack(STORE, home, "data");
-    TestDatabase database = restoreDatabase();
+    TestDatabase database = restore(DUMP);
     String identity = "SELECT (id, epoch)::text FROM hw_member, hw_cluster";
     var before = database.strings(identity);
     read(member(database, "first", "30s")).assertIncludes("member-database");
@@ -78,16 +78,16 @@ class ReleasedClusterDataIT {
     }
   }
 
-  private static TestDatabase restoreDatabase() throws Exception {
+  static TestDatabase restore(Path dump) throws Exception {
     TestDatabase database = TestPostgres.newDatabase();
     try (var connection = database.connect();
         var statement = connection.createStatement()) {
-      statement.execute(Files.readString(DUMP));
+      statement.execute(Files.readString(dump));
     }
     return database;
   }
 
-  private static String member(TestDatabase database, String name, String takeoverAfter) {
+  static String member(TestDatabase database, String name, String takeoverAfter) {
     return """
         wal: dual
         cluster: {url: "%s", username: %s, password: %s, node: %s, takeover-after: %s}

@@ -63,7 +63,8 @@ class ReleasedDataIT {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String name = home.relativize(file).toString();
         // RocksDB's own log names the machine, and its unpacked library is large.
-        if (name.matches("(data|backup|archive)/.*") && !name.matches(".*(/LOG[^/]*|\\.so)")) {
+        if (name.matches("(data|backup|archive|saved)/.*")
+            && !name.matches(".*(/LOG[^/]*|\\.so)")) {
           Files.createDirectories(zip.getPath(name).getParent());
           Files.copy(file, zip.getPath(name));
         }

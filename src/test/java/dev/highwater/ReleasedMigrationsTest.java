@@ -12,25 +12,29 @@ import java.util.HexFormat;
 import java.util.List;
 import org.flywaydb.core.api.MigrationVersion;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Existing databases never run a released migration again, so a change needs a new file. */
 @Tag("fast")
 class ReleasedMigrationsTest {
-  private static final Path MIGRATIONS = Path.of("src/main/resources/db/cluster");
+  private static final Path MIGRATIONS =
+      ReleaseBaseline.CHECKOUT.resolve("src/main/resources/db/cluster");
 
-  @Test
-  void releasedMigrationsAreUnchangedAndNewOnesComeAfterThem() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"migrations", "1.1.0/migrations"})
+  void releasedMigrationsAreUnchangedAndNewOnesComeAfterThem(String baseline) throws Exception {
     var facts = new ReleaseBaseline();
     for (String name : migrations()) {
       String text = Files.readString(MIGRATIONS.resolve(name)).replace("\r\n", "\n");
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
       facts.add(name, HexFormat.of().formatHex(digest));
     }
-    facts.assertIncludes("migrations");
+    facts.assertIncludes(baseline);
 
     List<String> released =
-        Files.readAllLines(ReleaseBaseline.DIRECTORY.resolve("baseline/migrations.txt")).stream()
+        Files.readAllLines(ReleaseBaseline.DIRECTORY.resolve("baseline/" + baseline + ".txt"))
+            .stream()
             .map(line -> line.substring(0, line.indexOf(' ')))
             .toList();
     MigrationVersion last =

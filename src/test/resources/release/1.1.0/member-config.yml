@@ -1,0 +1,1 @@
+encryption: {keys: ["a2V5LW9mLXRoZS1mb3JtYXQtMi1maXh0dXJlLi4uLi4="]}
