@@ -79,6 +79,7 @@ class AllSinksIT {
             .forEach(name -> headers.add(receiver.getKey(), name));
       }
       headers.assertIncludes("broker-headers");
+      headers.assertIncludes("1.1.0/broker-headers");
     }
   }
 

@@ -55,6 +55,19 @@ class ReleasedApiIT {
     }
   }
 
+  /** Covers what was added up to that release. */
+  @Test
+  void aClientOfRelease110GetsTheSameResponses() throws Exception {
+    try (var scenario = new ReleaseScenario(home)) {
+      HighwaterProcess.configure(home, scenario.read("1.1.0/api-config.yml"));
+      try (var node = HighwaterProcess.start(home)) {
+        var facts = new ReleaseBaseline();
+        scenario.play("1.1.0/api-steps.yml", node, facts);
+        facts.assertIncludes("1.1.0/api");
+      }
+    }
+  }
+
   /** Only the names are checked here; the tests of each fault provoke them. */
   @Test
   void errorCodesThatTheScenarioDoesNotProvokeStillExist() throws IOException {

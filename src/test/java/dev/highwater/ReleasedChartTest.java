@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.chart.Chart;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The Helm values of the release have the same effect, and its alerts exist. */
@@ -22,7 +24,13 @@ class ReleasedChartTest {
       new Chart(Path.of(System.getProperty("test.chart", "helm/highwater")));
 
   @ParameterizedTest
-  @ValueSource(strings = {"helm-everything", "helm-alternatives"})
+  @ValueSource(
+      strings = {
+        "helm-everything",
+        "helm-alternatives",
+        "1.1.0/helm-everything",
+        "1.1.0/helm-alternatives"
+      })
   void releasedValuesRenderTheSameObjects(String values) throws IOException {
     var facts = new ReleaseBaseline();
     for (JsonNode object : render(values)) {
@@ -54,6 +62,22 @@ class ReleasedChartTest {
       }
     }
     facts.assertIncludes(values);
+  }
+
+  @Test
+  void everyValueIsInTheSchema() throws IOException {
+    String schema = Files.readString(chart.directory().resolve("values.schema.json"));
+    ReleaseSchemas.ofFile(JsonMapper.shared().readTree(schema)).assertIncludes("1.1.0/helm-schema");
+  }
+
+  @Test
+  void everyValueKeepsItsDefault() throws IOException {
+    var facts = new ReleaseBaseline();
+    for (String file : List.of("values.yaml", "values-cluster.yaml")) {
+      facts.addValues(
+          file, ReleaseBaseline.parseYaml(Files.readString(chart.directory().resolve(file))));
+    }
+    facts.assertIncludes("1.1.0/helm-defaults");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.source.signature.TestCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.util.Base64;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,13 +27,20 @@ class ReleasedSettingsIT {
   @TempDir Path home;
 
   @ParameterizedTest
-  @ValueSource(strings = {"yaml", "HIGHWATER_DATADIR", "HIGHWATER_DATA_DIR"})
-  void everySettingIsBoundWhenSpelledLike(String spelling) throws Exception {
+  @CsvSource({
+    "settings, yaml",
+    "settings, HIGHWATER_DATADIR",
+    "settings, HIGHWATER_DATA_DIR",
+    "1.1.0/settings, yaml",
+    "1.1.0/settings, HIGHWATER_DATADIR",
+    "1.1.0/settings, HIGHWATER_DATA_DIR"
+  })
+  void everySettingIsBoundWhenSpelledLike(String file, String spelling) throws Exception {
     try (var scenario = new ReleaseScenario(home)) {
       // With backup.allow-new off, only an existing node starts.
       ReleasedDataIT.unpack(home, "data", "backup");
       Files.move(home.resolve("data"), home.resolve("other-data"));
-      String settings = scenario.read("settings.yml");
+      String settings = scenario.read(file + ".yml");
       Map<String, String> environment = new HashMap<>();
       environment.put("SERVER_PORT", "0");
       environment.put("MANAGEMENT_SERVER_PORT", "0");
@@ -61,7 +69,7 @@ class ReleasedSettingsIT {
                     "bound values",
                     value.replace(home.toString(), "").replaceAll("127.0.0.1:\\d+", "<sink>")));
         facts.addValues("tenants", scenario.json(node, "/api/v1/tenants"));
-        facts.assertIncludes("settings");
+        facts.assertIncludes(file);
       }
     }
   }
@@ -79,6 +87,25 @@ class ReleasedSettingsIT {
     }
   }
 
+  /** Unlike {@code --check}, this command starts no node, so nothing calls a provider. */
+  @Test
+  void everySourceAndSinkKeyThatRelease110AddedPassesTheCheck() throws Exception {
+    try (var scenario = new ReleaseScenario(home)) {
+      writePem();
+      String certificate = Files.readString(home.resolve("ca.pem"));
+      scenario.define(Map.of("certificate", certificate.replaceAll("\\R", "\\\\n")));
+      Files.writeString(home.resolve("sources.yml"), scenario.read("1.1.0/sources.yml"));
+      assertThat(HighwaterProcess.run(home, Map.of(), "check", "sources.yml", "--json"))
+          .contains(
+              "\"ok\":true",
+              "\"sources\":37",
+              "\"sinks\":43",
+              "\"errors\":[]",
+              "\"warnings\":[",
+              "\"unresolved\":[]");
+    }
+  }
+
   private void writePem() throws Exception {
     Path keys = TestCertificates.create().authority("test").keys("test");
     char[] password = TestCertificates.PASSWORD.toCharArray();
@@ -88,6 +115,8 @@ class ReleasedSettingsIT {
     Files.writeString(
         home.resolve("tls.pem"),
         certificate + pem("PRIVATE KEY", store.getKey("test", password).getEncoded()));
+    var rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    Files.writeString(home.resolve("rsa.pem"), pem("PRIVATE KEY", rsa.getPrivate().getEncoded()));
   }
 
   private static String pem(String label, byte[] content) {
@@ -110,7 +139,9 @@ class ReleasedSettingsIT {
         addVariables(name + "_" + i, node.get(i), dash, variables);
       }
     } else {
-      variables.put(name, node.asString());
+      // The release takes this map in one spelling only, and warns of the other.
+      variables.put(
+          name.replace("AUTHORIZATION_PARAMETERS", "AUTHORIZATIONPARAMETERS"), node.asString());
     }
   }
 
