@@ -12,7 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Says where a sink sends. Of a URL it shows only the origin, as the rest may be a credential. */
+/**
+ * Says where a sink sends. Of a URL it shows only the origin, as the rest may be a credential,
+ * unless the sink says that it is none.
+ */
 public final class SinkDestination {
 
   private static final Pattern URL =
@@ -31,8 +34,11 @@ public final class SinkDestination {
     String url = setting(sink, "url");
     Matcher parsed = URL.matcher(url == null ? "" : url.strip());
     if (parsed.matches()) {
-      String rest = parsed.group(3).isEmpty() ? "" : "/" + RequestSecrets.HIDDEN;
-      parts.add(parsed.group(1) + parsed.group(2) + rest);
+      boolean isPublic =
+          "false".equalsIgnoreCase(setting(sink, "secret-url"))
+              && !RequestSecrets.hasCatchUrl(parsed.group());
+      String rest = isPublic ? parsed.group(3).split("#", -1)[0] : RequestSecrets.HIDDEN;
+      parts.add(parsed.group(1) + parsed.group(2) + (parsed.group(3).isEmpty() ? "" : "/" + rest));
     }
     for (String name : NAMES) {
       String value = setting(sink, name);

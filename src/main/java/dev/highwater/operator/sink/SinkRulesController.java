@@ -29,7 +29,7 @@ final class SinkRulesController {
   /**
    * A sink's settings in words. The texts are for people and may change.
    *
-   * @param destination of a URL, only the origin
+   * @param destination of a URL, only the origin unless the sink has secret-url: false
    * @param filter the conditions that a hook must all meet
    * @param transform absent if hooks are sent as received
    */

@@ -40,6 +40,15 @@ public record HttpSinkSettings(
             required = true)
         String url,
     @Setting(
+            title = "URL holds a secret",
+            help =
+                "Unless you say no, the console and the API hide the URL's path and query from"
+                    + " everyone.",
+            defaultValue = "true",
+            since = FeatureLevel.COMPUTED_KEYS,
+            main = true)
+        Boolean secretUrl,
+    @Setting(
             title = "Renew signature",
             help =
                 "Signs each attempt again with the source's secret, for the current time and"

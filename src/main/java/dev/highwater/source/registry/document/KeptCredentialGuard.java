@@ -84,6 +84,7 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
     checkReader();
     checkSuccessCondition();
     checkRenamedValues();
+    checkShownUrl();
   }
 
   /**
@@ -149,6 +150,14 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
           name -> isCarried(name) || isSinkUrl(name),
           "success.when changes and reads more than response.status, because it could test a"
               + " response that echoes them");
+    }
+  }
+
+  private void checkShownUrl() throws InvalidDocumentException {
+    Set<String> flags = values(merged, "secret-url");
+    if (!flags.equals(values(before, "secret-url")) && !Set.of("true").containsAll(flags)) {
+      requireAgain(
+          KeptCredentialGuard::isSinkUrl, "secret-url is turned off, because that shows the URL");
     }
   }
 

@@ -37,6 +37,7 @@ public final class SourceSecretMasker {
 
   private static final Pattern DOTTED_SINK_KEY =
       Pattern.compile("(?i)\\[sinks|sinks.*\\[(?!\\d+])");
+  private static final Pattern SINK_URL = Pattern.compile("sinks\\[\\d+]\\.url");
   private static final Pattern LITERAL = Pattern.compile("[\"']|\\d{4}");
   private static final Pattern FIELD_LOOKUP =
       Pattern.compile("\\b(body|headers|query)\\[\\??[\"'][\\w.-]+[\"']]");
@@ -96,11 +97,23 @@ public final class SourceSecretMasker {
         (name, value) -> {
           // A filter's excluded values are masked like its required ones if they may be a secret.
           boolean excludesSecret = uniform((String) name).equals("notin") && testsSecret(settings);
+          String childKey = SourceDocument.keyOf(key, excludesSecret ? "in" : (String) name);
           shown.put(
               (String) name,
-              mask(SourceDocument.keyOf(key, excludesSecret ? "in" : (String) name), value));
+              value instanceof String url && isPublicUrl(childKey, settings)
+                  ? origin(url, true)
+                  : mask(childKey, value));
         });
     return shown;
+  }
+
+  private static boolean isPublicUrl(String key, Map<?, ?> sink) {
+    return SINK_URL.matcher(uniform(key)).matches()
+        && sink.entrySet().stream()
+            .anyMatch(
+                setting ->
+                    uniform((String) setting.getKey()).equals("secreturl")
+                        && setting.getValue().toString().equalsIgnoreCase("false"));
   }
 
   private Object mask(String key, Object value) {
@@ -124,7 +137,7 @@ public final class SourceSecretMasker {
 
   private static String text(String key, String text) {
     if (SettingSecrecy.showsOrigin(key) && !isDottedSinkKey(key)) {
-      return origin(text);
+      return origin(text, false);
     }
     if (SettingSecrecy.isShown(key) && !isDottedSinkKey(key)) {
       // Masked whole: an older node would take a partly masked URL for a real one and store it.
@@ -171,8 +184,12 @@ public final class SourceSecretMasker {
     return hasLiteral && !isMediaType ? HIDDEN : value;
   }
 
-  /** Keeps only scheme, host and port. User info, query and even the path can be credentials. */
-  private static String origin(String text) {
+  /**
+   * Keeps only scheme, host and port. User info, query and even the path can be credentials.
+   *
+   * @param isPublic whether to keep the path and query too
+   */
+  private static String origin(String text, boolean isPublic) {
     try {
       URI url = new URI(text);
       String host = url.getHost();
@@ -185,8 +202,13 @@ public final class SourceSecretMasker {
       }
       String port = url.getPort() < 0 ? "" : ":" + url.getPort();
       String path = url.getRawPath();
-      boolean more = (path != null && path.length() > 1) || url.getRawQuery() != null;
-      return url.getScheme() + "://" + host + port + (more ? "/" + HIDDEN : "");
+      String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
+      String origin = url.getScheme() + "://" + host + port;
+      if (isPublic) {
+        return origin + path + query;
+      }
+      boolean more = (path != null && path.length() > 1) || !query.isEmpty();
+      return origin + (more ? "/" + HIDDEN : "");
     } catch (URISyntaxException e) {
       return HIDDEN;
     }

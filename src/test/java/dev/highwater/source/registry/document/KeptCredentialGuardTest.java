@@ -135,6 +135,32 @@ class KeptCredentialGuardTest {
     assertThat(merge(token + stored, kept + "'headers':*")).isEqualTo(sink(token + stored));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"'secret-url':false", "'secretUrl':'FALSE'", "'secret-url':'no'"})
+  void showingAUrlNeedsItAgain(String flag) throws Exception {
+    String url = "'url':'https://a/key',";
+
+    for (String kept : new String[] {"'url':*,", "'url':'https://a/(hidden)',"}) {
+      assertThatThrownBy(() -> merge(url + "'secret-url':true", kept + flag))
+          .hasMessageStartingWith("sinks[0].url: must be given again");
+    }
+    assertThat(merge(url + "'bearer-token':'t'", url + "'bearer-token':*," + flag))
+        .isEqualTo(sink(url + "'bearer-token':'t'," + flag));
+  }
+
+  @Test
+  void onlyTheSinkThatSaysSoShowsItsUrl() throws Exception {
+    String json =
+        """
+        {'external-url':'https://e/key','secret-url':false,'sinks':[
+         {'url':'https://user:key@a/strpie?v=1#key','secret-url':false},
+         {'url':'https://b/key','secret-url':true},{'url':'https://c/key'}]}""";
+
+    assertThat(SourceSecretMasker.of(SourceDocument.parse(document(json))).toString())
+        .contains("https://a/strpie?v=1")
+        .doesNotContain("key");
+  }
+
   @Test
   void theRefusalDoesNotConfirmAGuessedPassword() {
     for (String guess : new String[] {"'password':'right'", "'password':'wrong'"}) {
