@@ -22,6 +22,11 @@ public record SinkBacklog(
 
   private static final int MAX_REPORTED_REASON = 200;
 
+  /** A lane's due time is a bound for its next scan, which outlasts its last delivery. */
+  public SinkBacklog {
+    oldestDue = pending == 0 ? OptionalLong.empty() : oldestDue;
+  }
+
   /** This node's share. */
   public static SinkBacklog of(SinkStats sink) {
     return new SinkBacklog(
