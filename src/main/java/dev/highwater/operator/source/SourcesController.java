@@ -160,6 +160,24 @@ final class SourcesController {
     return respond(HttpStatus.OK, tenant, source, null);
   }
 
+  /** A settings file with one source. */
+  @OpenApiName("Sources.Yaml")
+  record YamlView(String yaml) {}
+
+  /**
+   * Returns a stored source as it would stand in a settings file, with a variable for each secret.
+   */
+  @OpenApiName("getSourceYaml")
+  @GetMapping("/{tenant}/sources/{source}/yaml")
+  @RequiresRole(Role.ADMIN)
+  YamlView yaml(@PathVariable String tenant, @PathVariable String source) {
+    String yaml = sources.readAsYaml(TenantAndSourceNameParser.parse(tenant, source));
+    if (yaml == null) {
+      throw ApiException.notFound("There is no stored source " + tenant + "/" + source + ".");
+    }
+    return new YamlView(yaml);
+  }
+
   /** Checks a source's sinks against this node's egress policy, without connecting to them. */
   @OpenApiName("checkSourceEgress")
   @GetMapping("/{tenant}/sources/{source}/egress")

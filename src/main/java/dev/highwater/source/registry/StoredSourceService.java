@@ -3,6 +3,7 @@ package dev.highwater.source.registry;
 import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.rows.SinkIdTable;
+import dev.highwater.source.EventRule;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.registry.CombinedSourceDirectory.Entry;
@@ -17,6 +18,7 @@ import dev.highwater.source.registry.document.SecretMaskDetector;
 import dev.highwater.source.registry.document.SourceDocument;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
 import dev.highwater.source.registry.document.SourceSecretMasker;
+import dev.highwater.source.registry.document.SourceYamlWriter;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -347,6 +349,16 @@ public final class StoredSourceService {
     }
     Entry entry = directory.entry(source);
     return entry == null ? null : viewOf(source, entry);
+  }
+
+  /** Returns a stored source as a settings file, or null if none of that name is in use. */
+  public @Nullable String readAsYaml(SourceRef source) {
+    Entry entry = directory.configured(source) == null ? directory.entry(source) : null;
+    if (entry == null) {
+      return null;
+    }
+    EventRule events = entry.source() == null ? EventRule.NONE : entry.source().events();
+    return SourceYamlWriter.write(source, SourceDocument.parseOrEmpty(entry.document()), events);
   }
 
   /**
