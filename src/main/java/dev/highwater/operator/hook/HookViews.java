@@ -82,12 +82,17 @@ public final class HookViews {
    * Why a hook is retrying or dead.
    *
    * @param attempt the number of the last attempt; 0 if it became a dead letter without one
+   * @param attempts the attempts that were counted, as in its delivery and its dead letter
    * @param status the HTTP status, if there was one
    * @param nextAttemptAt the earliest time of the next attempt, while it is retrying
    */
   @OpenApiName("Hook.Failure")
   record FailureView(
-      int attempt, @Nullable Integer status, String error, @Nullable Instant nextAttemptAt) {
+      int attempt,
+      int attempts,
+      @Nullable Integer status,
+      String error,
+      @Nullable Instant nextAttemptAt) {
 
     static @Nullable FailureView of(DeliverySummary summary, ClockHistory history) {
       DeliverySummary.Failure failure = summary.failure();
@@ -95,6 +100,7 @@ public final class HookViews {
           ? null
           : new FailureView(
               failure.attempt(),
+              failure.attempts(),
               failure.status() == 0 ? null : failure.status(),
               failure.error(),
               summary.progress() == HookProgress.RETRYING

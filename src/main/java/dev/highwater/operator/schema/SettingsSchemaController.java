@@ -5,6 +5,7 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.source.registry.StoredSourceService;
+import dev.highwater.source.sample.SampleEventTypes;
 import dev.highwater.source.schema.SourceDescription;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,12 @@ final class SettingsSchemaController {
    * What the source form shows.
    *
    * @param awaitingUpgrade sink settings that cannot be stored yet, with the members to upgrade
+   * @param eventTypes examples for each provider whose hooks state their type
    */
   record SourceForm(
-      @JsonUnwrapped SourceDescription description, Map<String, List<String>> awaitingUpgrade) {}
+      @JsonUnwrapped SourceDescription description,
+      Map<String, List<String>> awaitingUpgrade,
+      Map<String, List<String>> eventTypes) {}
 
   /** Returns the JSON Schema of the settings file, for editors. */
   @OpenApiName("getSettingsSchema")
@@ -49,6 +53,9 @@ final class SettingsSchemaController {
   @GetMapping("/api/v1/source-form")
   @RequiresRole(Role.VIEWER)
   Object form() {
-    return new SourceForm(SourceDescription.INSTANCE, sources.settingsAwaitingUpgrade());
+    return new SourceForm(
+        SourceDescription.INSTANCE,
+        sources.settingsAwaitingUpgrade(),
+        SampleEventTypes.BY_PROVIDER);
   }
 }

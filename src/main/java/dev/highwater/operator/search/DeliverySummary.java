@@ -17,15 +17,17 @@ public record DeliverySummary(HookProgress progress, @Nullable Failure failure) 
    * Why a delivery is retrying or dead.
    *
    * @param attempt the number of its last attempt, or 0 if it had none
+   * @param attempts those that were counted
    * @param status the HTTP status, or 0 if there was none
    * @param due the stamp of the next attempt, while it is retrying
    */
-  public record Failure(int attempt, int status, String error, long due) {
+  public record Failure(int attempt, int attempts, int status, String error, long due) {
 
     private static Failure of(Delivery delivery) {
       AttemptDetail detail = delivery.lastDetail();
       return new Failure(
           delivery.lastAttemptAt() == 0 ? 0 : delivery.history().getLast().sentNumber(),
+          delivery.attempts(),
           detail == null ? 0 : detail.status(),
           delivery.lastError(),
           delivery.due());

@@ -20,6 +20,8 @@ import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -55,6 +58,7 @@ final class SinksController {
   private final ProbeBroadcaster probes;
   private final ProblemMonitor problems;
   private final PeerSettings peers;
+  private final SourceDirectory sources;
 
   SinksController(
       Dispatcher dispatcher,
@@ -64,7 +68,9 @@ final class SinksController {
       RemoteSinkBacklogs remoteBacklogs,
       ProbeBroadcaster probes,
       ProblemMonitor problems,
-      PeerSettings peers) {
+      PeerSettings peers,
+      SourceDirectory sources) {
+    this.sources = sources;
     this.problems = problems;
     this.peers = peers;
     this.remoteBacklogs = remoteBacklogs;
@@ -116,6 +122,8 @@ final class SinksController {
    * A sink's state and statistics. In a cluster they cover all members and show the worst breaker,
    * but delivered and failed count this node only.
    *
+   * @param type absent once the sink is removed
+   * @param destination where it sends, in words that may change
    * @param paused whether an operator paused it
    * @param pending pending deliveries, including those in flight
    * @param pendingBytes the body bytes of pending deliveries
@@ -132,6 +140,8 @@ final class SinksController {
       String tenant,
       String source,
       String name,
+      @Nullable String type,
+      @Nullable String destination,
       boolean paused,
       BreakerView breaker,
       long pending,
@@ -144,7 +154,10 @@ final class SinksController {
       @Nullable Failure lastFailure,
       boolean failing) {
     static SinkView of(
-        SinkStats stats, Function<SinkStats, SinkBacklog> backlogs, ClockHistory history) {
+        SinkStats stats,
+        @Nullable SinkDefinition sink,
+        Function<SinkStats, SinkBacklog> backlogs,
+        ClockHistory history) {
       // Read first, so that a failure that is counted is also shown.
       long failed = stats.failed();
       SinkBacklog backlog = backlogs.apply(stats);
@@ -152,6 +165,8 @@ final class SinksController {
           stats.source().tenant(),
           stats.source().name(),
           stats.sink(),
+          sink == null ? null : sink.type(),
+          sink == null ? null : SinkDestination.of(stats.source(), sink),
           stats.isPaused(),
           BreakerView.of(backlog.breaker(), history),
           backlog.pending(),
@@ -164,6 +179,16 @@ final class SinksController {
           Failure.of(backlog.lastFailure()),
           backlog.failing());
     }
+  }
+
+  private SinkView viewOf(SinkStats stats) {
+    SinkDefinition definition =
+        Stream.ofNullable(sources.find(stats.source()))
+            .flatMap(source -> source.sinks().stream())
+            .filter(sink -> sink.name().equals(stats.sink()))
+            .findAny()
+            .orElse(null);
+    return SinkView.of(stats, definition, this::backlogOf, queue.clockHistory());
   }
 
   private SinkBacklog backlogOf(SinkStats stats) {
@@ -213,7 +238,7 @@ final class SinksController {
             .filter(stats -> !troubled || needsAttention(stats, withProblems))
             .skip(first)
             .limit(pageSize + 1L)
-            .map(stats -> SinkView.of(stats, this::backlogOf, queue.clockHistory()))
+            .map(this::viewOf)
             .toList();
     boolean more = rows.size() > pageSize;
     return new ApiPage<>(
@@ -278,7 +303,7 @@ final class SinksController {
     return dispatcher
         .stats()
         .find(source, sink)
-        .map(stats -> SinkView.of(stats, this::backlogOf, queue.clockHistory()))
+        .map(this::viewOf)
         .orElseThrow(
             () ->
                 ApiException.notFound(
