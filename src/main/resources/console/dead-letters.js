@@ -1,12 +1,13 @@
-// The page of dead letters: for each sink their causes, and below them the list.
+// The tab of dead letters under Hooks: for each sink their causes, and below them the list.
 
 import { get, path, post, remove } from './api.js';
 import { ask, field, say, valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
 import { failureGroups } from './failure-groups.js';
-import { bytes, count, number, shortId, time } from './format.js';
+import { count, number, shortId, time } from './format.js';
 import { every, look } from './node.js';
 import { refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
+import { hookTabs } from './hook-tabs.js';
 import { askForReplay } from './page-replays.js';
 import { button, card, empty, head, pages, state, table } from './parts.js';
 import { visible } from './visible.js';
@@ -15,7 +16,7 @@ import { visible } from './visible.js';
  * @typedef {{ tenant: string, source: string, sink: string }} SinkRef
  * @typedef {SinkRef & { count: number, isRemoved?: boolean }} DeadSink
  * @typedef {SinkRef & { id?: string, eventType?: string, eventId?: string, diedAt: string, reason: string,
- *   attempts: number, bytes: number }} Letter
+ *   attempts: number }} Letter
  * @typedef {() => Promise<unknown>} Refresh
  */
 
@@ -60,7 +61,8 @@ export async function deadLetters(view, { query, signal }) {
 
   swap(
     view,
-    head('Dead letters', 'Deliveries that failed permanently or ran out of retries. Redeliver or discard them here.'),
+    head('Hooks', 'Dead letters are deliveries that failed permanently or ran out of retries. Replay or discard them here.'),
+    h('div', { class: 'inspector-bar' }, hookTabs({ source: filter.source ?? '', progress: 'dead' }, signal).node),
     sinks?.node,
     card('By delivery', h('div', {}, searchForm(filter, names), list.node)),
   );
@@ -258,19 +260,19 @@ function eventCell({ id, eventType, eventId }) {
  * @param {Letter} letter
  * @param {Refresh} refresh
  */
-function redeliverButton({ id, sink }, refresh) {
+function replayButton({ id, sink }, refresh) {
   if (!id) {
     return null;
   }
-  const redeliver = async (/** @type {HTMLElement} */ self) => {
+  const replay = async (/** @type {HTMLElement} */ self) => {
     await post(path('hooks', id, 'redeliver'), undefined, { sink });
-    say(`Redelivery to ${sink} queued.`);
+    say(`Replay to ${sink} queued.`);
     // The row stays while the pointer is on the list, and must not ask for it twice.
     self.replaceWith(state('calm', 'Queued'));
     await refresh();
   };
-  const options = { role: 'operator', tone: 'slim', key: `again-${id}-${sink}`, label: `Redeliver ${shortId(id)}` };
-  return h('div', { class: 'row' }, button('Redeliver', redeliver, options));
+  const options = { role: 'operator', tone: 'slim', key: `again-${id}-${sink}`, label: `Replay ${shortId(id)}` };
+  return h('div', { class: 'row' }, button('Replay', replay, options));
 }
 
 /**
@@ -284,9 +286,8 @@ function letterTable(letters, refresh) {
     { label: 'Sink', cell: (letter) => h('span', { class: 'unbroken' }, nameOf(letter)) },
     { label: 'Reason', kind: 'all', cell: ({ reason }) => visible(reason) },
     { label: 'Attempts', kind: 'num', cell: ({ attempts }) => number(attempts) },
-    { label: 'Size', kind: 'num extra', cell: (letter) => bytes(letter.bytes) },
     { label: 'Dead-lettered', kind: 'fixed', cell: ({ diedAt }) => time(diedAt) },
-    { label: 'Actions', kind: 'acts', cell: (letter) => redeliverButton(letter, refresh) },
+    { label: 'Actions', kind: 'acts', cell: (letter) => replayButton(letter, refresh) },
   ];
   return table('Dead letters', columns, letters);
 }

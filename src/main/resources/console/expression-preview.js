@@ -2,7 +2,7 @@
 
 import { get, path, post } from './api.js';
 import { h, swap } from './dom.js';
-import { button, card, state } from './parts.js';
+import { button, state } from './parts.js';
 import { visible } from './visible.js';
 
 /** @typedef {'when' | 'body' | 'header'} Kind */
@@ -117,11 +117,11 @@ export function expressionPreview({ tenant, source, kind, text }) {
 }
 
 /**
- * The card on a hook's page.
+ * The fold on a hook's page.
  * @param {string} hookId
  * @returns {HTMLElement}
  */
-export function expressionCard(hookId) {
+export function expressionTester(hookId) {
   const options = Object.entries(KINDS).map(([value, { label }]) => h('option', { value }, label));
   const kind = h('select', { id: 'expression-kind' }, options);
   const text = h('textarea', {
@@ -138,11 +138,13 @@ export function expressionCard(hookId) {
     swap(result.node);
   });
   const hint = h('span', { class: 'hint', id: 'expression-hint' }, 'CEL over body, headers, query and event. Nothing is sent.');
-  return card(
-    'Try an expression',
+  return h(
+    'details',
+    { class: 'fold' },
+    h('summary', {}, 'Try an expression'),
     h(
       'div',
-      { class: 'pad preview' },
+      { class: 'preview' },
       h('div', { class: 'field' }, h('label', { for: 'expression-kind' }, 'Use as'), kind),
       h('div', { class: 'field' }, h('label', { for: 'expression' }, 'Expression'), text, hint),
       h('div', { class: 'row' }, button('Preview', result.run)),

@@ -24,7 +24,7 @@ const STATES = {
     one: 'failing delivery',
     many: 'failing deliveries',
     actions: [
-      { route: 'retry', label: 'Retry now', done: 'queued for a retry' },
+      { route: 'retry', label: 'Replay', done: 'queued' },
       {
         route: 'give-up',
         label: 'Give up',
@@ -40,9 +40,9 @@ const STATES = {
     actions: [
       {
         route: 'retry',
-        label: 'Redeliver',
-        done: 'queued for redelivery',
-        warning: 'They are sent as fast as the sink allows. To choose a rate, start a replay instead.',
+        label: 'Replay',
+        done: 'queued',
+        warning: 'They are sent as fast as the sink allows. To choose a rate, use Replay all under Dead letters.',
       },
       {
         route: 'give-up',

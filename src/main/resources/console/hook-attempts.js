@@ -57,7 +57,7 @@ function bodyOf({ headers, body, bodyEncoding, truncated }, label) {
 function nameOf({ number, counted }, previous) {
   const isRestart = previous && number < previous.number + (previous.counted === false ? 0 : 1);
   const name = counted === false ? 'Extra attempt' : `Attempt ${number}`;
-  return isRestart ? `${name} after a manual retry or replay` : name;
+  return isRestart ? `${name} after a replay` : name;
 }
 
 /** @param {Attempt} attempt */
@@ -136,7 +136,7 @@ export function attemptHistory(id, signal) {
       'summary',
       { 'data-key': `attempt-${sink}-${endedAt}`, 'aria-label': `${name} to ${sink}: ${outcome}` },
       pill(isSkipped ? '' : error ? 'bad' : 'good', outcome),
-      h('span', { class: 'attempt-cause' }, name, h('span', { class: 'soft' }, counted === false && ', no retry used up', cause && ` · ${cause}`)),
+      h('span', { class: 'attempt-cause' }, name, h('span', { class: 'soft' }, counted === false && ', not counted', cause && ` · ${cause}`)),
       h('span', { class: 'soft' }, durationMillis !== undefined && `${duration(durationMillis)} · `, time(endedAt)),
     );
     // Without a response, the request is all there is to see.

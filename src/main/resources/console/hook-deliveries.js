@@ -45,10 +45,14 @@ function newestNote({ waiting, superseded }) {
  * @param {string} key
  * @param {() => Promise<void>} act
  */
-function action(text, label, key, act) {
-  const options = { role: 'operator', tone: text === 'Retry now' ? 'slim first' : 'slim', key, label };
+function action(text, label, key, act, tone = 'slim') {
+  const options = { role: 'operator', tone, key, label };
   return button(text, act, options);
 }
+
+/** @param {Delivery} delivery lists show the same count, which leaves out some of the attempts that are listed here */
+const countNote = ({ attempts, tries }) =>
+  tries.some(({ counted }) => counted === false) && note(`${count(attempts, 'attempt')}, not counting the extra ones, such as those of Try now.`);
 
 /**
  * @param {string} id
@@ -67,26 +71,21 @@ export function deliveriesCard(id, signal, refresh) {
   /** @param {string} [sink] */
   const requeue = (sink) => post(path('hooks', id, 'redeliver'), undefined, { sink });
 
-  /** @param {string} sink */
-  const retryNow = (sink) =>
-    action('Retry now', `Retry now for ${sink}`, `again-${sink}`, async () => {
-      await requeue(sink);
-      say(`Retrying the delivery to ${sink}.`);
-      await refresh();
-    });
-
   /**
-   * @param {string | undefined} sink
+   * @param {string | undefined} sink undefined for all
    * @param {string} to
+   * @param {boolean} wasDelivered if so, it asks first
    */
-  const redeliver = (sink, to) =>
-    action(sink ? 'Redeliver' : 'Redeliver to all', `Redeliver to ${sink ?? 'all'}`, `again-${sink ?? ''}`, async () => {
-      const text = 'The hook keeps its id, so consumers can deduplicate it.';
-      if (await ask({ title: `Redeliver this hook to ${to}?`, text, action: 'Redeliver', act: () => requeue(sink) })) {
-        say(`Redelivery to ${to} queued.`);
+  function replay(sink, to, wasDelivered) {
+    const text = 'The hook keeps its id, so consumers can deduplicate it.';
+    async function act() {
+      if (await (wasDelivered ? ask({ title: `Replay this hook to ${to}?`, text, action: 'Replay', act: () => requeue(sink) }) : requeue(sink))) {
+        say(`Replay to ${to} queued.`);
         await refresh();
       }
-    });
+    }
+    return action(sink ? 'Replay' : 'Replay to all', `Replay to ${sink ?? 'all'}`, `again-${sink ?? ''}`, act, wasDelivered ? 'slim' : 'slim first');
+  }
 
   /** @param {string} sink */
   const giveUp = (sink) =>
@@ -119,8 +118,8 @@ export function deliveriesCard(id, signal, refresh) {
     return part(
       sink,
       [deliveryPill(progress), waits],
-      isPending ? [!pull && retryNow(sink), giveUp(sink)] : state === 'dead' ? retryNow(sink) : redeliver(sink, sink),
-      [why, tries.length === 0 ? !why && note(attempts ? count(attempts, 'attempt') : pull?.leasedUntil ? 'The first attempt is running.' : 'Not attempted yet.') : history.list(delivery, () => redraw(hook))],
+      [!(isPending && pull) && replay(sink, sink, !isPending && state !== 'dead'), isPending && giveUp(sink)],
+      [why, countNote(delivery), tries.length === 0 ? !why && note(attempts ? count(attempts, 'attempt') : pull?.leasedUntil ? 'The first attempt is running.' : 'Not attempted yet.') : history.list(delivery, () => redraw(hook))],
     );
   }
 
@@ -140,9 +139,9 @@ export function deliveriesCard(id, signal, refresh) {
           part(sink, pill('', rule ? 'Filtered out' : 'No delivery'), null, note(visible(rule ?? 'The sink was added or its filter changed after this hook arrived.'))),
         ),
     ];
-    const canRedeliverAll = deliveries.length > 1 && deliveries.every(({ state }) => state !== 'pending');
+    const canReplayAll = deliveries.length > 1 && deliveries.every(({ state }) => state !== 'pending');
     const content = parts.length > 0 ? parts : empty('No sink took this hook. It is still stored.');
-    return card('Deliveries', content, canRedeliverAll && redeliver(undefined, count(deliveries.length, 'sink')));
+    return card('Deliveries', content, canReplayAll && replay(undefined, count(deliveries.length, 'sink'), true));
   }
 
   /**

@@ -6,7 +6,7 @@ import { bodyCard, headerCard } from './body-view.js';
 import { curlOf } from './curl.js';
 import { h, swap } from './dom.js';
 import { eraseButton } from './erase.js';
-import { expressionCard } from './expression-preview.js';
+import { expressionTester } from './expression-preview.js';
 import { bytes, time } from './format.js';
 import { deliveriesCard } from './hook-deliveries.js';
 import { progressPill } from './hook-progress.js';
@@ -25,7 +25,7 @@ import { visible } from './visible.js';
 /** @type {Record<string, string>} */
 const SIGNATURES = { verified: 'Verified', 'not-checked': 'Not checked', failed: 'Invalid' };
 
-/** A finished hook changes only if somebody redelivers it, so it is read less often. */
+/** A finished hook changes only if somebody replays it, so it is read less often. */
 const TURNS_WHEN_FINISHED = 5;
 
 /**
@@ -51,7 +51,7 @@ function requestCard(hook) {
   const node = headerCard(hook.headers);
   node.querySelector('.pad')?.prepend(h('p', { class: 'mono hook-target' }, visible(`${hook.method} ${hook.target}`)));
   const stored = facts([['From', hook.client], ['Stored', time(hook.storedAt)], ['Seq', String(hook.seq)]]);
-  node.append(h('div', { class: 'pad' }, stored));
+  node.append(h('details', { class: 'pad fold' }, h('summary', {}, 'Technical details'), h('div', {}, stored)));
   return node;
 }
 
@@ -111,7 +111,7 @@ export async function showHook(view, id, signal, onRead) {
     batch && batchCard(batch),
     first.part && partCard(id, first.part, signal),
     requestCard(first),
-    expressionCard(id),
+    expressionTester(id),
   );
   let turn = 0;
   every(2000, signal, async () => {

@@ -3,6 +3,7 @@
 import { get } from './api.js';
 import { field } from './dialog.js';
 import { h } from './dom.js';
+import { withoutDefaultTenant } from './names.js';
 import { nodeNow } from './node.js';
 
 /** @type {Record<string, number>} */
@@ -53,6 +54,6 @@ export const filterField = (properties) => field({ hint: undefined, options: und
  * @param {string[]} names
  */
 export const sourceField = (value, names) => [
-  filterField({ name: 'source', label: 'Source', value, list: 'sources', placeholder: 'Any' }),
+  filterField({ name: 'source', label: 'Source', value: value && withoutDefaultTenant(value), list: 'sources', placeholder: 'Any' }),
   h('datalist', { id: 'sources' }, names.map((name) => h('option', { value: name }))),
 ];

@@ -45,7 +45,7 @@ const cells = (hook) => [
  */
 function rowNode(row, addressOf, onSelect) {
   if ('why' in row) {
-    const name = row.id ? h('a', { class: 'mono', href: addressOf(row.id) }, shortId(row.id)) : `Seq ${row.seq}`;
+    const name = row.id ? h('a', { class: 'mono', href: addressOf(row.id) }, shortId(row.id)) : `Hook number ${row.seq}`;
     const about = h('div', { class: 'row' }, pill('bad', 'Unreadable'), name, eraseButton({ seq: row.seq }));
     return h('li', { class: 'hook-corrupt' }, about, h('p', { class: 'soft small' }, row.why));
   }

@@ -1,12 +1,12 @@
 // How far a hook has got, in words.
 
 import { h } from './dom.js';
-import { span, timeText } from './format.js';
+import { count, span, timeText } from './format.js';
 import { nodeNow } from './node.js';
 import { visible } from './visible.js';
 
 /**
- * @typedef {{ attempt: number, status?: number, error: string, nextAttemptAt?: string }} Failure
+ * @typedef {{ attempts: number, status?: number, error: string, nextAttemptAt?: string }} Failure
  * @typedef {object} HookRow a hook in a list
  * @property {string} id
  * @property {number} seq
@@ -64,10 +64,10 @@ export function progressNote({ progress, lastFailure }) {
   if (!lastFailure) {
     return { superseded: 'Skipped for a newer hook', filtered: 'No sink took it', discarded: 'Dead letter discarded or expired' }[progress] ?? '';
   }
-  const { attempt, status, error, nextAttemptAt } = lastFailure;
+  const { attempts, status, error, nextAttemptAt } = lastFailure;
   const isGivenUp = error.startsWith('given up');
   const cause = status && !isGivenUp ? `HTTP ${status}` : shortError(error);
-  const rest = [attempt > 0 && `attempt ${attempt}`, nextAttemptAt && nextTry(nextAttemptAt)];
+  const rest = [attempts > 0 && count(attempts, 'attempt'), nextAttemptAt && nextTry(nextAttemptAt)];
   // A long error comes last, where it is the part that is cut off.
   return (cause.length > 20 ? [...rest, cause] : [cause, ...rest]).filter(Boolean).join(' · ');
 }

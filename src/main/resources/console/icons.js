@@ -5,9 +5,8 @@ import { s } from './dom.js';
 /** @type {Record<string, string>} */
 const PATHS = {
   overview: 'M2.5 2.5h4v5h-4zM9.5 2.5h4v3h-4zM2.5 10.5h4v3h-4zM9.5 8.5h4v5h-4z',
-  problems: 'M8 2.2 14.3 13.3H1.7zM8 6.5v3M8 11.4v.1',
+  warn: 'M8 2.2 14.3 13.3H1.7zM8 6.5v3M8 11.4v.1',
   hooks: 'M2 9.5 3.8 3h8.4L14 9.5V13H2zM2 9.5h3.5l1 1.5h3l1-1.5H14',
-  'dead-letters': 'M14 7.5v-4H2v9h6M2 4l6 4.5L14 4M10.5 10l3.5 3.5M14 10l-3.5 3.5',
   replays: 'M2.7 6.2A5.6 5.6 0 1 1 2.6 9.5M2.5 2.7v3.6h3.6',
   rejections: 'M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM3.8 3.8l8.4 8.4',
   quarantine: 'M8 1.8 13.3 3.7v4.1c0 3-2.1 5.2-5.3 6.4C4.8 13 2.7 10.8 2.7 7.8V3.7z',
@@ -26,4 +25,4 @@ const PATHS = {
 
 /** @param {string} name a page or a tone */
 export const icon = (name) =>
-  s('svg', { class: 'icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' }, s('path', { d: PATHS[name === 'warn' ? 'problems' : name] }));
+  s('svg', { class: 'icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' }, s('path', { d: PATHS[name] }));

@@ -10,10 +10,10 @@ import { audit } from './page-audit.js';
 import { cluster } from './page-cluster.js';
 import { deadLetters } from './dead-letters.js';
 import { engine } from './page-engine.js';
-import { overview } from './page-home.js';
+import { allProblemsPage, overview } from './page-home.js';
 import { inspector } from './page-inspector.js';
 import { limits } from './page-limits.js';
-import { problem, problems } from './page-problems.js';
+import { problem } from './page-problems.js';
 import { held, quarantine } from './page-quarantine.js';
 import { rejections } from './page-rejections.js';
 import { replays } from './page-replays.js';
@@ -29,7 +29,7 @@ import { head } from './parts.js';
  */
 const pages = [
   ['', overview, 'Overview'],
-  ['problems', problems, 'Problems'],
+  ['problems', allProblemsPage, 'Overview'],
   ['problems/:id', problem, 'Problem'],
   ['hooks', inspector, 'Hooks'],
   ['hooks/:id', inspector, 'Hook'],
@@ -62,7 +62,7 @@ function frame() {
     'button',
     { class: 'button slim menu', type: 'button', 'aria-expanded': 'false', onclick: toggle },
     'Menu',
-    counter('problems'),
+    counter(''),
   );
   const side = h(
     'div',
@@ -128,7 +128,8 @@ async function show(focus) {
   const { signal } = leave;
   const [address, query] = location.hash.replace(/^#\/?/, '').split('?');
   const found = match(address);
-  const name = address.split('/')[0];
+  const first = address.split('/')[0];
+  const name = { problems: '', 'dead-letters': 'hooks' }[first] ?? first;
   for (const anchor of document.querySelectorAll('.nav a')) {
     if (anchor.dataset.page === name) {
       anchor.setAttribute('aria-current', 'page');

@@ -5,6 +5,9 @@
 /** @param {{ tenant?: string, source: string }} ref */
 export const sourceName = ({ tenant = 'default', source }) => (tenant === 'default' ? source : `${tenant}/${source}`);
 
+/** @param {string} text of the node, which names every source with its tenant */
+export const withoutDefaultTenant = (text) => text.replace(/(?<=^|\s)default\/(?=[a-z0-9])/g, '');
+
 /** @param {SinkRef} sink */
 export const sinkName = ({ tenant, source, name }) =>
   tenant === 'default' ? `${source}/${name}` : `${tenant}/${source}/${name}`;

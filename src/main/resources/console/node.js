@@ -15,6 +15,8 @@ const TIMEOUT = 15_000;
  */
 export const node = { problems: null, about: null, silentSince: null };
 
+export const isCluster = () => Boolean(node.about?.member);
+
 const watchers = new Set();
 
 /** Calls back now, where something is known, and after each look at the node. */

@@ -3,13 +3,14 @@
 import { get } from './api.js';
 import { h, swap } from './dom.js';
 import { time } from './format.js';
+import { isCluster } from './node.js';
 import { empty, head, pages, state, table } from './parts.js';
 
 /** Calls in words; what stands in braces is taken from their paths. */
 const sentences = [
   ['GET hooks/{}/body', 'Viewed the body of hook {}'],
   ['GET hooks/{}/attempts', 'Viewed the attempts of hook {}'],
-  ['POST hooks/{}/redeliver', 'Redelivered hook {}'],
+  ['POST hooks/{}/redeliver', 'Replayed hook {}'],
   ['DELETE hooks/{}', 'Erased hook {}'],
   ['DELETE hooks', 'Erased hooks'],
   ['DELETE dead-letters/{}', 'Discarded the dead letters of hook {}'],
@@ -23,6 +24,7 @@ const sentences = [
   ['POST quarantine/{}/release', 'Released quarantined request {}'],
   ['DELETE quarantine/{}', 'Deleted quarantined request {}'],
   ['DELETE quarantine', 'Deleted quarantined requests'],
+  ['GET sinks/{}/{}/{}/failures', 'Viewed the failures of the sink {}/{}/{}'],
   ['POST sinks/{}/{}/{}/pause', 'Paused the sink {}/{}/{}'],
   ['POST sinks/{}/{}/{}/resume', 'Resumed the sink {}/{}/{}'],
   ['PUT tenants/{}/rate-limit', 'Set the limit of {}'],
@@ -87,7 +89,7 @@ const rowTable = (rows) =>
         cell: ({ name, role, address }) =>
           h('span', { title: [role, address].filter(Boolean).join(' at ') }, name ?? '–'),
       },
-      rows.some(({ node }) => node) && { label: 'Node', cell: ({ node }) => node ?? '–' },
+      isCluster() && { label: 'Node', cell: ({ node }) => node ?? '–' },
       {
         label: 'Action',
         kind: 'all',

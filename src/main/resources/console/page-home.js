@@ -26,7 +26,7 @@ const MAX_HOOKS = 8;
  * @param {HTMLElement} view
  * @param {{ query: URLSearchParams, signal: AbortSignal }} route
  */
-export async function overview(view, { query, signal }) {
+export async function overview(view, { query, signal }, maxProblems = MAX_PROBLEMS) {
   // While the store is fenced or the database is down, the problems must show without the rest.
   const isNew = () =>
     get('tenants', undefined, signal).then(
@@ -39,8 +39,8 @@ export async function overview(view, { query, signal }) {
     const first = { tone: 'water', title: 'Set up your first source', text: 'This node has no sources yet, so it answers every hook with 404.' };
     return welcomes && isCurrent() && openProblems().length === 0 ? first : verdict();
   }
-  const listed = () => allProblems().filter(({ mutedUntil }, i) => !mutedUntil || i < MAX_PROBLEMS);
-  const show = () => swap(view, headline(heading, signal), problemList(listed, signal, MAX_PROBLEMS), content);
+  const listed = () => allProblems().filter(({ mutedUntil }, i) => !mutedUntil || i < maxProblems);
+  const show = () => swap(view, headline(heading, signal), problemList(listed, signal, maxProblems), content);
   if (openProblems().length > 0) {
     show();
   }
@@ -55,6 +55,9 @@ export async function overview(view, { query, signal }) {
     await traffic(content, query, signal);
   }
 }
+
+/** @type {typeof overview} */
+export const allProblemsPage = (view, route) => overview(view, route, Infinity);
 
 function firstSteps() {
   /** @param {string} title @param {string} text */

@@ -6,14 +6,14 @@ import { h, swap } from './dom.js';
 import { showHook } from './hook-detail.js';
 import { filterField, refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
 import { hookList } from './hook-list.js';
-import { PROGRESS } from './hook-progress.js';
 import { isHookId, modeOf, progressIn } from './hook-search.js';
 import { exportButton, replayButton } from './hook-search-actions.js';
+import { addressOf, hookTabs } from './hook-tabs.js';
 import { listen } from './live-events.js';
 import { every } from './node.js';
 import { empty, head } from './parts.js';
 
-/** @typedef {Record<string, string>} Filter the parameters in the page's address */
+/** @import { Filter } from './hook-tabs.js' */
 
 const PERIODS = [
   ['', 'Any time'],
@@ -27,15 +27,6 @@ const PERIODS = [
 /** Each hook that is opened is audited, so a held arrow key must not open them all. */
 const BROWSE_DELAY = 200;
 const QUIET_REFRESH = 5000;
-
-/**
- * @param {Filter} filter
- * @param {string} [id]
- */
-function addressOf(filter, id) {
-  const query = String(new URLSearchParams(Object.entries(filter).filter(([, value]) => value.trim())));
-  return `#/hooks${id ? `/${encodeURIComponent(id)}` : ''}${query && `?${query}`}`;
-}
 
 /** @param {string | undefined} local */
 const moment = (local) => (local && Date.parse(local) ? new Date(local).toISOString() : undefined);
@@ -87,22 +78,6 @@ function searchForm(filter, names) {
     range,
   );
   return form;
-}
-
-/** @param {Filter} filter a link may still name a `state`, which then has a tab of its own */
-function tabs(filter) {
-  /** @type {(label: string, progress: string, state?: string) => HTMLElement} */
-  const tab = (label, progress, state = '') => {
-    const isCurrent = progress === (filter.progress ?? '') && state === (filter.state ?? '');
-    return h('a', { href: addressOf({ ...filter, progress, state }), 'aria-current': isCurrent && 'true' }, label);
-  };
-  return h(
-    'nav',
-    { class: 'inspector-tabs', 'aria-label': 'Progress' },
-    tab('All', ''),
-    Object.entries(PROGRESS).map(([progress, { label }]) => tab(label, progress)),
-    filter.state && tab(`State ${filter.state}`, '', filter.state),
-  );
 }
 
 /** @param {Filter} filter */
@@ -177,6 +152,7 @@ export async function inspector(view, { id, query, signal }) {
     ...(mode && { [mode.parameter]: filter.q }),
   });
   const isFiltered = Boolean(filter.q) || Object.values(criteria()).some(Boolean);
+  const tabs = hookTabs(filter, signal);
   const list = hookList({
     signal,
     isFiltered,
@@ -186,6 +162,7 @@ export async function inspector(view, { id, query, signal }) {
     fetch: async (cursor, limit) => {
       const page = await get('hooks', { ...criteria(), cursor, limit }, signal);
       showExtent?.(page, !cursor);
+      tabs.offer(page.items.map((/** @type {{ progress: string }} */ { progress }) => progress));
       actions.hidden &&= page.items.length === 0;
       return page;
     },
@@ -201,7 +178,7 @@ export async function inspector(view, { id, query, signal }) {
     'div',
     { class: 'inspector' },
     head('Hooks', `Stored hooks, newest first.${filter.q ? '' : ' The list updates automatically.'}`),
-    h('div', { class: 'inspector-tools' }, searchForm(filter, names), extent, h('div', { class: 'inspector-bar' }, tabs(filter), actions)),
+    h('div', { class: 'inspector-tools' }, searchForm(filter, names), extent, h('div', { class: 'inspector-bar' }, tabs.node, actions)),
     panes,
   );
   let selection = new AbortController();

@@ -1,4 +1,4 @@
-// All problems, and the page of one, to which notifications link.
+// The page of one problem, to which notifications link.
 
 import { h, swap } from './dom.js';
 import { number, time } from './format.js';
@@ -6,31 +6,11 @@ import { filteredPage, sinkName, sinkPage, sourcePage } from './names.js';
 import { look, watch } from './node.js';
 import { back, card, facts } from './parts.js';
 import { fixButtons, muteButton } from './problem-actions.js';
-import { ageOf, groupsOf, headline, problemList } from './problem-list.js';
+import { ageOf, groupsOf, headline } from './problem-list.js';
 import { prose } from './problem-text.js';
 import { allProblems, amountOf, isComplete, isCurrent, redraw, toneOf, verdict } from './problems.js';
 
 /** @import { Problem, Verdict } from './problems.js' */
-
-/**
- * @param {HTMLElement} view
- * @param {{ signal: AbortSignal }} route
- */
-export async function problems(view, { signal }) {
-  swap(
-    view,
-    headline(verdict, signal),
-    problemList(allProblems, signal),
-    h(
-      'p',
-      { class: 'soft small' },
-      'A problem leaves this list when its cause is gone. To hear of new ones, set up ',
-      h('a', { href: '#/settings' }, 'notifications'),
-      '.',
-    ),
-  );
-  await look();
-}
 
 /**
  * @param {HTMLElement} view
@@ -43,7 +23,7 @@ export async function problem(view, { id, signal }) {
   if (!allProblems().some((one) => one.id === id)) {
     id = id.replace(/^sink_down\./, 'failing.');
   }
-  const find = () => allProblems().find((one) => one.id === id || one.includes === id);
+  const find = () => allProblems().find((one) => one.id === id || one.includes?.includes(id));
   /** @type {Problem | undefined} */
   let seen;
 
@@ -68,14 +48,14 @@ export async function problem(view, { id, signal }) {
   const body = h('div', {});
   /** @type {AbortController | undefined} */
   let lasting;
-  swap(view, back('#/problems', 'Problems'), headline(heading, signal), body);
+  swap(view, back('#/', 'Overview'), headline(heading, signal), body);
   watch(signal, () => {
     const found = find();
     if (!found) {
       lasting?.abort();
       lasting = undefined;
       const others = allProblems().length;
-      redraw(body, others > 0 && h('p', {}, h('a', { class: 'button', href: '#/problems' }, `See the current problems (${others})`)));
+      redraw(body, others > 0 && h('p', {}, h('a', { class: 'button', href: '#/' }, `See the current problems (${others})`)));
       return;
     }
     seen = found;

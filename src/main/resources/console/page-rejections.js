@@ -4,8 +4,8 @@ import { get } from './api.js';
 import { valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
 import { number, time } from './format.js';
-import { sourceName } from './names.js';
-import { every } from './node.js';
+import { sourceName, withoutDefaultTenant } from './names.js';
+import { every, isCluster } from './node.js';
 import { refOf, sourceField, sourceNames } from './hook-filters.js';
 import { card, empty, head, pages, state, table } from './parts.js';
 import { visible } from './visible.js';
@@ -24,13 +24,13 @@ const COLUMNS = [
     kind: 'all',
     cell: ({ status, reason, hint }) => [
       state(status < 500 ? 'warn' : 'bad', `${status} ${reason}`),
-      hint && h('p', {}, visible(hint)),
+      hint && h('p', {}, visible(withoutDefaultTenant(hint))),
     ],
   },
   {
     label: 'Client',
     kind: 'fixed',
-    cell: ({ client, method, node }) => [client, h('p', { class: 'soft small' }, method, node && ` to ${node}`)],
+    cell: ({ client, method, node }) => [client, h('p', { class: 'soft small' }, method, isCluster() && node && ` to ${node}`)],
   },
   {
     label: 'Requests',

@@ -8,6 +8,7 @@ import { sourceName } from './names.js';
 import { every } from './node.js';
 import { refOf, sinceOf } from './hook-filters.js';
 import { button, card, empty, head, pages, state, track } from './parts.js';
+import { replayOutcomes } from './replay-outcome.js';
 
 const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
 
@@ -27,26 +28,30 @@ const states = {
 };
 
 export async function replays(view, { signal }) {
+  const withOutcome = replayOutcomes(signal);
   const list = pages({
     signal,
     show: (all) => all.map((replay) => part(replay, list)),
     none: () =>
       empty(
-        'No replays yet. After an outage, use a replay to redeliver dead letters at a controlled rate.',
+        'No replays yet. After an outage, replay the dead letters at a controlled rate.',
       ),
-    fetch: (cursor) => get('replays', { cursor }, signal),
+    fetch: async (cursor) => {
+      const page = await get('replays', { cursor }, signal);
+      return { ...page, items: await Promise.all(page.items.map(withOutcome)) };
+    },
   });
   swap(
     view,
     head(
       'Replays',
-      'Bulk redelivery jobs. They survive restarts and pause automatically while their sink is down.',
+      'Replays of many hooks. They survive restarts and pause automatically while their sink is down.',
       button('New replay', () => askForReplay({}), { role: 'operator', tone: 'first' }),
     ),
     h('section', { class: 'card', 'aria-label': 'All replays' }, list.node),
   );
   await list.reload();
-  every(1000, signal, list.refresh);
+  every(1000, signal, () => list.node.querySelector('.replay-answers :is(button, a):is(:hover, :focus-visible)') || list.refresh());
 }
 
 /** Asks what to replay, with what is known already filled in. */
@@ -122,26 +127,27 @@ function part(replay, list) {
         'div',
         { class: 'row' },
         h('h2', {}, `${name} of ${sourceName(replay)}${sinks}`),
-        state(...(states[replay.state] ?? ['', replay.state])),
+        state(...(replay.outcome || states[replay.state] || ['', replay.state])),
       ),
       h('div', { class: 'row' }, isOver ? forget(replay, list) : steer(replay, list)),
     ),
     !isOver && track(replay.share, `Progress of ${name} of ${replay.source}`),
     h('p', {}, progress(replay, isOver)),
+    replay.answers,
     replay.note && h('p', { class: 'soft' }, sentence(replay.note)),
     replay.filterNote && h('p', { class: 'soft' }, replay.filterNote),
     h('p', { class: 'soft small' }, 'Started ', time(replay.createdAt)),
   );
 }
 
-function progress({ kind, state: now, due, delivered, dead, skipped, left, rate }, isOver) {
+function progress({ kind, state: now, due, delivered, dead, skipped, left, rate, isRetrying }, isOver) {
   const waiting = Math.max(0, due - delivered - dead);
   // These count the hooks to look at, of which some may be of other sources or times.
   const bound = ['stored', 'archived'].includes(kind) ? 'at most ' : '';
   return [
     isOver ? `${number(delivered)} of ${number(due)} delivered` : `${number(delivered)} delivered`,
     dead && `${number(dead)} dead-lettered`,
-    waiting && `${number(waiting)} pending`,
+    waiting && `${number(waiting)} ${isRetrying ? 'being retried' : 'pending'}`,
     skipped && `${number(skipped)} skipped because their state changed`,
     !isOver && left && `${bound}${number(left)} remaining`,
     now === 'running' && left && `about ${span(Math.max(1000, (left / rate) * 1000))} at ${rate}/s`,

@@ -4,7 +4,8 @@ import { get, post } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { number, time } from './format.js';
-import { every } from './node.js';
+import { withoutDefaultTenant } from './names.js';
+import { every, isCluster } from './node.js';
 import { button, card, empty, head, state, table } from './parts.js';
 import { refreshProblems } from './problem-actions.js';
 import { problemList } from './problem-list.js';
@@ -38,9 +39,15 @@ const STATES = { current: ['good', 'Applied'], held: ['warn', 'Held'], failed: [
 // The key keeps the focus on the button across refreshes.
 const TEST_BUTTON = { role: 'operator', tone: 'slim', key: 'test' };
 
+/** @type {Column<{ node: string }>} */
+const NODE_COLUMN = { label: 'Node', cell: ({ node }) => node };
+
+/** @type {<Row>(columns: Column<Row>[]) => Column<Row>[]} */
+const shown = (columns) => columns.filter(({ label }) => label !== NODE_COLUMN.label || isCluster());
+
 /** @type {Column<ReloadNode>[]} */
 const NODE_COLUMNS = [
-  { label: 'Node', cell: ({ node }) => node },
+  NODE_COLUMN,
   { label: 'State', cell: (node) => state(...STATES[node.state]) },
   { label: 'Reloads', cell: ({ watching }) => (watching ? 'When files change' : 'On request') },
   { label: 'Loaded', cell: ({ loadedAt }) => time(loadedAt) },
@@ -51,7 +58,7 @@ const NODE_COLUMNS = [
 const TARGET_COLUMNS = [
   { label: 'Target', cell: ({ name, format }) => `${name} (${format === 'slack' ? 'Slack' : 'JSON'})` },
   { label: 'State', cell: targetState },
-  { label: 'Node', cell: ({ node }) => node },
+  NODE_COLUMN,
   { label: 'Last sent', cell: ({ lastSentAt }) => (lastSentAt ? time(lastSentAt) : 'Nothing sent') },
   { label: 'Sent', kind: 'num', cell: ({ sent }) => number(sent) },
   { label: 'Waiting', kind: 'num', cell: ({ waiting }) => number(waiting) },
@@ -61,8 +68,8 @@ const TARGET_COLUMNS = [
 /** @type {Column<Notification>[]} */
 const RECENT_COLUMNS = [
   { label: 'Time', cell: ({ timestamp }) => time(timestamp) },
-  { label: 'Message', kind: 'all', cell: ({ message }) => message },
-  { label: 'Node', cell: ({ node }) => node },
+  { label: 'Message', kind: 'all', cell: ({ message }) => withoutDefaultTenant(message) },
+  NODE_COLUMN,
 ];
 
 /**
@@ -75,7 +82,7 @@ export async function settings(view, { signal }) {
   async function refresh() {
     const [reload, notifications] = await Promise.all([get('reload', {}, signal), get('notifications', {}, signal)]);
     const reloadNow = reloadButton('Reload now', () => Promise.all([refresh(), refreshProblems()]));
-    swap(content, card('Files', table('Settings files by node', NODE_COLUMNS, reload.nodes), reloadNow), notificationSections(notifications, refresh));
+    swap(content, card('Files', table('Settings files by node', shown(NODE_COLUMNS), reload.nodes), reloadNow), notificationSections(notifications, refresh));
   }
   const problems = problemList(() => allProblems().filter(({ link }) => link === '#/settings'), signal);
   swap(view, head('Settings', 'Sources, sinks, their secrets and notifications change without a restart.'), problems, content);
@@ -88,7 +95,7 @@ function sourceChanges({ added, changed, removed }) {
   const parts = Object.entries({ Added: added, Changed: changed, Removed: removed })
     .filter(([, names]) => names.length > 0)
     .map(([verb, names]) => `${verb} ${names.join(', ')}.`);
-  return parts.join(' ') || 'No change';
+  return withoutDefaultTenant(parts.join(' ')) || 'No change';
 }
 
 /**
@@ -103,10 +110,10 @@ function notificationSections({ targets, recent }, refresh) {
   return [
     card(
       'Notifications',
-      table('Notification targets', TARGET_COLUMNS, targets),
+      table('Notification targets', shown(TARGET_COLUMNS), targets),
       button('Send a test', () => sendTest().then(refresh), TEST_BUTTON),
     ),
-    card('Recent notifications', recent.length > 0 ? table('Notifications by time', RECENT_COLUMNS, recent) : empty('None since the start.')),
+    card('Recent notifications', recent.length > 0 ? table('Notifications by time', shown(RECENT_COLUMNS), recent) : empty('None since the start.')),
   ];
 }
 

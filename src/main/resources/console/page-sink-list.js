@@ -1,4 +1,4 @@
-// The sinks: their problems and backlogs, and pausing, resuming and probing.
+// The sinks, broken ones first: their destinations, problems and backlogs, and pausing, resuming and probing.
 
 import { get } from './api.js';
 import { h, swap } from './dom.js';
@@ -8,17 +8,24 @@ import { every, nodeNow } from './node.js';
 import { empty, facts, head, pages } from './parts.js';
 import { refreshProblems } from './problem-actions.js';
 import { problemList } from './problem-list.js';
-import { badges, isComplete, problemsOf } from './problems.js';
+import { badges, isComplete, problemsOf, toneOf } from './problems.js';
 import { pauseButton, resumeButton, tryButton } from './sink-actions.js';
+import { visible } from './visible.js';
 
 /**
- * @typedef {{ tenant: string, source: string, name: string, paused: boolean, failing: boolean, pending: number,
+ * @typedef {{ tenant: string, source: string, name: string, type?: string, destination?: string, paused: boolean, failing: boolean, pending: number,
  *   pendingBytes: number, oldestDue?: string, inFlight: number, delivered: number, failed: number, deadLetters: number,
  *   breaker: { state: string, nextProbe?: string }, lastFailure?: { at: string, why: string } }} Sink
  */
 
 /** @param {Sink} sink */
 const subjectOf = ({ tenant, source, name }) => ({ tenant, source, sink: name });
+
+/** @param {Sink} sink */
+function rankOf(sink) {
+  const [worst] = problemsOf(subjectOf(sink));
+  return worst ? ['bad', 'warn', 'muted'].indexOf(toneOf(worst)) : 3;
+}
 
 /**
  * @param {HTMLElement} view
@@ -33,14 +40,24 @@ export async function sinks(view, { query, signal }) {
   const noProblems = () => (isComplete() ? 'No sinks have problems.' : 'It is not known whether sinks have problems.');
   const list = pages({
     signal,
-    show: (/** @type {Sink[]} */ all) => all.map((sink) => part(sink, refresh)),
+    show: (/** @type {Sink[]} */ all) => sorted(all).map((sink) => part(sink, refresh)),
     none: () => empty(wanted ? 'Sink not found.' : troubled ? noProblems() : 'No source has a sink yet.'),
     fetch: async (/** @type {string | undefined} */ cursor) => {
       const filter = wanted ? { tenant, source } : { limit: troubled ? 200 : undefined };
       const page = await get('sinks', { ...filter, cursor }, signal);
-      return { ...page, items: page.items.filter(isShown) };
+      // A broken sink on a later page must come first too.
+      const first = !cursor && page.next && !wanted ? (await get('sinks', { troubled: true, limit: 200 }, signal)).items : [];
+      return { ...page, items: [...first, ...page.items].filter(isShown) };
     },
   });
+  /** @type {Map<string, number>} kept while the pointer is on the list, so that no other sink's button moves under it */
+  const ranks = new Map();
+  /** @param {Sink[]} all */
+  function sorted(all) {
+    const distinct = [...new Map(all.map((sink) => [sinkName(sink), sink])).values()];
+    distinct.filter((sink) => !ranks.has(sinkName(sink)) || !list.node.matches(':hover')).forEach((sink) => ranks.set(sinkName(sink), rankOf(sink)));
+    return distinct.sort((one, other) => Number(ranks.get(sinkName(one))) - Number(ranks.get(sinkName(other))));
+  }
   async function refresh() {
     await refreshProblems();
     await list.reload();
@@ -49,10 +66,8 @@ export async function sinks(view, { query, signal }) {
     view,
     head(
       'Sinks',
-      'Delivery destinations. When a sink is down, its deliveries stay queued until a periodic probe succeeds.',
-      wanted || troubled
-        ? h('a', { class: 'button', href: '#/sinks' }, 'Show all')
-        : h('a', { class: 'button', href: '#/sinks?troubled=true' }, 'Only sinks with problems'),
+      'Where hooks go. While a sink is down, its deliveries wait.',
+      (wanted || troubled) && h('a', { class: 'button', href: '#/sinks' }, 'Show all'),
     ),
     h('section', { class: 'card sinks', 'aria-label': 'Sinks' }, list.node),
     wanted && problemList(() => problemsOf({ tenant, source, sink: name }), signal),
@@ -64,7 +79,7 @@ export async function sinks(view, { query, signal }) {
 
 /** @param {Sink} sink @param {() => Promise<void>} refresh */
 function part(sink, refresh) {
-  const { breaker, lastFailure, paused, pending, deadLetters } = sink;
+  const { type, destination, breaker, lastFailure, paused, pending, deadLetters } = sink;
   const letters = h('a', { href: filteredPage('dead-letters', subjectOf(sink)), 'data-key': `dead-${sinkName(sink)}` }, number(deadLetters));
   return h(
     'article',
@@ -82,17 +97,18 @@ function part(sink, refresh) {
       h(
         'div',
         { class: 'row' },
-        !paused && (breaker.state !== 'closed' || (sink.failing && pending > 0)) && tryButton(sink, refresh),
+        !paused && type !== 'pull' && (breaker.state !== 'closed' || (sink.failing && pending > 0)) && tryButton(sink, refresh),
         paused ? resumeButton(sink, refresh) : pauseButton(sink, refresh),
       ),
     ),
+    h('p', { class: 'destination soft small' }, type !== 'http' && [type, ' '], destination && h('span', { class: 'mono' }, visible(destination))),
     facts([
       ['Pending', pending ? `${number(pending)} (${bytes(sink.pendingBytes)})` : '0'],
-      ['Oldest due', sink.oldestDue ? relative(sink.oldestDue) : 'None'],
-      ['In flight', number(sink.inFlight)],
       ['Delivered', number(sink.delivered)],
-      ['Retried', number(sink.failed)],
-      ['Dead letters', deadLetters ? letters : '0'],
+      ['Oldest due', sink.oldestDue && relative(sink.oldestDue)],
+      ['In flight', sink.inFlight ? number(sink.inFlight) : undefined],
+      ['Retried', sink.failed ? number(sink.failed) : undefined],
+      ['Dead letters', deadLetters ? letters : undefined],
     ]),
     lastFailure && h('p', { class: 'soft small last' }, 'Last error, ', time(lastFailure.at), `: ${lastFailure.why}`),
   );

@@ -1,15 +1,17 @@
-// The sources by tenant, with their problems and addresses.
+// The sources by tenant, with their problems, traffic and addresses.
 
 import { get, may, path } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
-import { sourcePage } from './names.js';
-import { hookPath, publicAddress, setPublicAddress } from './node.js';
+import { compact, span } from './format.js';
+import { filteredPage, sourcePage } from './names.js';
+import { hookPath, nodeNow, publicAddress, setPublicAddress } from './node.js';
 import { button, card, copy, empty, head, pages, table } from './parts.js';
 import { liveBadges } from './problems.js';
 import { ask } from './question.js';
 
-/** @typedef {{ tenant: string, name: string, editable: boolean, settings: { type?: string, sinks?: { name: string }[] } }} Source */
+/** @typedef {{ tenant: string, name: string, settings: { type?: string, sinks?: { name: string }[] } }} Source */
+/** @typedef {Source & { volume: HTMLElement, last: HTMLElement }} Row */
 
 /** A node can have thousands of tenants, so they are opened some at a time. */
 const TENANTS_AT_ONCE = 10;
@@ -25,14 +27,20 @@ export async function sources(view, { signal }) {
   const cards = h('div', {});
   const more = h('div', {});
   let shown = 0;
+  let reading = Promise.resolve();
 
   /** @param {string} tenant */
   async function tenantCard(tenant) {
     const list = pages({
       signal,
-      show: (/** @type {Source[]} */ all) => table('Sources', columns(signal), all),
+      show: (/** @type {Row[]} */ all) => table('Sources', columns(signal), all),
       none: () => empty(names.length > 1 ? 'This tenant has no sources. Hooks sent to it get 404.' : 'No sources yet, so every hook gets 404.'),
-      fetch: (/** @type {string | undefined} */ cursor) => get(path('tenants', tenant, 'sources'), { cursor }, signal),
+      fetch: async (/** @type {string | undefined} */ cursor) => {
+        const page = await get(path('tenants', tenant, 'sources'), { cursor }, signal);
+        const items = page.items.map((/** @type {Source} */ source) => ({ ...source, volume: h('span', {}, '…'), last: h('span', {}, '…') }));
+        reading = reading.then(() => showTraffic(items, signal));
+        return { ...page, items };
+      },
     });
     await list.reload();
     return card(names.length > 1 ? `Tenant ${tenant}` : 'All sources', list.node);
@@ -59,6 +67,21 @@ export async function sources(view, { signal }) {
   await next();
 }
 
+/**
+ * Reads one source after the other, so that a long list leaves the browser's connections free.
+ * @param {Row[]} rows
+ * @param {AbortSignal} signal
+ */
+async function showTraffic(rows, signal) {
+  for (const { tenant, name: source, volume, last } of rows) {
+    /** @type {Partial<import('./activity.js').Stats>} */
+    const { totals, lastAcceptedAt: at, partial } = await get('stats', { tenant, source, range: '24h' }, signal).catch(() => ({ partial: true }));
+    swap(volume, totals && !partial ? compact(totals.accepted) : 'Unknown');
+    const hooks = at && h('a', { href: filteredPage('hooks', { tenant, source }) }, `${span(nodeNow() - Date.parse(at))} ago`);
+    swap(last, hooks || (partial ? 'Unknown' : 'None in 30 days'));
+  }
+}
+
 async function changeAddress() {
   const values = await ask({
     title: 'Public address of this node',
@@ -75,14 +98,20 @@ async function changeAddress() {
 
 /**
  * @param {AbortSignal} signal
- * @returns {{ label: string, kind?: string, cell: (source: Source) => unknown }[]}
+ * @returns {{ label: string, kind?: string, cell: (source: Row) => unknown }[]}
  */
 const columns = (signal) => [
-  { label: 'Source', cell: ({ tenant, name }) => h('a', { class: 'name', href: sourcePage(tenant, name) }, name) },
-  { label: 'Type', kind: 'fixed', cell: ({ settings: { type } }) => (type?.trim().toLowerCase() === 'none' ? 'No verification' : (type ?? '–')) },
+  {
+    label: 'Source',
+    cell: ({ tenant, name, settings: { type } }) => [
+      h('a', { class: 'name', href: sourcePage(tenant, name) }, name),
+      type !== name && h('p', { class: 'soft small' }, type?.trim().toLowerCase() === 'none' ? 'No verification' : type),
+    ],
+  },
   { label: 'State', cell: ({ tenant, name }) => liveBadges({ tenant, source: name }, signal) },
-  { label: 'Sinks', cell: ({ settings }) => (settings.sinks ?? []).map(({ name }) => name).join(', ') || 'No sinks' },
-  { label: 'Defined in', kind: 'fixed extra', cell: ({ editable }) => (editable ? 'Store' : 'Configuration') },
+  { label: 'Hooks in 24 h', kind: 'num', cell: ({ volume }) => volume },
+  { label: 'Last event', kind: 'fixed', cell: ({ last }) => last },
+  { label: 'Sinks', kind: 'extra', cell: ({ settings }) => (settings.sinks ?? []).map(({ name }) => name).join(', ') || 'No sinks' },
   {
     label: 'Address',
     kind: 'acts',

@@ -1,8 +1,9 @@
 // One source: its settings, and the addresses at which it can be reached.
 
-import { may, path, remove, request } from './api.js';
+import { get, may, path, remove, request } from './api.js';
 import { ask, say } from './dialog.js';
 import { h, swap } from './dom.js';
+import { seenEventTypes } from './event-types.js';
 import { time } from './format.js';
 import { catchUrls } from './catch-urls.js';
 import { hookPath, publicAddress } from './node.js';
@@ -27,6 +28,7 @@ export async function source(view, values) {
   const address = publicAddress() + hookPath(tenant, name, found.settings);
   const canEdit = found.editable && tag && may('admin');
   const description = await loadDescription(signal);
+  const seenTypes = canEdit && (await seenEventTypes({ tenant, source: name }, signal));
   const egress = await egressNotice({ tenant, name, signal });
 
   swap(
@@ -42,6 +44,7 @@ export async function source(view, values) {
             ? 'No verification: anyone who knows the address can send hooks.'
             : `Verifies every request with the ${found.settings.type} scheme.`,
       liveBadges({ tenant, source: name }, signal),
+      canEdit && copy(async () => (await get(`${sourcePath(tenant, name)}/yaml`)).yaml, 'The YAML', { text: 'Copy as YAML', tone: '' }),
       canEdit && button('Delete', () => deleteSource(tenant, name, tag), { tone: 'danger' }),
     ),
     egress,
@@ -64,7 +67,7 @@ export async function source(view, values) {
     pathMisses(found.pathMisses),
     await catchUrls({ tenant, name, signal }),
     canEdit
-      ? sourceForm(description, { tenant, name, tag, settings: found.settings, reload: () => source(view, values) })
+      ? sourceForm(description, { tenant, name, tag, settings: found.settings, seenTypes, reload: () => source(view, values) })
       : settingsCard(found),
   );
 }

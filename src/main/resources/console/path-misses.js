@@ -15,8 +15,8 @@ const COLUMNS = [
 
 /**
  * @param {PathMiss[]} misses
- * @returns {Node | false} a card, or false if the source has no body paths
+ * @returns {Node | false} a card, or false while every path has found its value
  */
 export function pathMisses(misses) {
-  return misses.length > 0 && card('Body paths', table('Body paths', COLUMNS, misses));
+  return misses.some(({ hooks }) => hooks > 0) && card('Body paths', table('Body paths', COLUMNS, misses));
 }

@@ -93,7 +93,7 @@ function secretLink(problem) {
 
 /** @param {Problem} problem */
 export function muteButton(problem) {
-  const urls = [problem.id, problem.includes ?? []].flat().map((id) => path('problems', id, 'mute'));
+  const urls = [problem.id, ...(problem.includes ?? [])].map((id) => path('problems', id, 'mute'));
   async function mute() {
     const sure = await ask({
       title: 'Mute this problem?',
@@ -113,6 +113,6 @@ export function muteButton(problem) {
     await refreshProblems();
   }
   const text = problem.mutedUntil ? 'Unmute' : 'Mute';
-  // The key differs so that a redraw replaces a button that knows only one of the two.
-  return operatorButton(text, `${text}: ${problem.summary}`, problem.mutedUntil ? unmute : mute, `mute-${problem.id}${problem.includes ? '-both' : ''}`);
+  // The key differs so that a redraw replaces a button that knows only some of the problem's parts.
+  return operatorButton(text, `${text}: ${problem.summary}`, problem.mutedUntil ? unmute : mute, `mute-${urls}`);
 }

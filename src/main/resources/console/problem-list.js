@@ -115,7 +115,7 @@ function row(first, page) {
     swap(groups, !groups.hidden && groupsOf(first, AbortSignal.any([page, opened.signal])));
   }
 
-  const verbs = first.kind === 'dead_letters' ? 'Redeliver or discard' : 'Retry or give up';
+  const verbs = first.kind === 'dead_letters' ? 'Replay or discard' : 'Replay or give up';
   const text = may('operator') && first.kind !== 'sink_down' ? verbs : 'See failures';
   const disclosure =
     GROUPS[first.kind] &&

@@ -3,7 +3,8 @@
 
 import { h, swap } from './dom.js';
 import { count } from './format.js';
-import { node, watch } from './node.js';
+import { withoutDefaultTenant } from './names.js';
+import { isCluster, node, watch } from './node.js';
 
 /**
  * @typedef {object} Problem
@@ -22,7 +23,8 @@ import { node, watch } from './node.js';
  * @property {string} action
  * @property {string} link
  * @property {string} [mutedUntil]
- * @property {string} [includes] the id of a second problem that the console shows as a part of this one
+ * @property {string} [partOf] the id of the problem with the same cause
+ * @property {string[]} [includes] the ids of the problems that the console shows as parts of this one
  */
 
 /** @typedef {{ tone: string, title: string, text: string }} Verdict */
@@ -80,14 +82,41 @@ function joinStalls(items) {
   return items.flatMap((one) => {
     const failure = failures.get(sinkOf(one));
     if (failure && one.kind === 'stalled') {
-      return { ...one, includes: failure.id, cause: `${one.cause} ${failure.cause}`, mutedUntil: failure.mutedUntil && one.mutedUntil };
+      return { ...one, includes: [failure.id], cause: `${one.cause} ${failure.cause}`, mutedUntil: failure.mutedUntil && one.mutedUntil };
     }
     return one === failure ? [] : one;
   });
 }
 
+/**
+ * Leaves out each problem that is listed under another.
+ * @param {Problem[]} items
+ * @returns {Problem[]}
+ */
+function joinParts(items) {
+  const ids = new Set(items.map(({ id }) => id));
+  const parts = items.filter(({ partOf }) => partOf && ids.has(partOf));
+  return joinStalls(items.filter((one) => !parts.includes(one))).map((one) => ({
+    ...one,
+    includes: [...(one.includes ?? []), ...parts.filter(({ partOf }) => partOf === one.id).map(({ id }) => id)],
+  }));
+}
+
+/**
+ * The action keeps the tenant, because it may hold a command that needs it.
+ * @param {Problem} problem
+ * @returns {Problem}
+ */
+const shortened = (problem) => ({
+  ...problem,
+  summary: withoutDefaultTenant(problem.summary),
+  // The rest of a cause may quote a consumer.
+  cause: problem.cause.replaceAll(` default/${problem.source}`, ` ${problem.source}`),
+  node: isCluster() ? problem.node : undefined,
+});
+
 /** The latest list: critical problems first, muted ones last. */
-export const allProblems = () => joinStalls(response()?.items ?? []).toSorted((one, other) => rank(one) - rank(other));
+export const allProblems = () => joinParts(response()?.items ?? []).map(shortened).toSorted((one, other) => rank(one) - rank(other));
 
 export const openProblems = () => allProblems().filter(({ mutedUntil }) => !mutedUntil);
 

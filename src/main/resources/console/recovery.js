@@ -4,7 +4,7 @@ import { get, path, post } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { number, time } from './format.js';
-import { every } from './node.js';
+import { every, isCluster } from './node.js';
 import { button, card, empty, facts, isUsed, state, table } from './parts.js';
 
 /**
@@ -121,7 +121,7 @@ function details(status, canEdit) {
       ['Recovered', number(status.recovered)],
       ['Pending', number(status.pending)],
       ['Times abandoned', number(status.abandoned)],
-      ['Runs on', status.node],
+      ['Runs on', isCluster() ? status.node : undefined],
       ['Rate limited until', status.rateLimitedUntil && time(status.rateLimitedUntil)],
     ])),
     status.error && h('p', { class: 'pad' }, state('bad', 'failing'), ' ', status.error),

@@ -117,7 +117,7 @@ export function valueField(form, setting, draft, remove) {
   const partlyMasked = draft.initial !== MASK && hasMask(draft.initial);
   const field = labelled(
     form,
-    partlyMasked ? { ...setting, help: 'The path is hidden, since it may be a secret. To change the URL, enter all of it.' } : setting,
+    partlyMasked ? { ...setting, help: 'The path is hidden, since it may be a secret. To change or show it, enter the whole URL.' } : setting,
     draft,
     input,
     setting.kind === 'secret' && revealButton(setting, input),

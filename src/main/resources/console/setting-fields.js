@@ -48,7 +48,9 @@ export function foldedFields(form, title, settings, parent, first) {
 /** @type {(title: string, settings: Setting[], parent: Draft, content: unknown) => HTMLElement} */
 function fold(title, settings, parent, content) {
   const count = () => {
-    const set = settings.filter(({ name }) => parent.field(name).isSet).length;
+    const set = settings
+      .map(({ name }) => parent.field(name))
+      .filter(({ isSet, children }) => isSet && !(children.length > 0 && children.every(({ hasOwnField }) => hasOwnField))).length;
     return set > 0 ? `${set} set` : '';
   };
   const details = h(
@@ -177,7 +179,7 @@ function listField(form, setting, list) {
     return entry;
   });
   if (hasObjects) {
-    const entries = list.children.map((entry, i) => objectEntry(form, setting, `${setting.title} ${i + 1}`, list, entry));
+    const entries = list.children.filter(({ hasOwnField }) => !hasOwnField).map((entry, i) => objectEntry(form, setting, `${setting.title} ${i + 1}`, list, entry));
     return fieldset(form, { ...setting, title: `${setting.title}s` }, list, entries, add);
   }
   const isSingle = list.children.length === 1;

@@ -26,6 +26,8 @@ export class Draft {
   storedIndex;
   /** Left out when saving, but kept in case the user switches back. */
   disabled = false;
+  /** Whether this entry of a list is edited in a field outside the list. */
+  hasOwnField = false;
   error = '';
   /** @type {Set<string>} the titles of its expanded sections */
   expanded = new Set();

@@ -14,7 +14,7 @@ import { providerField, providerHint, providerSettings, sinksSection } from './s
 
 /** @import { Setting } from './setting-controls.js' */
 /** @import { Description } from './source-sections.js' */
-/** @typedef {{ tenant: string, name: string, settings: object, tag: string, reload: () => Promise<void> }} StoredSource */
+/** @typedef {{ tenant: string, name: string, settings: object, seenTypes: string[], tag: string, reload: () => Promise<void> }} StoredSource */
 
 const NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const NAME_RULE = 'Use 1 to 63 lower-case letters, digits and hyphens, with no hyphen at either end.';
@@ -100,7 +100,7 @@ class SourceForm {
           providerHint(description, type),
         ),
       providerSettings(this, description, draft, !stored && grid(this.tenantField())),
-      sinksSection(this, description, draft),
+      sinksSection(this, description, draft, stored?.seenTypes ?? []),
     ];
   }
 

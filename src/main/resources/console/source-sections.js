@@ -2,6 +2,7 @@
 
 import { get } from './api.js';
 import { h, swap } from './dom.js';
+import { eventTypesField, withOwnExamples } from './event-types.js';
 import { publicAddress } from './node.js';
 import { labelled, select, withCode } from './setting-controls.js';
 import { addButton, fieldset, foldedFields, grid, mainFields, otherSettingsNote, removeButton } from './setting-fields.js';
@@ -30,6 +31,7 @@ import { Draft } from './source-draft.js';
  * @property {Setting[]} sinkSettings
  * @property {Setting[]} sinkTypes
  * @property {Record<string, string[]>} awaitingUpgrade sink settings that cannot be stored yet, with the members to upgrade
+ * @property {Record<string, string[] | undefined>} eventTypes examples for each provider whose hooks state their type
  */
 
 const PRIVATE_HOST = /^\w+:\/\/(127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\]|([\w-]+|[\w.-]+\.(internal|local|svc))[:/])/i;
@@ -113,8 +115,8 @@ export function providerSettings(form, { types, settings }, source, tenantField)
   ];
 }
 
-/** @type {(form: Form, description: Description, source: Draft) => HTMLElement} */
-export function sinksSection(form, description, source) {
+/** @type {(form: Form, description: Description, source: Draft, seenTypes: string[]) => HTMLElement} */
+export function sinksSection(form, description, source, seenTypes) {
   const sinks = source.field('sinks');
   const setting = { name: 'sinks', title: 'Deliver to' };
   if (sinks.isSet && !sinks.isList) {
@@ -128,22 +130,29 @@ export function sinksSection(form, description, source) {
     while (taken.includes(`sink-${number}`)) {
       number++;
     }
-    return sinks.add(withDefaults(new Draft('', { name: `sink-${number}`, type: 'http' }))).field('type');
+    return sinks.add(withDefaults(new Draft('', { name: `sink-${number}`, type: 'http' })));
   });
-  return fieldset(form, setting, sinks, sinks.children.map((sink) => sinkEntry(form, description, source, sink)), add);
+  // A provider's examples do not apply to a source that reads the type from elsewhere.
+  const examples = source.field('event-type').isSet ? [] : description.eventTypes[source.field('type').keyword];
+  const eventTypes = seenTypes.length > 0 ? seenTypes : examples;
+  return fieldset(form, setting, sinks, sinks.children.map((sink) => sinkEntry(form, description, source, sink, eventTypes)), add);
 }
 
-/** @type {(form: Form, description: Description, source: Draft, sink: Draft) => HTMLElement} */
-function sinkEntry(form, description, source, sink) {
+/** @type {(form: Form, description: Description, source: Draft, sink: Draft, eventTypes: string[] | undefined) => HTMLElement} */
+function sinkEntry(form, description, source, sink, eventTypes) {
   const sinks = source.field('sinks');
   const title = `Sink ${sinks.children.indexOf(sink) + 1}`;
   const type = description.sinkTypes.find(({ name }) => name === sink.field('type').keyword);
-  const [name, typeSetting, ...common] = description.sinkSettings;
+  const isGitHub = source.field('type').keyword === 'github';
+  const [name, typeSetting, ...common] = description.sinkSettings.map((setting) =>
+    setting.name === 'filter' && !isGitHub ? withOwnExamples(setting, eventTypes?.[0]) : setting,
+  );
   const settings = [name, ...offeredSettings(description, source, sink, type?.fields ?? []), ...common];
   const box = fieldset(
     form,
     { name: 'sink', title },
     sink,
+    eventTypesField(form, sink, eventTypes),
     grid(
       labelled(form, { ...typeSetting, help: type?.help }, sink.field('type'), sinkTypeSelect(form, description, sink)),
       mainFields(form, settings, sink),

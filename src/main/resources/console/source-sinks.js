@@ -51,7 +51,7 @@ function sinkPart(ref, rules, signal) {
       fact('Filter', filterText(rules.filter)),
       fact('Order', visible(rules.ordering)),
       fact('Retries', rules.retry),
-      fact('Transform', visible(rules.transform ?? 'None')),
+      fact('Transform', rules.transform && visible(rules.transform)),
       fact('Rate limit', rules.rateLimit),
       fact('Last delivery', last),
     ),

@@ -97,7 +97,7 @@ class ConsoleAccessTest {
     List<String> offered = new ArrayList<>();
     for (String[] page :
         new String[][] {
-          {"sinks", "In flight"},
+          {"sinks", "Pending"},
           {"replays", "No replays yet"},
           {"sources/default/shop", "Catch URLs"},
           {"sources", "No verification"},
@@ -107,7 +107,7 @@ class ConsoleAccessTest {
       offered.addAll(browser.buttons());
     }
     offered.removeIf(name -> name.startsWith("Copy") || name.equals("Change address"));
-    offered.removeAll(List.of("Only sinks with problems", "See hooks"));
+    offered.remove("See hooks");
     return offered;
   }
 
@@ -121,16 +121,21 @@ class ConsoleAccessTest {
       browser.awaitText("shop/out is paused.");
 
       browser.storeToken(tokenOf("viewer"));
-      browser.go("problems", "Sink default/shop/out is paused");
-      assertThat(browser.buttons()).isEmpty();
+      browser.go("problems", "Sink shop/out is paused");
+      assertThat(buttonsBesidesPeriods(browser)).isEmpty();
 
       browser.storeToken(tokenOf("operator"));
-      browser.go("problems", "Sink default/shop/out is paused");
-      assertThat(browser.buttons())
-          .containsExactly("Resume shop/out", "Mute: Sink default/shop/out is paused");
+      browser.go("problems", "Sink shop/out is paused");
+      assertThat(buttonsBesidesPeriods(browser))
+          .containsExactly("Resume shop/out", "Mute: Sink shop/out is paused");
       browser.press("Resume shop/out");
       browser.awaitText("Healthy");
     }
+  }
+
+  private static List<String> buttonsBesidesPeriods(ConsoleBrowser browser) {
+    browser.awaitText("No hooks yet");
+    return browser.buttons().stream().filter(name -> !name.matches("\\d+[hd]|Copy")).toList();
   }
 
   @Test

@@ -27,6 +27,7 @@ class ConsoleExpressionsTest {
         ConsoleBrowser.open("http://127.0.0.1:" + cluster.a().operatorPort() + "/console/")) {
       SourceFormPage form = browser.sourceForm();
       browser.go("hooks/" + id, "Try an expression");
+      browser.press("Try an expression");
       preview(browser, "Expression", "body.user == 'eve'", "the hook is filtered out");
       preview(
           browser, "Expression", "body.user =", "The expression is invalid at line 1, column 11");

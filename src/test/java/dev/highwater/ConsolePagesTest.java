@@ -84,6 +84,7 @@ class ConsolePagesTest extends ConsoleFixture {
             new String[] {"sources/new", "Save"},
             new String[] {"sinks", "shop/orders"},
             new String[] {"limits", "9,000"},
+            new String[] {"settings", "Notifications"},
             new String[] {"audit", "Started a replay"});
     List<String> found = new ArrayList<>();
     try (var browser = browser()) {

@@ -23,8 +23,7 @@ import org.openqa.selenium.Keys;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleProblemsTest {
   private static final String FIVE = "5 problems need attention";
-  private static final String STALL =
-      "Sink default/shopify/warehouse is stalled behind a failing hook";
+  private static final String STALL = "Sink shopify/warehouse is stalled behind a failing hook";
   private static final String BACKUPS = "Backups are failing";
 
   private static TroubledNode node;
@@ -64,6 +63,11 @@ class ConsoleProblemsTest {
     browser.go("", "Set up your first source");
     assertThat(browser.text()).doesNotContain("Healthy");
     inspect("welcome");
+    assertThat(browser.textsOnScreen(".nav a"))
+        .containsExactly("Overview", "Hooks", "Sources", "Sinks", "Settings");
+    browser.press("More pages");
+    assertThat(browser.textsOnScreen(".nav a"))
+        .contains("Replays", "Rejections", "Quarantine", "Limits", "Engine", "Audit");
 
     browser.press("Create a source");
     browser.awaitText("Choose who sends the hooks");
@@ -88,11 +92,13 @@ class ConsoleProblemsTest {
             row ->
                 assertThat(row)
                     .contains(
-                        "warehouse", "stalled", "HTTP 500", "orders/create", "Retry or give up"),
+                        "warehouse", "stalled", "HTTP 500", "orders/create", "Replay or give up"),
             row -> assertThat(row).contains("billing", "invoice.payment_failed", "HTTP 422"),
             row -> assertThat(row).contains("slack", "silent"),
             row -> assertThat(row).contains(BACKUPS, "backups"));
     assertThat(browser.title()).isEqualTo("(5) Highwater");
+    await().until(() -> browser.textsOnScreen(".nav a").contains("Rejections"));
+    assertThat(browser.textsOnScreen(".problem h2")).noneMatch(text -> text.contains("default/"));
     assertThat(browser.text())
         .contains("lost unless the provider")
         .doesNotContainPattern("\\dT\\d\\d:");
@@ -112,6 +118,9 @@ class ConsoleProblemsTest {
     browser.navigate("sinks?troubled=true");
     browser.awaitText("Deliveries failing");
     assertThat(browser.text()).contains("shopify/warehouse").doesNotContain("stripe/analytics");
+    browser.go("sinks", "stripe/analytics");
+    assertThat(browser.textsOnScreen(".sinks h2"))
+        .startsWith("shopify/warehouse", "stripe/billing");
     pictures("sinks");
   }
 
@@ -150,7 +159,7 @@ class ConsoleProblemsTest {
     browser.go("problems/failing.default.stripe.billing", "customer_id is required");
     inspect("problem");
     node.repairBilling();
-    browser.pressStartingWith("Retry now");
+    browser.pressStartingWith("Replay");
     browser.awaitText("This problem has ended");
 
     browser.navigate("problems/failing.default.shopify.warehouse");
@@ -163,7 +172,7 @@ class ConsoleProblemsTest {
     assertThat(node.api().get("/api/v1/problems?muted=true").json().get("items")).hasSize(2);
     browser.press("Unmute: " + STALL);
     browser.awaitText("4 problems need attention");
-    browser.pressStartingWith("Retry or give up");
+    browser.pressStartingWith("Replay or give up");
     browser.awaitText("Unknown SKU MUG-<b>");
     inspect("groups");
     browser.pressStartingWith("Give up");
@@ -174,7 +183,7 @@ class ConsoleProblemsTest {
     browser.awaitText("Unknown SKU MUG-<b>");
     pictures("dead-letters");
     browser.navigate("");
-    browser.pressStartingWith("Redeliver or discard");
+    browser.pressStartingWith("Replay or discard");
     browser.pressStartingWith("Discard");
     browser.press("Discard");
     browser.awaitText("3 problems need attention");

@@ -185,10 +185,10 @@ class ConsoleTest extends ConsoleFixture {
 
   /** The list does not refresh while the pointer is over it. */
   @Test
-  void removesTheRedeliverButtonAfterUse() throws Exception {
+  void removesTheReplayButtonAfterUse() throws Exception {
     try (var browser = browser()) {
       List<String> ids = sendWhileDown("shop", 1);
-      String name = "Redeliver …" + ids.getFirst().substring(24);
+      String name = "Replay …" + ids.getFirst().substring(24);
       browser.go("dead-letters?source=shop", "gave up after");
       down = "";
 

@@ -145,7 +145,7 @@ class ConsoleTroubleshootingTest extends ConsoleFixture {
     String filtered = send("watched", "{\"type\":\"void\"}");
     String row = "a[data-key='%s']".formatted(failing);
     try (var browser = browser()) {
-      browser.go("hooks?source=watched", "HTTP 503 · attempt 1 · next try in");
+      browser.go("hooks?source=watched", "HTTP 503 · 1 attempt · next try in");
       assertThat(browser.textOf(row)).contains("Retrying");
       browser.pressHook(filtered);
       browser.awaitText("Filtered out");
@@ -159,9 +159,9 @@ class ConsoleTroubleshootingTest extends ConsoleFixture {
       inspect(browser, "inspector");
 
       down = "";
-      browser.press("Retry now");
+      browser.press("Replay to app");
       await().untilAsserted(() -> assertThat(browser.textOf(row)).contains("Delivered"));
-      browser.awaitText("Attempt 1 after a manual retry or replay");
+      browser.awaitText("Attempt 1 after a replay");
 
       browser.emulate("light", 500);
       assertThat(browser.text()).doesNotContain("No sink took it");
@@ -245,7 +245,7 @@ class ConsoleTroubleshootingTest extends ConsoleFixture {
     assertThat(json("/api/v1/rejections?source=shop").toString()).contains("sub-paths");
 
     try (var browser = browser()) {
-      browser.go("rejections", "There is no source default/pya");
+      browser.go("rejections", "There is no source pya");
       inspect(browser, "rejections");
       browser.write("Source", "pay");
       browser.enter();

@@ -222,8 +222,8 @@ class LocalSearchTest extends SearchApiConformance {
         browser.press("Try " + source + "/out now");
         await().until(() -> delivery(first).path("tries").size() == 2);
 
-        browser.go("hooks/" + first, "Retry now");
-        browser.press("Retry now for out");
+        browser.go("hooks/" + first, "Give up");
+        browser.press("Replay to out");
         await().until(() -> delivery(first).path("tries").size() == 3);
         assertThat(browser.accessibilityViolations()).isEmpty();
         browser.press("Give up for out");
@@ -260,7 +260,7 @@ class LocalSearchTest extends SearchApiConformance {
       String id = deadLetters(1, "one").getFirst();
       try (var browser =
           ConsoleBrowser.open("http://127.0.0.1:" + port("management") + "/console/")) {
-        browser.go("dead-letters?period=1h&source=" + source, "Redeliver");
+        browser.go("dead-letters?period=1h&source=" + source, "Attempts");
         assertThat(browser.text()).doesNotContain("Discard all");
         a.delete("/api/v1/dead-letters/" + id).is(200);
 

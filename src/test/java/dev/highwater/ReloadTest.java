@@ -360,7 +360,7 @@ class ReloadTest extends ReloadingNodeFixture {
       browser.awaitText("This removes or shortens highwater.sources.old.");
       browser.press("Reload");
       browser.awaitText("Settings reloaded.");
-      browser.awaitText("Removed default/old.");
+      browser.awaitText("Removed old.");
     }
   }
 }

@@ -33,7 +33,7 @@ record ClockSetBackDetector(Supplier<@Nullable Long> secondsAhead) implements Tr
                     "The database's clock was set back",
                     "Timestamps never go back, so they advance at half speed for about %d more minutes. Until then, retries and delays last up to twice as long."
                         .formatted(Math.ceilDiv(2 * ahead, 60)),
-                    "Check the database's clock. If it is right, this ends by itself. If a hook cannot wait, use Retry now or `replay SOURCE --kind stored --was waiting`.")
+                    "Check the database's clock. If it is right, this ends by itself. If a hook cannot wait, use Replay in the console or `replay SOURCE --kind stored --was waiting`.")
                 .withLink(ClusterTroubleDetector.PAGE)));
   }
 }

@@ -1,0 +1,84 @@
+// The first question of a sink's form: which event types it wants. The answer is a rule of its filter.
+
+import { get } from './api.js';
+import { h } from './dom.js';
+import { checkbox, labelled } from './setting-controls.js';
+import { Draft } from './source-draft.js';
+import { visible } from './visible.js';
+
+/** @import { Form, Setting } from './setting-controls.js' */
+
+const RECENT_HOOKS = 200;
+const MAX_OFFERED = 30;
+
+/** An expression suits every provider, and unlike a list of accepted values it is not masked. */
+const RULE = /^event\.type in \["[^"\\,]+"(?:, "[^"\\,]+")*\]$/;
+
+/**
+ * @param {{ tenant: string, source: string }} ref
+ * @param {AbortSignal} signal
+ * @returns {Promise<string[]>} the types of the source's latest hooks, without that of a test
+ */
+export async function seenEventTypes(ref, signal) {
+  /** @type {{ items: { eventType?: string }[] }} */
+  const { items } = await get('hooks', { ...ref, limit: RECENT_HOOKS }, signal).catch(() => ({ items: [] }));
+  const types = items.flatMap(({ eventType }) => (eventType && eventType !== 'highwater.test' && !/["\\,*]/.test(eventType) ? eventType : []));
+  return [...new Set(types)].slice(0, MAX_OFFERED).sort();
+}
+
+/** @type {(rule: Draft) => boolean} */
+function listsTypes(rule) {
+  const set = rule.children.filter(({ isSet }) => isSet);
+  return set.length === 1 && set[0] === rule.find('when') && RULE.test(set[0].text);
+}
+
+/**
+ * @param {Form} form
+ * @param {Draft} sink
+ * @param {string[] | undefined} offered undefined if the source's hooks state no type
+ */
+export function eventTypesField(form, sink, offered) {
+  const filter = sink.field('filter');
+  const found = filter.children.find(({ hasOwnField }) => hasOwnField) ?? filter.children.find(listsTypes);
+  if ((!offered && !found?.isSet) || (filter.isSet && !filter.isList)) {
+    return false;
+  }
+  filter.isList = true;
+  const rule = found ?? filter.add(new Draft(''));
+  const when = rule.field('when');
+  rule.hasOwnField = true;
+
+  const names = offered ?? [];
+  const input = h('input', { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', placeholder: 'All events', oninput: write });
+  input.value = JSON.parse(when.text.replace('event.type in ', '') || '[]').join(', ');
+  /** @returns {string[]} */
+  const chosen = () => input.value.split(',').map((/** @type {string} */ type) => type.trim()).filter(Boolean);
+  const boxes = names.map((name) =>
+    checkbox(visible(name), chosen().includes(name), (isWanted) => {
+      input.value = [...chosen().filter((other) => other !== name), ...(isWanted ? [name] : [])].join(', ');
+      write();
+    }),
+  );
+
+  function write() {
+    when.value = chosen().length > 0 ? `event.type in [${chosen().map((type) => JSON.stringify(type)).join(', ')}]` : undefined;
+    boxes.forEach((box, i) => (box.control.checked = chosen().includes(names[i])));
+  }
+
+  const help = 'The sink gets only these, separated by commas. Leave it empty for all.';
+  const field = labelled(form, { name: 'when', title: 'Event types', help }, when, input);
+  // A pattern would match nothing, and the sink would silently get no hooks.
+  form.checks.set(when, () => (/[*"\\]/.test(input.value) ? 'List exact types, without quotes. For a pattern, add a filter rule under More sink options.' : ''));
+  return h('div', { class: 'setting-list' }, field, boxes.length > 0 && h('div', { class: 'row ticks', role: 'group', 'aria-label': 'Known event types' }, boxes));
+}
+
+/**
+ * The declared examples of a filter rule are GitHub's, which would mislead for another provider.
+ * @param {Setting} filter
+ * @param {string} [type] one of the source's event types
+ * @returns {Setting}
+ */
+export const withOwnExamples = (filter, type) => ({
+  ...filter,
+  fields: filter.fields?.map((field) => ({ ...field, example: field.name === 'when' && type ? `event.type != ${JSON.stringify(type)}` : undefined })),
+});
