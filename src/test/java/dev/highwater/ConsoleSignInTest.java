@@ -104,7 +104,7 @@ class ConsoleSignInTest {
       signIn(browser, "ada");
       browser.awaitText("gone");
       assertThat(browser.buttons()).doesNotContain("Forget a", "Forget b");
-      browser.screenshot("cluster-departed-member");
+      browser.sourceForm().screenshots("cluster-departed-member");
 
       browser.press("Forget gone");
       browser.pressWithin("dialog[open]", "Forget");
