@@ -68,38 +68,19 @@ export const isComplete = () => isCurrent() && !response()?.partial;
 const rank = ({ mutedUntil, severity }) => (mutedUntil ? 2 : Number(severity !== 'critical'));
 
 /**
- * A sink that is stalled behind a failing hook is listed as failing too, but that is one trouble with one fix.
- * It counts as muted only if both are, because either one sends notifications.
- * @param {Problem[]} items
- * @returns {Problem[]}
- */
-function joinStalls(items) {
-  /** @param {Problem} problem */
-  const sinkOf = ({ tenant, source, sink }) => `${tenant}/${source}/${sink}`;
-  // A stall that links to no hook is caused by the store.
-  const stalls = new Set(items.filter(({ kind, link }) => kind === 'stalled' && link.startsWith('#/hooks/')).map(sinkOf));
-  const failures = new Map(items.filter((one) => one.kind === 'failing' && stalls.has(sinkOf(one))).map((one) => [sinkOf(one), one]));
-  return items.flatMap((one) => {
-    const failure = failures.get(sinkOf(one));
-    if (failure && one.kind === 'stalled') {
-      return { ...one, includes: [failure.id], cause: `${one.cause} ${failure.cause}`, mutedUntil: failure.mutedUntil && one.mutedUntil };
-    }
-    return one === failure ? [] : one;
-  });
-}
-
-/**
- * Leaves out each problem that is listed under another.
+ * Leaves out each problem that is listed under another. A stall names only the hook at its head, so it
+ * takes over the cause of its failing deliveries.
  * @param {Problem[]} items
  * @returns {Problem[]}
  */
 function joinParts(items) {
   const ids = new Set(items.map(({ id }) => id));
   const parts = items.filter(({ partOf }) => partOf && ids.has(partOf));
-  return joinStalls(items.filter((one) => !parts.includes(one))).map((one) => ({
-    ...one,
-    includes: [...(one.includes ?? []), ...parts.filter(({ partOf }) => partOf === one.id).map(({ id }) => id)],
-  }));
+  return items.filter((one) => !parts.includes(one)).map((one) => {
+    const own = parts.filter(({ partOf }) => partOf === one.id);
+    const causes = (one.kind === 'stalled' ? [one, ...own] : [one]).map(({ cause }) => cause);
+    return { ...one, includes: own.map(({ id }) => id), cause: causes.join(' ') };
+  });
 }
 
 /**
@@ -169,13 +150,6 @@ export function verdict() {
 }
 
 /**
- * The sinks that the open page shows as refused by the egress policy, by "tenant/source". The node
- * lists no problem for them until a delivery has failed.
- * @type {Map<string, string[]>}
- */
-export const refusedSinks = new Map();
-
-/**
  * Links to the problems of a source or sink, one for each kind and sink.
  * @param {{ tenant: string, source: string, sink?: string }} subject
  */
@@ -192,9 +166,6 @@ export function badges(subject) {
       problem.mutedUntil && ' (muted)',
     ),
   );
-  if (links.length === 0 && refusedSinks.get(`${subject.tenant}/${subject.source}`)?.some((sink) => !subject.sink || sink === subject.sink)) {
-    links.push(h('span', { class: 'badge bad' }, 'Address not allowed'));
-  }
   const none = isComplete() ? h('span', { class: 'badge good' }, 'No problems') : h('span', { class: 'badge muted' }, 'Unknown');
   return h('span', { class: 'badges' }, links.length > 0 ? links : none);
 }

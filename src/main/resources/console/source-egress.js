@@ -4,7 +4,6 @@ import { get, may, path } from './api.js';
 import { h, swap } from './dom.js';
 import { every } from './node.js';
 import { copy } from './parts.js';
-import { refusedSinks } from './problems.js';
 
 /** @typedef {{ sink: string, host: string, addresses: string[], advice: string }} Refusal */
 /** @typedef {{ refused: Refusal[], lines?: string, instruction?: string }} Egress */
@@ -20,11 +19,7 @@ export async function egressNotice({ tenant, name, signal }) {
   const check = () => get(path('tenants', tenant, 'sources', name, 'egress'), undefined, signal);
   // The rest of the page is useful without it.
   let shown = may('admin') ? await check().catch(() => null) : null;
-  const key = `${tenant}/${name}`;
-  const tellBadges = () => refusedSinks.set(key, shown?.refused.map(({ sink }) => sink) ?? []);
   signal.throwIfAborted();
-  tellBadges();
-  signal.addEventListener('abort', () => refusedSinks.delete(key));
   if (!shown?.refused.length) {
     return null;
   }
@@ -33,7 +28,6 @@ export async function egressNotice({ tenant, name, signal }) {
     const now = element.isConnected && shown?.refused.length ? await check() : shown;
     if (now && JSON.stringify(now) !== JSON.stringify(shown)) {
       shown = now;
-      tellBadges();
       swap(element, now.refused.length > 0 ? refusal(now) : allowed());
     }
   });

@@ -115,9 +115,15 @@ class ConsoleTest extends ConsoleFixture {
     try (var browser = browser()) {
       browser.go("sources/default/laptop", "The node may not deliver to 127.0.0.2 yet");
 
-      browser.awaitText("Address not allowed");
+      browser.awaitText("Sink laptop/app has an address that is not allowed");
       assertThat(browser.text()).doesNotContain("No problems");
       assertThat(browser.browserErrors()).isEmpty();
+    } finally {
+      // Other tests would see its problem.
+      var api = TestApiClient.forOperatorPort(URI.create(operatorUrl()).getPort());
+      String tag = get(path).headers().firstValue("ETag").orElseThrow();
+      api.call("DELETE", URI.create(path).getPath(), null, "If-Match", tag).is(204);
+      await().until(() -> !api.get("/api/v1/problems").body().contains("laptop"));
     }
   }
 
