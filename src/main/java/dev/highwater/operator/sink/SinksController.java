@@ -21,6 +21,7 @@ import dev.highwater.operator.security.Role;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -182,12 +182,10 @@ final class SinksController {
   }
 
   private SinkView viewOf(SinkStats stats) {
+    Source source = sources.find(stats.source());
+    List<SinkDefinition> sinks = source == null ? List.of() : source.sinks();
     SinkDefinition definition =
-        Stream.ofNullable(sources.find(stats.source()))
-            .flatMap(source -> source.sinks().stream())
-            .filter(sink -> sink.name().equals(stats.sink()))
-            .findAny()
-            .orElse(null);
+        sinks.stream().filter(sink -> sink.name().equals(stats.sink())).findAny().orElse(null);
     return SinkView.of(stats, definition, this::backlogOf, queue.clockHistory());
   }
 
