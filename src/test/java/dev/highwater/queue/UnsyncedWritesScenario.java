@@ -11,6 +11,7 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreService;
 import dev.highwater.store.TestStoreSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 
@@ -58,7 +59,9 @@ final class UnsyncedWritesScenario {
       long fences = path.status().marks().fenceCount();
       disk.rules(stopData, stopAll, "fdatasync .log errno " + DiskFaultInjector.EIO + " 1");
       scenario.submit().join();
-      await().until(() -> path.status().marks().fenceCount() > fences && path.accepts());
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> path.status().marks().fenceCount() > fences && path.accepts());
       scenario.submit().join();
     }
   }

@@ -85,6 +85,15 @@ final class ManifestScan implements RocksLogSalvageReader.Visitor {
         : RocksLogSalvageReader.log(file.resolveSibling(""), number() - 1);
   }
 
+  /** Whether a table is newer than the intact edits: its flush was cut off, or its edit is lost. */
+  boolean hasNewerTable() throws IOException {
+    try (var files = Files.list(file.resolveSibling(""))) {
+      return files
+          .filter(one -> one.getFileName().toString().matches("\\d{1,18}\\.sst"))
+          .anyMatch(table -> RocksLogSalvageReader.number(table) >= nextFileNumber);
+    }
+  }
+
   private long number() {
     return Long.parseLong(file.getFileName().toString().substring("MANIFEST-".length()));
   }

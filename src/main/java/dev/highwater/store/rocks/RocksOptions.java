@@ -107,6 +107,8 @@ final class RocksOptions implements AutoCloseable {
         .setAllowConcurrentMemtableWrite(false)
         .setEnableWriteThreadAdaptiveYield(false)
         .setMaxTotalWalSize(settings.maxWalBytes())
+        // ManifestScan finds the first log by the number of the manifest that the open started.
+        .setMaxManifestFileSize(1024 * MIB)
         .setWalBytesPerSync(MIB)
         .setBytesPerSync(MIB)
         .setMaxBackgroundJobs(2)

@@ -45,7 +45,7 @@ final class TornManifestRepair {
   }
 
   /**
-   * Does nothing if the manifest is intact or missing.
+   * Does nothing if the manifest is whole or missing.
    *
    * @param marked the seq in {@code durable.mark}
    * @throws StoreException if it is damaged otherwise; no file has changed then
@@ -56,13 +56,26 @@ final class TornManifestRepair {
         var manifest = ManifestScan.of(file);
         if (manifest.intactBytes() < Files.size(file)) {
           checkNothingIsLost(manifest, marked);
+          new WalDataLossCheck(settings).checkOldestLogExists();
           dropTail(file, manifest.intactBytes());
           log.warn(
               "Dropped the half-written end of {}, from byte {} on", file, manifest.intactBytes());
+        } else {
+          checkNoEditIsMissing(manifest);
         }
       }
     } catch (IOException e) {
       throw new StoreException("cannot check the manifest of " + settings.database() + ": " + e, e);
+    }
+  }
+
+  /** A copy of a running node can lack whole appends. A flush that was cut off leaves its log. */
+  private void checkNoEditIsMissing(ManifestScan manifest) throws IOException, StoreException {
+    Path firstLog = manifest.firstNeededLog();
+    if (!Files.exists(firstLog) && manifest.hasNewerTable() && !settings.acceptLoss()) {
+      throw new StoreException(
+          "%s needs %s, which is gone, and lacks the newest tables; restore a backup, or set %s: true to continue without their hooks"
+              .formatted(manifest.file(), firstLog.getFileName(), StoreSettings.ACCEPT_LOSS_KEY));
     }
   }
 

@@ -96,6 +96,18 @@ class TornManifestTest {
     assertRefused("needs " + log.getFileName(), "restore a backup");
   }
 
+  @Test
+  void refusesAManifestThatLacksAWholeFlush() throws Exception {
+    Path log = lastLog();
+    long before = Files.size(manifest());
+    flush();
+    acknowledge();
+    stop();
+    truncate(before);
+
+    assertRefused("needs " + log.getFileName(), "accept-loss");
+  }
+
   /** The first edits of a manifest name the tables into which the open flushed the old log. */
   @Test
   void refusesToDropEditsOfTheOpen() throws Exception {
