@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,14 +36,23 @@ public final class ConfiguredSecrets {
   /** Those of the source's own URLs. A JWT's audience has them wherever it was sent. */
   private final List<String> ofUrls;
 
+  /** Short ones too, which are only compared. */
+  private final List<String> given;
+
   public ConfiguredSecrets(List<String> secrets) {
     this(secrets, List.of());
   }
 
   /** Adds the credentials in the URLs by which senders know the source. */
   public ConfiguredSecrets(List<String> secrets, List<String> urls) {
+    given = List.copyOf(secrets);
     ofUrls = valuesOf(urls.stream().flatMap(ConfiguredSecrets::tokensIn).toList());
     values = Stream.concat(valuesOf(secrets).stream(), ofUrls.stream()).toList();
+  }
+
+  /** Whether both were made from the same secrets, in any order. */
+  public boolean isSameAs(ConfiguredSecrets other) {
+    return Set.copyOf(given).equals(Set.copyOf(other.given));
   }
 
   private static List<String> valuesOf(List<String> secrets) {

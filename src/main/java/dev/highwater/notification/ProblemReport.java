@@ -19,7 +19,8 @@ public record ProblemReport(List<Problem> problems, boolean partial) {
 
   /** The node that is affected most explains a problem. The rest only breaks ties. */
   private static final Comparator<Problem> MOST_AFFECTED_FIRST =
-      Comparator.comparing(Problem::count, Comparator.nullsLast(Comparator.reverseOrder()))
+      Comparator.comparing(Problem::severity)
+          .thenComparing(Problem::count, Comparator.nullsLast(Comparator.reverseOrder()))
           .thenComparing(Problem::since)
           .thenComparing(Problem::cause);
 

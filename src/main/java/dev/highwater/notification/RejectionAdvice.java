@@ -86,8 +86,8 @@ final class RejectionAdvice {
   }
 
   /**
-   * Challenges outnumber the wrong passwords that follow them, so they explain a run only if
-   * nothing else does.
+   * Challenges outnumber the wrong passwords that follow them, and a scanner the first hooks of a
+   * source. So unsigned requests explain such a run only if nothing else does.
    */
   static List<Rejection> withoutChallenges(List<Rejection> recent, Instant since) {
     List<Rejection> others =
@@ -119,6 +119,13 @@ final class RejectionAdvice {
                     ? " Those that came late or from a wrong clock need the higher tolerance."
                     : ""))
         .withLink("#/quarantine");
+  }
+
+  static Diagnosis ofChangedSecret(SourceRef source) {
+    return Diagnosis.of(
+        "The secret of source " + source + " was changed, and no hook has proved it yet",
+        "Requests failed verification before the change, and no signed one has come since.",
+        "Have the provider send a hook, for example one that failed. A test hook from Highwater proves nothing, because it is signed with the same secret.");
   }
 
   static Diagnosis ofFlagged(SourceRef source, String reason) {

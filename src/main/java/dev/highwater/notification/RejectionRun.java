@@ -22,6 +22,7 @@ final class RejectionRun {
   /** A fault of the node, such as a full heap. It loses a hook and leaves no state to follow. */
   private static final String FAULT = IngestErrorCode.INTERNAL.code();
 
+  static final String UNVERIFIED = IngestErrorCode.VERIFICATION_FAILED.code();
   static final String KEPT = "quarantined";
   private static final String NOT_KEPT = IngestErrorCode.QUARANTINE_FULL.code();
 
@@ -48,6 +49,12 @@ final class RejectionRun {
 
   Moment ownReasonAt = Moment.MIN;
 
+  /** Whether a request's signature did not match. */
+  boolean hasWrongSignature;
+
+  /** Whether such a request was rejected by secrets with which no hook had verified. */
+  boolean doubtsSecret;
+
   RejectionRun(Moment first) {
     this.first = first;
     this.last = first;
@@ -56,6 +63,11 @@ final class RejectionRun {
   /** Whether one rejection for this reason shows that the node loses hooks. */
   static boolean isGrave(String reason) {
     return OWN_STATE.contains(reason) || reason.equals(FAULT) || reason.equals(NOT_KEPT);
+  }
+
+  /** Whether a wrong secret would give requests this reason. */
+  static boolean mayBeSecret(String reason) {
+    return reason.equals(UNVERIFIED) || reason.equals(KEPT) || reason.equals("no_match");
   }
 
   void add(String reason, long count, Moment now) {
@@ -103,11 +115,12 @@ final class RejectionRun {
   }
 
   boolean isProblem(int minCount) {
-    return total >= minCount || ownReason != null || byReason.containsKey(FAULT);
+    return total >= minCount || ownReason != null || byReason.containsKey(FAULT) || doubtsSecret;
   }
 
   /**
-   * The commonest reason, except that stray or kept requests must not hide the node's own trouble.
+   * The commonest reason, except that stray or kept requests must not hide the node's own trouble
+   * or a doubtful secret.
    */
   String mainReason() {
     if (ownReason != null) {
@@ -116,9 +129,11 @@ final class RejectionRun {
     if (byReason.containsKey(FAULT)) {
       return FAULT;
     }
-    return byReason.containsKey(NOT_KEPT) && !notKeptAt.isBefore(keptAt)
-        ? NOT_KEPT
-        : Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey();
+    if (byReason.containsKey(NOT_KEPT) && !notKeptAt.isBefore(keptAt)) {
+      return NOT_KEPT;
+    }
+    String commonest = Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey();
+    return doubtsSecret && !seriousSince.containsKey(commonest) ? UNVERIFIED : commonest;
   }
 
   boolean isAllKept() {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects runs of rejected requests, or of hooks flagged as unverified: enough of them for one
  * source, without a quiet period between any two. One is enough if only the node itself can cause
- * it. Remembers one count per source and reason.
+ * it, or if it is wrongly signed and no hook has verified with the current secrets. Remembers one
+ * count per source and reason.
  *
  * <p>The announcement ends with the quiet period. The problem leaves the list as soon as verified
  * hooks show that it is fixed, and returns after as many failures as it took the first time. The
@@ -58,6 +59,7 @@ public final class RejectionRunDetector implements TroubleDetector {
   /** The part of each run since its last fix. */
   private final Map<SourceRef, RejectionRun> unfixed = new HashMap<>();
 
+  private final Map<SourceRef, Long> seenWronglySigned = new HashMap<>();
   private final StorageRefusals storage = new StorageRefusals();
   private Map<SourceRef, Map<String, Long>> seen;
 
@@ -78,6 +80,15 @@ public final class RejectionRunDetector implements TroubleDetector {
      */
     long failuresBeforeSuccess(SourceRef source);
 
+    /** The requests that had a signature, which did not match. */
+    default long wronglySigned(SourceRef source) {
+      return 0;
+    }
+
+    default SecretState secretState(SourceRef source) {
+      return SecretState.PROVED;
+    }
+
     /** Whether a sender has sent its Basic credentials only after a 401. */
     default boolean awaitsChallenges(SourceRef source) {
       return false;
@@ -87,6 +98,15 @@ public final class RejectionRunDetector implements TroubleDetector {
     default @Nullable UsualFailure usualFailure(SourceRef source) {
       return null;
     }
+  }
+
+  /** What requests to this node have shown since it loaded a source's current secrets. */
+  public enum SecretState {
+    UNTRIED,
+    /** Some were wrongly signed, and none has verified. */
+    FAILING,
+    /** One has verified that was no test hook. */
+    PROVED
   }
 
   /** A reason for failed verification, with the latest hint for it. */
@@ -112,6 +132,11 @@ public final class RejectionRunDetector implements TroubleDetector {
   /** Takes the whole run, and the part to list or null. */
   private interface Wording {
     Trouble describe(SourceRef source, RejectionRun run, @Nullable RejectionRun listed);
+
+    /** The kind that lists a run whose secret has changed since. */
+    default TroubleKind afterSecretChange() {
+      return TroubleKind.FLAGGED;
+    }
 
     /** Announces a reason that is news within an announced run; null if there is no such type. */
     default @Nullable Trouble worsened(SourceRef source, RejectionRun listed, String reason) {
@@ -147,6 +172,11 @@ public final class RejectionRunDetector implements TroubleDetector {
     }
 
     @Override
+    public TroubleKind afterSecretChange() {
+      return TroubleKind.CHANGED_SECRET;
+    }
+
+    @Override
     public Trouble worsened(SourceRef source, RejectionRun listed, String reason) {
       return new Trouble(
           TroubleKind.WORSE_REJECTIONS,
@@ -172,7 +202,7 @@ public final class RejectionRunDetector implements TroubleDetector {
               source,
               reason,
               listed.first.shown(),
-              counts.awaitsChallenges(source)
+              counts.awaitsChallenges(source) || listed.doubtsSecret
                   ? RejectionAdvice.withoutChallenges(log.entriesOf(source), listed.first.shown())
                   : log.entriesOf(source),
               sinks.apply(source),
@@ -280,14 +310,20 @@ public final class RejectionRunDetector implements TroubleDetector {
     unfixed.values().forEach(run -> run.review(limits.count(), now));
     // A deleted source has no counts.
     unfixed.keySet().retainAll(latest.keySet());
+    seenWronglySigned.keySet().retainAll(latest.keySet());
     unfixed.entrySet().removeIf(run -> isFixed(run.getKey(), run.getValue(), limits.count(), now));
     List<Trouble> found = new ArrayList<>();
     runs.forEach(
         (source, run) -> {
           if (run.isProblem(limits.count())) {
             RejectionRun rest = unfixed.get(source);
-            boolean isListed = rest != null && rest.isProblem(limits.count());
-            found.add(wording.describe(source, run, isListed ? rest : null));
+            RejectionRun listed = rest != null && rest.isProblem(limits.count()) ? rest : null;
+            if (listed != null && hasSecretChanged(source, listed)) {
+              // Of two troubles with one id, the list shows the first.
+              Diagnosis changed = listed.dated(RejectionAdvice.ofChangedSecret(source));
+              found.add(Trouble.unannounced(wording.afterSecretChange(), source, null, changed));
+            }
+            found.add(wording.describe(source, run, listed));
             if (rest != null) {
               newsIn(run, rest, now)
                   .flatMap(reason -> Stream.ofNullable(wording.worsened(source, rest, reason)))
@@ -296,6 +332,13 @@ public final class RejectionRunDetector implements TroubleDetector {
           }
         });
     return found;
+  }
+
+  /** Secrets that no request has tried cannot be those that the run's requests failed. */
+  private boolean hasSecretChanged(SourceRef source, RejectionRun run) {
+    return run.hasWrongSignature
+        && RejectionRun.mayBeSecret(run.mainReason())
+        && requests.secretState(source) == SecretState.UNTRIED;
   }
 
   /**
@@ -350,6 +393,12 @@ public final class RejectionRunDetector implements TroubleDetector {
     if (isRefusing || !run.isProblem(minCount)) {
       return false;
     }
+    if (run.doubtsSecret && requests.secretState(source) == SecretState.PROVED) {
+      run.doubtsSecret = false;
+      if (!run.isProblem(minCount)) {
+        return true;
+      }
+    }
     long failures = requests.failuresBeforeSuccess(source);
     if (failures == 0) {
       return isCorrectedAfter.test(source, run.last);
@@ -369,7 +418,23 @@ public final class RejectionRunDetector implements TroubleDetector {
   }
 
   private void extendRuns(SourceRef source, String reason, long added, Moment at, Moment now) {
-    runs.computeIfAbsent(source, _ -> new RejectionRun(at)).add(reason, added, now);
-    unfixed.computeIfAbsent(source, _ -> new RejectionRun(at)).add(reason, added, now);
+    boolean isWronglySigned = RejectionRun.mayBeSecret(reason) && takeWronglySigned(source);
+    // A quarantined request is a problem of its own, and a flagged one is not lost.
+    boolean doubtsSecret =
+        isWronglySigned
+            && reason.equals(RejectionRun.UNVERIFIED)
+            && requests.secretState(source) != SecretState.PROVED;
+    for (Map<SourceRef, RejectionRun> all : List.of(runs, unfixed)) {
+      RejectionRun run = all.computeIfAbsent(source, _ -> new RejectionRun(at));
+      run.add(reason, added, now);
+      run.hasWrongSignature |= isWronglySigned;
+      run.doubtsSecret |= doubtsSecret;
+    }
+  }
+
+  /** Whether a wrongly signed request has come since the previous call. */
+  private boolean takeWronglySigned(SourceRef source) {
+    long count = requests.wronglySigned(source);
+    return count > Objects.requireNonNullElse(seenWronglySigned.put(source, count), 0L);
   }
 }

@@ -44,6 +44,8 @@ public enum TroubleKind {
   REJECTIONS("rejections", CRITICAL, "rejections.started", "rejections.ended"),
   /** Another reason within {@link #REJECTIONS}, whose problem it shares. */
   WORSE_REJECTIONS("rejections", CRITICAL, "rejections.worsened", null),
+  /** Lists {@link #REJECTIONS} whose cause has probably been corrected. */
+  CHANGED_SECRET("rejections", WARNING, null, null),
   FLAGGED("flagged", WARNING, "flagged.started", "flagged.ended"),
   QUARANTINED("quarantined", WARNING, "quarantine.first", "quarantine.emptied"),
   REMOVED_SOURCE("source_removed", WARNING, "source.missing", "source.recovered"),

@@ -5,6 +5,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.body.UnsplitReason;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.notification.RejectionRunDetector;
+import dev.highwater.notification.RejectionRunDetector.SecretState;
 import dev.highwater.notification.RejectionRunDetector.UsualFailure;
 import dev.highwater.source.BodyPathMissCounters;
 import dev.highwater.source.Source;
@@ -45,6 +46,11 @@ final class IntakeMeters
   /** Failures in a row, and the number of verified hooks before them. */
   private record Streak(long verifiedBefore, long failures) {}
 
+  /** A source's counts at the time when it got its current secrets. */
+  private record SecretChange(long verified, long wronglySigned) {
+    static final SecretChange AT_STARTUP = new SecretChange(0, 0);
+  }
+
   /** The Boyer-Moore vote, by which stray requests do not hide the provider's own failure. */
   private record Majority(UsualFailure failure, int lead) {
     /** Bounds how many failures it takes to show a new cause. */
@@ -75,6 +81,7 @@ final class IntakeMeters
   private final ConcurrentMap<Miss, Counter> misses = new ConcurrentHashMap<>();
   private final ConcurrentMap<Failure, Long> flagged = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Streak> streaks = new ConcurrentHashMap<>();
+  private final ConcurrentMap<SourceRef, SecretChange> secretChanges = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Majority> usualFailures = new ConcurrentHashMap<>();
   private final ConcurrentMap<Series, Counter> splits = new ConcurrentHashMap<>();
   private final ConcurrentMap<SourceRef, Long> wrongMethods = new ConcurrentHashMap<>();
@@ -175,6 +182,23 @@ final class IntakeMeters
     }
     // A burst of challenges is a streak too, so its length proves nothing.
     return awaitsChallenges(source) ? 1 : streak.failures();
+  }
+
+  @Override
+  public long wronglySigned(SourceRef source) {
+    Counter counter = failures.get(new Failure(source, VerificationFailure.NO_MATCH));
+    return counter == null ? 0 : (long) counter.count();
+  }
+
+  @Override
+  public SecretState secretState(SourceRef source) {
+    SecretChange before = secretChanges.getOrDefault(source, SecretChange.AT_STARTUP);
+    if (verified(source) > before.verified()) {
+      return SecretState.PROVED;
+    }
+    return wronglySigned(source) > before.wronglySigned()
+        ? SecretState.FAILING
+        : SecretState.UNTRIED;
   }
 
   @Override
@@ -357,13 +381,19 @@ final class IntakeMeters
     removeIfDeleted(source);
   }
 
-  /** Drops the series of sinks and rules that the source has lost. */
+  /** Notes new secrets, and drops the series of sinks and rules that the source has lost. */
   @Override
   public void changed(Source source) {
+    SourceRef ref = source.ref();
+    // The directory still has the source that this one replaces.
+    Source before = sources.find(ref);
+    if (before != null && !before.secrets().isSameAs(source.secrets())) {
+      secretChanges.put(ref, new SecretChange(verified(ref), wronglySigned(ref)));
+    }
     removeSeries(
         misses,
         miss ->
-            miss.source().equals(source.ref())
+            miss.source().equals(ref)
                 && source.pathMisses().counters().stream()
                     .noneMatch(path -> path.rule().equals(miss.rule())));
   }
@@ -375,6 +405,7 @@ final class IntakeMeters
     removeSeries(failures, failure -> failure.source().equals(source));
     removeSeries(splits, series -> Objects.equals(series.source(), source));
     streaks.remove(source);
+    secretChanges.remove(source);
     wrongMethods.remove(source);
     testHooks.remove(source);
     challenges.remove(source);
