@@ -28,6 +28,7 @@ import dev.highwater.notification.ProblemMonitor;
 import dev.highwater.notification.ProblemMutes;
 import dev.highwater.notification.QuarantineDetector;
 import dev.highwater.notification.RecoveryTroubleDetector;
+import dev.highwater.notification.RefusedSinkDetector;
 import dev.highwater.notification.RejectionRunDetector;
 import dev.highwater.notification.ReloadTroubleDetector;
 import dev.highwater.notification.RemovedSourceDetector;
@@ -55,6 +56,7 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.sink.http.HttpSinkFactory;
+import dev.highwater.source.SinkEgressCheck;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.certificate.KeySetFailures;
 import dev.highwater.store.Store;
@@ -239,6 +241,24 @@ class NotificationConfiguration {
   @Bean
   UnusableSourceDetector unusableSourceDetector(SourceDirectory sources) {
     return new UnusableSourceDetector(sources);
+  }
+
+  @Bean
+  RefusedSinkDetector refusedSinkDetector(
+      SourceDirectory sources, SinkEgressCheck egress, EgressRules rules, ClusterClock clock) {
+    return new RefusedSinkDetector(
+        sources,
+        egress,
+        () -> rules.current().properties(),
+        Moment.clock(clock.source(), System::nanoTime));
+  }
+
+  @Bean
+  BackgroundTask refusedSinkTask(
+      RefusedSinkDetector detector, ObjectProvider<CheckOnlyModeMarker> checkOnly) {
+    return BackgroundTask.periodic(
+            "refused-sinks", NotificationService.POLL_INTERVAL, detector::scan)
+        .onlyIf(() -> checkOnly.getIfAvailable() == null);
   }
 
   @Bean
