@@ -113,7 +113,7 @@ class ClusterStatusConfiguration {
   TroubleDetector databaseTroubleDetector(ClusterMonitor monitor, WriteQueueStatusReader queue) {
     // A fenced node cannot join either, but the database is not to blame.
     return new DatabaseTroubleDetector(
-        () -> queue.marks().fenced() ? null : monitor.status().failure());
+        () -> queue.marks().fenced() ? null : DatabaseTroubleDetector.failureOf(monitor.status()));
   }
 
   @Bean

@@ -5,6 +5,8 @@ import dev.highwater.notification.Moment;
 import dev.highwater.notification.Trouble;
 import dev.highwater.notification.TroubleDetector;
 import dev.highwater.notification.TroubleKind;
+import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.operator.peers.ClusterStatus.StandbyState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +30,15 @@ final class DatabaseTroubleDetector implements TroubleDetector {
 
   DatabaseTroubleDetector(Supplier<@Nullable String> failure) {
     this.failure = failure;
+  }
+
+  /** Behind a commit that waits for the standby, the error only speaks of a timeout or a lock. */
+  static @Nullable String failureOf(ClusterStatus status) {
+    String failure = status.failure();
+    return failure != null && status.database().synchronousStandby() == StandbyState.DISCONNECTED
+        ? "database: its synchronous standby is disconnected, so commits cannot finish. Last error: "
+            + failure.replaceFirst("^database: ", "")
+        : failure;
   }
 
   @Override
