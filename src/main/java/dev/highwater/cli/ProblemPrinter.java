@@ -2,6 +2,7 @@ package dev.highwater.cli;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Prints the list of problems for people. */
@@ -11,8 +12,14 @@ record ProblemPrinter(CommandOutput out, Instant now) {
 
   /** Prints each problem with its cause, action and id. */
   void print(JsonNode list) {
-    for (JsonNode problem : list.path("items")) {
+    for (JsonNode problem : withoutParts(list)) {
       printWithCause(problem);
+      list.path("items")
+          .valueStream()
+          .filter(part -> part.path("partOf").equals(problem.path("id")))
+          .forEach(
+              part ->
+                  out.println("  Also:   " + part.path("summary").asString("") + factsOf(part)));
       out.println("  Action: " + problem.path("action").asString(""));
       out.println("  Id:     " + problem.path("id").asString(""));
       out.println();
@@ -27,10 +34,10 @@ record ProblemPrinter(CommandOutput out, Instant now) {
 
   /** Prints the worst of those that are not muted, or nothing if there is nothing to say. */
   void printBriefly(JsonNode list) {
-    int all = list.path("items").size();
+    List<JsonNode> problems = withoutParts(list);
+    int all = problems.size();
     List<JsonNode> shown =
-        list.path("items")
-            .valueStream()
+        problems.stream()
             .filter(problem -> !problem.hasNonNull("mutedUntil"))
             .limit(MAX_BRIEF)
             .toList();
@@ -48,7 +55,26 @@ record ProblemPrinter(CommandOutput out, Instant now) {
     }
   }
 
+  /** One problem for each cause. */
+  static List<JsonNode> withoutParts(JsonNode list) {
+    Set<String> ids = Set.copyOf(list.path("items").findValuesAsString("id"));
+    return list.path("items")
+        .valueStream()
+        .filter(
+            problem ->
+                !problem.hasNonNull("partOf") || !ids.contains(problem.path("partOf").asString()))
+        .toList();
+  }
+
   private void printWithCause(JsonNode problem) {
+    out.println(
+        (problem.path("severity").asString("").equals("critical") ? "Critical: " : "Warning: ")
+            + problem.path("summary").asString("")
+            + factsOf(problem));
+    out.println("  Cause:  " + problem.path("cause").asString(""));
+  }
+
+  private String factsOf(JsonNode problem) {
     StringBuilder facts =
         new StringBuilder("began ")
             .append(DurationFormatter.ago(Instant.parse(problem.path("since").asString()), now));
@@ -61,14 +87,10 @@ record ProblemPrinter(CommandOutput out, Instant now) {
     if (problem.hasNonNull("mutedUntil")) {
       facts.append(", muted until ").append(problem.path("mutedUntil").asString());
     }
-    out.println(
-        (problem.path("severity").asString("").equals("critical") ? "Critical: " : "Warning: ")
-            + problem.path("summary").asString("")
-            + (" (" + facts + ")"));
-    out.println("  Cause:  " + problem.path("cause").asString(""));
+    return " (" + facts + ")";
   }
 
-  private static boolean isPartial(JsonNode list) {
+  static boolean isPartial(JsonNode list) {
     return list.path("partial").asBoolean(false);
   }
 }

@@ -25,7 +25,7 @@ final class StatusCommand implements Callable<Integer> {
 
   /** The kinds of problem that stand as a sink's state, worst first. */
   private static final List<String> SINK_PROBLEMS =
-      List.of("sink_unusable", "stalled", "failing", "not_pulled", "behind");
+      List.of("sink_down", "sink_unusable", "stalled", "failing", "not_pulled", "behind");
 
   private static final int MAX_REPLAY_HINTS = 5;
 
@@ -89,7 +89,12 @@ final class StatusCommand implements Callable<Integer> {
       new ClusterStatusPrinter(out, now).print(cluster);
     }
     List<JsonNode> sinks = sinks();
-    TextTable.print(out, COLUMNS, sinks.stream().map(sink -> row(sink, problems, now)).toList());
+    List<JsonNode> listed = problems == null ? List.of() : ProblemPrinter.withoutParts(problems);
+    boolean isComplete = problems != null && !ProblemPrinter.isPartial(problems);
+    TextTable.print(
+        out,
+        COLUMNS,
+        sinks.stream().map(sink -> row(sink, stateOf(sink, listed, isComplete), now)).toList());
     printReplayHints(sinks);
     Long kept = keptDeliveries();
     if (kept != null && kept > 0) {
@@ -164,24 +169,7 @@ final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private static List<String> row(JsonNode sink, @Nullable JsonNode problems, Instant now) {
-    String breaker = sink.path("breaker").path("state").asString("");
-    boolean isFailing = sink.path("failing").asBoolean(false) && sink.path("pending").asLong() > 0;
-    String state =
-        sink.path("paused").asBoolean()
-            ? "paused"
-            : switch (breaker) {
-              case "open" ->
-                  sink.path("breaker").path("holding").asBoolean(true) ? "down" : "failing";
-              case "half-open" -> "trying";
-              default ->
-                  SINK_PROBLEMS.stream()
-                      .filter(
-                          kind ->
-                              has(problems, kind, sink) || (isFailing && kind.equals("failing")))
-                      .findFirst()
-                      .orElse("ok");
-            };
+  private static List<String> row(JsonNode sink, String state, Instant now) {
     return List.of(
         sink.path("tenant").asString()
             + "/"
@@ -195,16 +183,38 @@ final class StatusCommand implements Callable<Integer> {
         failureOf(sink.path("lastFailure"), now));
   }
 
-  private static boolean has(@Nullable JsonNode problems, String kind, JsonNode sink) {
-    return problems != null
-        && problems
-            .path("items")
-            .valueStream()
-            .anyMatch(
-                problem ->
-                    problem.path("kind").asString("").equals(kind)
-                        && problem.path("sink").equals(sink.path("name"))
-                        && SourceName.labelOf(problem).equals(SourceName.labelOf(sink)));
+  /**
+   * Follows the list of problems, as the console does.
+   *
+   * @param isComplete if not, the sink's last failure stands in for a problem that may be missing
+   */
+  private static String stateOf(JsonNode sink, List<JsonNode> problems, boolean isComplete) {
+    String breaker = sink.path("breaker").path("state").asString("");
+    if (sink.path("paused").asBoolean()) {
+      return "paused";
+    }
+    if (breaker.equals("half-open")) {
+      return "trying";
+    }
+    for (String kind : SINK_PROBLEMS) {
+      if (has(problems, kind, sink)) {
+        return kind.equals("sink_down") ? "down" : kind;
+      }
+    }
+    if (breaker.equals("open")) {
+      return sink.path("breaker").path("holding").asBoolean(true) ? "down" : "failing";
+    }
+    boolean hasFailed = sink.path("failing").asBoolean(false) && sink.path("pending").asLong() > 0;
+    return hasFailed && !isComplete ? "failing" : "ok";
+  }
+
+  private static boolean has(List<JsonNode> problems, String kind, JsonNode sink) {
+    return problems.stream()
+        .anyMatch(
+            problem ->
+                problem.path("kind").asString("").equals(kind)
+                    && problem.path("sink").equals(sink.path("name"))
+                    && SourceName.labelOf(problem).equals(SourceName.labelOf(sink)));
   }
 
   /** Includes the age, because the failure may have been fixed long ago. */

@@ -34,6 +34,9 @@ public final class HeldSinkDetector implements TroubleDetector {
   /** Long enough to work off a burst or the backlog of an outage. */
   static final Duration BEHIND_UNANNOUNCED = Duration.ofMinutes(5);
 
+  /** Members of every release end that summary in these words, and groups rely on them. */
+  static final String BEHIND_FAILING_HOOK = " is stalled behind a failing hook";
+
   private static final String AWAIT_LEASES =
       "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
           + " their leases expire, at the latest after the sink's max-lease. If it has died, give"
@@ -249,7 +252,7 @@ public final class HeldSinkDetector implements TroubleDetector {
     return stalled(
         sink,
         Diagnosis.of(
-                "Sink " + nameOf(sink) + " is stalled behind a failing hook",
+                "Sink " + nameOf(sink) + BEHIND_FAILING_HOOK,
                 "The sink delivers in order, and later hooks wait for %s, which fails: %s%s"
                     .formatted(
                         blocked.hook(),

@@ -114,8 +114,12 @@ public final class ProblemMonitor {
     }
     list(troubles, failure != null, now.shown());
     boolean awaitsMutes = !mutes.isLoaded() && polls++ < POLLS_WITHOUT_MUTES;
+    var groups = new ProblemGroups(report.problems());
     notifications.update(
-        troubles, member, id -> awaitsMutes || mutes.until(id, now.shown()) != null, now);
+        troubles,
+        member,
+        id -> awaitsMutes || groups.mutedUntil(id, mutes, now.shown()) != null,
+        now);
     if (failure != null) {
       throw failure;
     }

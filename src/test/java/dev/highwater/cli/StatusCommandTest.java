@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands status and problems. */
@@ -42,6 +43,21 @@ class StatusCommandTest extends FakeNodeFixture {
 
     assertThat(run("status")).isZero();
     assertThat(out.toString()).containsPattern("default/shop/out +" + kind + " +3 ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, ok", "true, failing"})
+  void aFailedAttemptIsASinksStateOnlyIfProblemsMayBeMissing(boolean partial, String state) {
+    queueIs(true);
+    responses.put(
+        "GET /api/v1/sinks",
+        """
+        {"items":[{"tenant":"default","source":"shop","name":"out","pending":1,"deadLetters":0,"failing":true}]}\
+        """);
+    responses.put("GET /api/v1/problems", "{\"items\":[],\"partial\":" + partial + "}");
+
+    assertThat(run("status")).isZero();
+    assertThat(out.toString()).containsPattern("default/shop/out +" + state + " +1 ");
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.highwater.config.SettingValueParser;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.notification.Problem;
+import dev.highwater.notification.ProblemGroups;
 import dev.highwater.notification.ProblemMonitor;
 import dev.highwater.notification.ProblemMutes;
 import dev.highwater.notification.ProblemReport;
@@ -70,6 +71,7 @@ final class ProblemsController {
    * @param action what helps
    * @param link the console's page that helps, as a URL fragment
    * @param mutedUntil until when its notifications are held back
+   * @param partOf the id of the problem with the same cause under which it is listed
    */
   @OpenApiName("Problems.Item")
   record ProblemView(
@@ -87,8 +89,9 @@ final class ProblemsController {
       String cause,
       String action,
       String link,
-      @Nullable Instant mutedUntil) {
-    static ProblemView of(Problem problem, @Nullable Instant mutedUntil) {
+      @Nullable Instant mutedUntil,
+      @Nullable String partOf) {
+    static ProblemView of(Problem problem, @Nullable Instant mutedUntil, ProblemGroups groups) {
       return new ProblemView(
           problem.id(),
           problem.kind(),
@@ -104,7 +107,8 @@ final class ProblemsController {
           problem.cause(),
           problem.action(),
           problem.link(),
-          mutedUntil);
+          mutedUntil,
+          groups.partOf(problem.id()));
     }
   }
 
@@ -130,11 +134,14 @@ final class ProblemsController {
         cluster.problemsWith(
             tenant == null && source == null ? monitor.report() : monitor.uncutReport());
     Instant now = clock.instant();
+    var groups = new ProblemGroups(all.problems());
     return new ListView(
         all.problems().stream()
             .filter(problem -> tenant == null || tenant.equals(problem.tenant()))
             .filter(problem -> source == null || source.equals(problem.source()))
-            .map(problem -> ProblemView.of(problem, mutes.until(problem.id(), now)))
+            .map(
+                problem ->
+                    ProblemView.of(problem, groups.mutedUntil(problem.id(), mutes, now), groups))
             .filter(view -> muted == null || muted == (view.mutedUntil() != null))
             .toList(),
         all.partial());
@@ -173,7 +180,7 @@ final class ProblemsController {
       throw ApiException.conflict(
           ProblemMutes.MAX_MUTES + " problems are muted already; unmute one first.");
     }
-    return ProblemView.of(problem, until);
+    return ProblemView.of(problem, until, new ProblemGroups(all()));
   }
 
   /** Ends a problem's mute, also if the problem itself has ended. */
@@ -188,10 +195,12 @@ final class ProblemsController {
     }
   }
 
+  private List<Problem> all() {
+    return cluster.problemsWith(monitor.uncutReport()).problems();
+  }
+
   private Optional<Problem> find(String id) {
-    return cluster.problemsWith(monitor.uncutReport()).problems().stream()
-        .filter(problem -> problem.id().equals(id))
-        .findAny();
+    return all().stream().filter(problem -> problem.id().equals(id)).findAny();
   }
 
   private static ApiException noSuchProblem() {

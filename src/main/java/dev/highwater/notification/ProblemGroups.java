@@ -1,0 +1,59 @@
+package dev.highwater.notification;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which problems of a list have the same cause, and under which of them the others stand. It
+ * goes by what the problems say, because they may come from several members and releases.
+ */
+public final class ProblemGroups {
+  /** A group stands under the first of these that it has, so that no part is more severe. */
+  private static final List<String> KINDS =
+      List.of("standby", "database", "sink_down", "stalled", "failing", "sink_unusable");
+
+  private final Map<String, String> heads = new HashMap<>();
+
+  public ProblemGroups(List<Problem> problems) {
+    problems.stream()
+        .filter(ProblemGroups::mayShareCause)
+        .sorted(Comparator.comparing(problem -> KINDS.indexOf(problem.kind())))
+        .collect(Collectors.groupingBy(one -> one.tenant() + "/" + one.source() + "/" + one.sink()))
+        .values()
+        .forEach(this::add);
+  }
+
+  /** Other stalls and unusable sinks have causes of their own. */
+  private static boolean mayShareCause(Problem problem) {
+    return switch (problem.kind()) {
+      case "stalled" -> problem.summary().endsWith(HeldSinkDetector.BEHIND_FAILING_HOOK);
+      case "sink_unusable" -> problem.summary().endsWith(RefusedSinkDetector.NOT_ALLOWED);
+      default -> KINDS.contains(problem.kind());
+    };
+  }
+
+  /** One node's loss of the database does not explain another's. */
+  private void add(List<Problem> group) {
+    Problem head = group.getFirst();
+    if (!head.kind().equals("database")) {
+      group.stream().skip(1).forEach(part -> heads.put(part.id(), head.id()));
+    }
+  }
+
+  /** The id of the problem under which that one stands, or null. */
+  public @Nullable String partOf(String id) {
+    return heads.get(id);
+  }
+
+  /** People see one problem, so muting that mutes its parts. */
+  public @Nullable Instant mutedUntil(String id, ProblemMutes mutes, Instant now) {
+    Instant own = mutes.until(id, now);
+    String head = partOf(id);
+    return own != null || head == null ? own : mutes.until(head, now);
+  }
+}
