@@ -313,7 +313,7 @@ class ReloadTest extends ReloadingNodeFixture {
         target("chat", "format: slack, events: breaker.closed"));
     assertThat(find("flaky")).isSameAs(before);
     assertThat(provider.call("POST", "/webhooks/flaky", body).status()).isEqualTo(429);
-    Received opened = awaitNotification("ops", "default/flaky/out opened");
+    Received opened = awaitNotification("ops", "breaker.opened");
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(new SecretKeySpec("key".getBytes(UTF_8), "HmacSHA256"));
     String signed =
@@ -326,7 +326,7 @@ class ReloadTest extends ReloadingNodeFixture {
 
     consumer.respondWith("flaky", 204);
     api.call("POST", "/api/v1/sinks/default/flaky/out/try", "");
-    assertThat(awaitNotification("chat", "flaky").body()).contains("plain_text", "no longer open");
+    assertThat(awaitNotification("chat", "flaky").body()).contains("plain_text", "no longer down");
     assertThat(api.get("/api/v1/notifications").body())
         .contains("breaker.closed")
         .doesNotContain(consumer.url("ops"));

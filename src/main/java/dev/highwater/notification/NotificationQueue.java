@@ -92,8 +92,13 @@ final class NotificationQueue {
     asideRetryAt = Moment.MIN;
   }
 
-  synchronized void add(Notification notification) {
-    if (!target.types().contains(notification.type())) {
+  boolean getsIncidents() {
+    return target.getsIncidents();
+  }
+
+  /** Ignores what the target does not {@linkplain NotificationTarget#wants want}. */
+  synchronized void add(Notification notification, @Nullable Duration incidentAge) {
+    if (!target.wants(notification.type(), incidentAge)) {
       return;
     }
     ArrayDeque<Waiting> queue = notification.source() == null ? urgent : ordinary;

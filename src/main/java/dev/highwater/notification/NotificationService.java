@@ -2,6 +2,7 @@ package dev.highwater.notification;
 
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.SecretIndex;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.SinkFactory;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public final class NotificationService {
   private final TroubleTracker tracker;
   private final AbandonedTroubleSweeper sweeper;
   private final OpenAnnouncements open;
+  private final SinkIncidents incidents = new SinkIncidents();
   private final ConcurrentLinkedDeque<Notification> recent = new ConcurrentLinkedDeque<>();
   private volatile NotificationProperties properties;
   private volatile Map<String, NotificationQueue> queues = Map.of();
@@ -118,10 +120,12 @@ public final class NotificationService {
    * @param member this node's name in its cluster, or null
    * @param isMuted takes the id of a problem
    */
-  void update(
-      List<Trouble> troubles, @Nullable String member, Predicate<String> isMuted, Moment now) {
+  void update(List<Trouble> found, @Nullable String member, Predicate<String> isMuted, Moment now) {
     // Without targets, this node must not take an announcement away from its peers.
     if (hasTargets()) {
+      boolean hasChat = queues.values().stream().anyMatch(NotificationQueue::getsIncidents);
+      List<Trouble> troubles = new ArrayList<>(found);
+      troubles.addAll(incidents.update(hasChat ? found : List.of()));
       informNewTargets(troubles, member, isMuted);
       tracker.confirmSent(
           problem -> queues.values().stream().anyMatch(queue -> queue.holds(problem)), now);
@@ -139,7 +143,9 @@ public final class NotificationService {
     Map<String, NotificationQueue> current = queues;
     for (NotificationQueue queue : current.values()) {
       if (!informed.containsValue(queue)) {
-        tracker.lastingStarts(troubles, member, isMuted).forEach(start -> queue.add(linked(start)));
+        tracker
+            .lastingStarts(troubles, member, isMuted)
+            .forEach(start -> queue.add(linked(start), null));
       }
     }
     informed = current;
@@ -159,11 +165,23 @@ public final class NotificationService {
 
   private void announce(Notification unlinked) {
     Notification notification = linked(unlinked);
-    recent.addFirst(notification);
+    // The API shows the public types that an incident stands for.
+    if (!SinkIncidents.isIncident(notification.type())) {
+      recent.addFirst(notification);
+    }
     if (recent.size() > MAX_RECENT) {
       recent.removeLast();
     }
-    queues.values().forEach(queue -> queue.add(notification));
+    Duration age = incidentAgeOf(notification);
+    queues.values().forEach(queue -> queue.add(notification, age));
+  }
+
+  private @Nullable Duration incidentAgeOf(Notification about) {
+    if (about.tenant() == null || about.source() == null) {
+      return null;
+    }
+    var source = new SourceRef(about.tenant(), about.source());
+    return tracker.ageOf(TroubleKind.SINK_INCIDENT.key(source, about.sink()), clock.get());
   }
 
   /** Sends a test to every target and waits for the responses. */

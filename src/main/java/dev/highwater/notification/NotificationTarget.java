@@ -17,6 +17,7 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.source.SinkCredentialFinder;
 import dev.highwater.source.SinkDefinition;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A validated receiver. It posts through an HTTP sink, for its signature, TLS, egress policy and
@@ -98,6 +100,18 @@ record NotificationTarget(
       wanted.addAll(matching);
     }
     return events.isEmpty() ? known : List.copyOf(wanted);
+  }
+
+  /** A chat that has picked only some of an incident's types gets just those. */
+  boolean getsIncidents() {
+    return format == NotificationFormat.SLACK && types.containsAll(SinkIncidents.TYPES);
+  }
+
+  /** Takes the age as {@link SinkIncidents#covers} does. */
+  boolean wants(String type, @Nullable Duration incidentAge) {
+    return SinkIncidents.isIncident(type)
+        ? getsIncidents()
+        : types.contains(type) && !(getsIncidents() && SinkIncidents.covers(type, incidentAge));
   }
 
   /** Makes one attempt, which takes at most the timeout. */

@@ -115,6 +115,9 @@ public record Problem(
    * @param member null on a single node, whose host name may change with a restart
    */
   static String idOf(Trouble trouble, @Nullable String member) {
+    if (trouble.problem() != null) {
+      return trouble.problem();
+    }
     SourceRef source = trouble.source();
     return Stream.<@Nullable String>of(
             trouble.kind().problem(),

@@ -27,6 +27,8 @@ public final class SinkTroubleDetector implements TroubleDetector {
   /** Longer than a breaker with default settings needs to open, which then tells the operator. */
   static final Duration FAILING_PERIOD = Duration.ofMinutes(4);
 
+  static final String REMOVED = " was removed while it was down; its backlog was not delivered.";
+
   private final Supplier<List<SinkStats>> sinks;
   private final LongFunction<Instant> timeOfStamp;
   private Map<SinkStats, Seen> seen = new HashMap<>();
@@ -71,12 +73,7 @@ public final class SinkTroubleDetector implements TroubleDetector {
               && !latest.containsKey(sink)
               && current.stream().noneMatch(other -> nameOf(other).equals(nameOf(sink)))) {
             // Reported once more, so that its end does not read as a recovery.
-            found.add(
-                openBreaker(
-                    sink,
-                    "Sink "
-                        + nameOf(sink)
-                        + " was removed while it was down; its backlog was not delivered."));
+            found.add(openBreaker(sink, "Sink " + nameOf(sink) + REMOVED));
           }
         });
     seen = latest;
@@ -97,7 +94,7 @@ public final class SinkTroubleDetector implements TroubleDetector {
     }
     if (open || openedMeanwhile) {
       found.add(
-          openBreaker(sink, "The circuit breaker of sink " + nameOf(sink) + " is no longer open.")
+          openBreaker(sink, "Sink " + nameOf(sink) + " is no longer down.")
               .listed(isDown ? down(sink, breaker) : null));
     }
     ObservedRun run = ObservedRun.of(sink.failingSince(), before.run(), now);
@@ -111,7 +108,7 @@ public final class SinkTroubleDetector implements TroubleDetector {
                   sink.source(),
                   sink.sink(),
                   "Deliveries to sink " + nameOf(sink) + " keep failing." + lastFailure(sink),
-                  "Sink " + nameOf(sink) + " has no failing deliveries any more.")
+                  "Deliveries to sink " + nameOf(sink) + " are no longer failing.")
               .listed(open || sink.isPaused() ? null : failing(sink)));
     }
     long dead = sink.dead();
@@ -159,11 +156,11 @@ public final class SinkTroubleDetector implements TroubleDetector {
         TroubleKind.BREAKER,
         sink.source(),
         sink.sink(),
-        "The circuit breaker of sink "
+        "Sink "
             + nameOf(sink)
             + (sink.breaker().answering()
-                ? " opened; its consumer has refused the latest hooks, and deliveries go on."
-                : " opened; deliveries wait.")
+                ? " has refused its latest hooks; deliveries go on."
+                : " is down; deliveries wait.")
             + lastFailure(sink),
         endMessage);
   }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param message announces it; holds no secret or body; empty if it is not announced
  * @param endMessage announces its end, if its kind does
  * @param subject tells several of one kind and source apart; usually empty
+ * @param problem the id of the problem that it announces; null for the one that its kind gives it
  */
 public record Trouble(
     TroubleKind kind,
@@ -22,7 +23,8 @@ public record Trouble(
     String message,
     String endMessage,
     String subject,
-    @Nullable Diagnosis diagnosis) {
+    @Nullable Diagnosis diagnosis,
+    @Nullable String problem) {
   private static final Pattern STATUS = Pattern.compile(DeliveryOutcome.HTTP + "([1-5]\\d\\d)\\b");
 
   public Trouble(
@@ -32,7 +34,7 @@ public record Trouble(
       String message,
       String endMessage,
       String subject) {
-    this(kind, source, sink, message, endMessage, subject, null);
+    this(kind, source, sink, message, endMessage, subject, null, null);
   }
 
   public Trouble(
@@ -52,17 +54,17 @@ public record Trouble(
   /** A trouble that is listed but not announced. */
   public static Trouble unannounced(
       TroubleKind kind, @Nullable SourceRef source, @Nullable String sink, Diagnosis diagnosis) {
-    return new Trouble(kind, source, sink, "", "", "", diagnosis);
+    return new Trouble(kind, source, sink, "", "", "", diagnosis, null);
   }
 
   /** This trouble, listed with the diagnosis; with null, not listed. */
   public Trouble listed(@Nullable Diagnosis as) {
-    return new Trouble(kind, source, sink, message, endMessage, subject, as);
+    return new Trouble(kind, source, sink, message, endMessage, subject, as, problem);
   }
 
   /** This trouble with a subject, which becomes part of its problem's id. */
   public Trouble about(String newSubject) {
-    return new Trouble(kind, source, sink, message, endMessage, newSubject, diagnosis);
+    return new Trouble(kind, source, sink, message, endMessage, newSubject, diagnosis, problem);
   }
 
   /** The diagnosis's HTTP status, or else the one that its cause or the message quotes. */
@@ -87,9 +89,6 @@ public record Trouble(
 
   /** Identifies the announcement on every node. */
   String key() {
-    return kind.startType()
-        + (source == null ? "" : " " + source)
-        + (sink == null ? "" : "/" + sink)
-        + (subject.isEmpty() ? "" : " " + subject);
+    return kind.key(source, sink) + (subject.isEmpty() ? "" : " " + subject);
   }
 }

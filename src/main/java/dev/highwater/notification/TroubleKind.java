@@ -3,6 +3,7 @@ package dev.highwater.notification;
 import static dev.highwater.notification.Problem.Severity.CRITICAL;
 import static dev.highwater.notification.Problem.Severity.WARNING;
 
+import dev.highwater.hook.SourceRef;
 import dev.highwater.notification.Problem.Severity;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,6 +62,8 @@ public enum TroubleKind {
   STORED_DEAD_LETTERS("dead_letters", WARNING, null, null),
   SILENCE("silence", WARNING, "silence.started", "silence.ended"),
   STALLED_SINK("stalled", CRITICAL, "sink.stalled", "sink.resumed"),
+  /** See {@link SinkIncidents}. Its types are private, because a chat message shows no type. */
+  SINK_INCIDENT("failing", WARNING, "sink.incident", "sink.incident_ended"),
   UNPULLED_SINK("not_pulled", WARNING, "sink.not_pulled", "sink.pulled"),
   REMOVED_SINK("sink_removed", WARNING, "sink.backlog_kept", "sink.backlog_released"),
   PAUSED_SINK("paused", WARNING, null, null),
@@ -144,9 +147,17 @@ public enum TroubleKind {
 
   static List<String> types() {
     return Stream.of(values())
-        .flatMap(
-            kind ->
-                Stream.concat(Stream.ofNullable(kind.startType), Stream.ofNullable(kind.endType)))
+        .filter(kind -> kind != SINK_INCIDENT)
+        .flatMap(TroubleKind::ownTypes)
         .toList();
+  }
+
+  Stream<String> ownTypes() {
+    return Stream.concat(Stream.ofNullable(startType), Stream.ofNullable(endType));
+  }
+
+  /** The {@link Trouble#key} of one without a subject. */
+  String key(@Nullable SourceRef source, @Nullable String sink) {
+    return startType + (source == null ? "" : " " + source) + (sink == null ? "" : "/" + sink);
   }
 }

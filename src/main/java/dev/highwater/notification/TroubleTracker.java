@@ -44,7 +44,7 @@ final class TroubleTracker {
   private Moment aloneUntil = Moment.MIN;
 
   private static final class Tracked {
-    final String problem;
+    String problem;
     Trouble trouble;
     boolean active = true;
     boolean reported;
@@ -92,10 +92,14 @@ final class TroubleTracker {
         continue;
       }
       active.add(trouble.key());
-      tracked.computeIfAbsent(
-                  trouble.key(), _ -> new Tracked(trouble, Problem.idOf(trouble, member)))
-              .trouble =
-          trouble;
+      Tracked entry =
+          tracked.computeIfAbsent(
+              trouble.key(), _ -> new Tracked(trouble, Problem.idOf(trouble, member)));
+      entry.trouble = trouble;
+      // An end names the same problem as its start.
+      if (!entry.announced) {
+        entry.problem = Problem.idOf(trouble, member);
+      }
     }
     keepHeldBack(current, member, isMuted, active);
     tracked.forEach(
@@ -178,6 +182,14 @@ final class TroubleTracker {
       log.debug("Cannot record a sent notification: {}", e.getMessage());
       aloneUntil = now.plus(RETRY_INTERVAL);
     }
+  }
+
+  /** How long ago the start of that trouble was announced; null if it was not, or has ended. */
+  @Nullable Duration ageOf(String key, Moment now) {
+    Tracked entry = tracked.get(key);
+    return entry == null || !entry.announced
+        ? null
+        : Duration.ofMillis(now.elapsedMillis() - entry.announcedAt.elapsedMillis());
   }
 
   /** The ids of the announced problems whose end no other node would announce, by key. */

@@ -59,7 +59,8 @@ class NotificationQueueTest {
                 type.startsWith("breaker") ? SourceRef.of("shop") : null,
                 null,
                 "text")
-            .about(type.startsWith("breaker") ? "sink_down" : type, null));
+            .about(type.startsWith("breaker") ? "sink_down" : type, null),
+        null);
   }
 
   private void run(long seconds) {

@@ -249,7 +249,7 @@ final class FailureMonitor implements TroubleDetector {
               sink.source(),
               sink.sink(),
               isAnnounced ? headline() + ": " + diagnosis.cause() : "",
-              "Sink " + name() + " has no delivery that keeps failing any more.")
+              "Deliveries to " + name() + " are no longer failing.")
           .listed(
               diagnosis.withLink(
                   "#/problems/failing."
