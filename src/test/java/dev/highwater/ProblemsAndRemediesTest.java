@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cli.CliRunner;
+import dev.highwater.cluster.TestConsumer;
 import dev.highwater.hook.Headers;
 import dev.highwater.notification.StoredProblemMutes;
+import dev.highwater.operator.TestApiClient;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
 import dev.highwater.store.Store;
@@ -21,6 +23,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -40,6 +44,38 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
                     .findAny(),
             Optional::isPresent)
         .orElseThrow();
+  }
+
+  @Nested
+  class EverydayTrouble extends ProblemConformance {
+    @BeforeEach
+    void addTargets() throws IOException {
+      apply(
+          "egress.stored-sources.allow: [127.0.0.1]",
+          "notifications.max-per-minute: 60",
+          target("chat", "format: slack"),
+          target("hooks", ""));
+    }
+
+    @Override
+    protected TestApiClient operator() {
+      return api;
+    }
+
+    @Override
+    protected TestApiClient sender() {
+      return provider;
+    }
+
+    @Override
+    protected int observerPort() {
+      return port("management");
+    }
+
+    @Override
+    protected TestConsumer receiver() {
+      return consumer;
+    }
   }
 
   @Test
