@@ -22,7 +22,7 @@ public final class ProblemGroups {
   public ProblemGroups(List<Problem> problems) {
     problems.stream()
         .filter(ProblemGroups::mayShareCause)
-        .sorted(Comparator.comparing(problem -> KINDS.indexOf(problem.kind())))
+        .sorted(Comparator.comparingInt(problem -> KINDS.indexOf(problem.kind())))
         .collect(Collectors.groupingBy(one -> one.tenant() + "/" + one.source() + "/" + one.sink()))
         .values()
         .forEach(this::add);

@@ -56,7 +56,7 @@ final class SinkIncidents {
         (key, parts) -> {
           parts.sort(
               Comparator.comparing((Trouble part) -> part.diagnosis() == null)
-                  .thenComparing(part -> PARTS.indexOf(part.kind())));
+                  .thenComparingInt(part -> PARTS.indexOf(part.kind())));
           String end = endOf(parts, ends.get(key));
           if (end != null) {
             latest.put(key, end);
