@@ -180,12 +180,13 @@ public abstract class ProblemConformance {
         "right",
         """
         , "order-by": "source", "retry": {"base": "50ms", "max": "200ms", "attempts": "endless"},
-        "breaker": {"failures": 2, "wait": "1s", "max-wait": "1s"}\
+        "breaker": {"failures": 1, "wait": "1s", "max-wait": "1s"}\
         """);
     receiver().respondWith("in-order", 500);
     String first = hook("in-order", 201);
     hook("in-order", 201);
     hook("in-order", 201);
+    await().until(() -> notified("hooks", "type", "in-order").contains("breaker.opened"));
     await().until(() -> notified("hooks", "type", "in-order").contains("sink.stalled"));
     await().until(() -> !notified("chat", "text", "in-order").isEmpty());
     await().until(() -> problems("in-order").size() > 1 && causes("in-order").size() == 1);
@@ -194,7 +195,6 @@ public abstract class ProblemConformance {
     await()
         .until(() -> operator().post("/api/v1/hooks/" + first + "/give-up", null).status() == 202);
     await().until(() -> notified("hooks", "type", "in-order").contains("dead_letter.first"));
-    await().until(() -> notified("hooks", "type", "in-order").contains("breaker.opened"));
     receiver().respondWith("in-order", 204);
 
     await()

@@ -85,8 +85,10 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
     for (int i = 0; i < 10; i++) {
       post("typo").is(401);
     }
-    JsonNode problem = awaitProblem("typo", "rejections");
-    assertThat(problem.path("count").asLong()).isEqualTo(10);
+    JsonNode problem =
+        await()
+            .until(
+                () -> awaitProblem("typo", "rejections"), one -> one.path("count").asLong() == 10);
     assertThat(problem.toString()).contains("secret").doesNotContain("secnod", "second");
 
     String id = problem.path("id").asString();
