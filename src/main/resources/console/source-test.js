@@ -7,6 +7,7 @@ import { timeText } from './format.js';
 import { deliveryPill } from './hook-progress.js';
 import { every } from './node.js';
 import { button, card, state } from './parts.js';
+import { problemsOf, toneOf } from './problems.js';
 
 /** @typedef {{ sink: string, state: string, progress: string, due?: string, tries: { error?: string }[] }} Delivery */
 /** @typedef {{ id: string, receivedAt: string, verification: string, state: string, eventType?: string, deliveries: Delivery[] }} Hook */
@@ -80,6 +81,8 @@ const confirmTest = (name, sample) =>
     act: undefined,
   });
 
+const waiting = () => state('calm', 'Waiting for hooks…');
+
 /**
  * Polls the hooks API, which in a cluster covers every member.
  * @param {string} tenant
@@ -89,7 +92,7 @@ const confirmTest = (name, sample) =>
  */
 function hookFeed(tenant, source, openedAt, signal) {
   const test = h('div', { role: 'status' });
-  const others = h('div', { class: 'editor' }, state('calm', 'Waiting for hooks…'));
+  const others = h('div', { class: 'editor' }, waiting());
   let since = openedAt - OVERLAP_MS;
   let testId = '';
   /** @type {string[]} newest first */
@@ -115,6 +118,9 @@ function hookFeed(tenant, source, openedAt, signal) {
     if (hooks.length > 0) {
       update(test, hooks.filter(({ id }) => id === testId).map((hook) => hookBox('Test hook', hook)));
       update(others, hooks.filter(({ id }) => id !== testId).map((hook) => hookBox(hook.eventType ?? 'Hook', hook)));
+    } else {
+      const rejected = problemsOf({ tenant, source }).find(({ kind }) => kind === 'rejections');
+      update(others, [rejected ? state(toneOf(rejected), rejected.summary) : waiting()]);
     }
   }
 

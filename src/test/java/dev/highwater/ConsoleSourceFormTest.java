@@ -98,6 +98,22 @@ class ConsoleSourceFormTest {
   }
 
   @Test
+  void aNewSourceThatRejectsItsHooksDoesNotSayThatItIsWaiting() {
+    browser.go("sources/new", "Deliver to");
+    form.choose("Provider", "github");
+    browser.write("Name", "form-wrong");
+    browser.write("Secret", "mistyped");
+    browser.write("URL", cluster.consumer().url("form-wrong"));
+    browser.press("Save");
+    browser.awaitText("Waiting for hooks");
+
+    cluster.a().post("form-wrong", "{}", "X-Hub-Signature-256", "sha256=" + "0".repeat(64)).is(401);
+
+    await().until(() -> !browser.text().contains("Waiting for hooks"));
+    assertThat(browser.text()).doesNotContain("No problems");
+  }
+
+  @Test
   void aNewSinkRenewsSignaturesThatExpireUnlessTheUserDeclines() {
     browser.go("sources/new", "Deliver to");
     form.choose("Provider", "stripe");

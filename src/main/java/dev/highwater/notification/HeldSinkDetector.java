@@ -40,7 +40,7 @@ public final class HeldSinkDetector implements TroubleDetector {
   private static final String AWAIT_LEASES =
       "Let the consumer acknowledge or reject the hooks that it holds, or wait until"
           + " their leases expire, at the latest after the sink's max-lease. If it has died, give"
-          + " those hooks up, which ends their leases, and redeliver them.";
+          + " those hooks up, which ends their leases, and replay them.";
 
   private final Supplier<List<SinkStats>> sinks;
   private final Function<SinkStats, @Nullable SinkHold> holds;
@@ -258,7 +258,7 @@ public final class HeldSinkDetector implements TroubleDetector {
                         blocked.hook(),
                         Diagnosis.sentence(blocked.error()),
                         blocked.keys() > 1 ? " Other keys are blocked in the same way." : ""),
-                "Fix the consumer and retry that hook now, or give it up so that the others"
+                "Fix the consumer and replay that hook, or give it up so that the others"
                     + " follow.")
             .withSince(blocked.since())
             .withCount(blocked.waiting())
@@ -272,7 +272,7 @@ public final class HeldSinkDetector implements TroubleDetector {
                 "Sink " + nameOf(sink) + " is stalled behind a waiting hook",
                 "The sink delivers in order, and later hooks wait for %s, which keeps a former delay or debounce until %s."
                     .formatted(wait.hook(), wait.until()),
-                "Retry that hook now, or end all waits of this sink with `replay %s --sink %s --kind stored --was waiting`."
+                "Replay that hook, or end all waits of this sink with `replay %s --sink %s --kind stored --was waiting`."
                     .formatted(sink.source(), sink.sink()))
             .withCount(wait.waiting())
             .withLink("#/hooks/" + wait.hook()));

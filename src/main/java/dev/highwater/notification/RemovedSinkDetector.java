@@ -68,7 +68,7 @@ public final class RemovedSinkDetector implements TroubleDetector {
         Diagnosis.of(
                 "Sink " + name + " has dead letters",
                 "The sink is no longer configured, but its dead letters are kept.",
-                "Configure a sink of that name again and redeliver them, or discard them.")
+                "Configure a sink of that name again and replay them, or discard them.")
             .withLink("#/dead-letters?source=" + sink.source() + "&sink=" + sink.sink());
     return Trouble.unannounced(
         TroubleKind.STORED_DEAD_LETTERS,

@@ -226,7 +226,7 @@ final class FailureMonitor implements TroubleDetector {
           diagnosis(
                   headline(),
                   summary,
-                  "Fix the consumer and retry them now, or give them up. Otherwise they are"
+                  "Fix the consumer and replay them, or give them up. Otherwise they are"
                       + " retried on schedule until they become dead letters.")
               .withSince(Instant.ofEpochMilli(summary.since()))
               .withClusterCount(summary.count()));
@@ -238,7 +238,7 @@ final class FailureMonitor implements TroubleDetector {
                   headline(),
                   "The hooks of a key fail, and debounce replaces each with a newer one that fails too: "
                       + Diagnosis.sentence(summary.error()),
-                  "Fix the consumer and retry them now, or give them up. They become no dead letters while newer hooks keep coming.")
+                  "Fix the consumer and replay them, or give them up. They become no dead letters while newer hooks keep coming.")
               .withSince(Instant.ofEpochMilli(summary.since()))
               .withClusterCount(summary.keys()));
     }
@@ -269,7 +269,7 @@ final class FailureMonitor implements TroubleDetector {
           diagnosis(
                   "Sink " + name() + " has dead letters",
                   summary,
-                  "They are not retried any more. Fix the cause and redeliver them, or discard"
+                  "They are not retried any more. Fix the cause and replay them, or discard"
                       + " them.")
               .withSince(timeOfStamp.apply(summary.since()))
               .withClusterCount(backlog.deadLetters())
