@@ -156,7 +156,7 @@ class ConsumerOptionsTest {
 
     String waiting =
         " FROM hw_delivery WHERE sink = 'options/limited/out' AND state = 0 AND owner <> 0";
-    ids.subList(0, 3).forEach(cluster.consumer()::awaitDelivery);
+    cluster.consumer().awaitDeliveries(ids.subList(0, 3));
     await().until(() -> cluster.database().number("SELECT count(*)" + waiting) == 5);
     assertThat(cluster.database().number("SELECT count(DISTINCT owner)" + waiting)).isOne();
     assertThat(cluster.consumer().attempts())
@@ -166,6 +166,6 @@ class ConsumerOptionsTest {
     node.api()
         .call("PUT", SOURCES + "limited", limited.replace("0.001", "1000"), "If-Match", tag)
         .is(200);
-    ids.forEach(cluster.consumer()::awaitDelivery);
+    cluster.consumer().awaitDeliveries(ids);
   }
 }

@@ -46,7 +46,7 @@ class LostOwnerAndDatabaseTest extends TwoNodeFixture {
     consumer.respondWith("ordered", 204);
     stopWaitingForThePeerOf(survivor);
 
-    sent.forEach(consumer::awaitDelivery);
+    consumer.awaitDeliveries(sent);
     assertThat(deliveredAs("waiting")).isEqualTo(sent);
     assertThat(consumer.attemptsOf(ended)).hasSize(1);
     awaitWatched(survivor, 0);
@@ -132,7 +132,7 @@ class LostOwnerAndDatabaseTest extends TwoNodeFixture {
         .during(Duration.ofSeconds(2))
         .until(() -> !a.bean(OwnershipCoordinator.class).isDatabaseComplete());
     reconnect(b);
-    sent.forEach(consumer::awaitDelivery);
+    consumer.awaitDeliveries(sent);
     assertThat(deliveredAs("in turn")).isEqualTo(sent);
   }
 

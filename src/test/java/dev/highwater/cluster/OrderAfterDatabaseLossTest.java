@@ -519,7 +519,7 @@ class OrderAfterDatabaseLossTest extends TwoNodeFixture {
 
   private void assertDeliveredInOrder(String body, List<String> sent) {
     consumer.respondWith("ordered", 204);
-    sent.forEach(consumer::awaitDelivery);
+    consumer.awaitDeliveries(sent);
     assertThat(deliveredAs(body)).isEqualTo(sent);
   }
 }

@@ -765,7 +765,7 @@ class SkewedClocksTest extends TwoNodeFixture {
     awaitCount(
         ids.size(), "hw_hook WHERE id = ANY (?::uuid[])", (Object) ids.toArray(String[]::new));
     consumer.respondWith("acme", 204);
-    ids.forEach(consumer::awaitDelivery);
+    consumer.awaitDeliveries(ids);
   }
 
   private void assertErased(String id) throws StoreException {

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,6 +102,14 @@ public final class TestConsumer implements AutoCloseable {
     return await("delivery of " + hookId)
         .until(() -> deliveriesOf(hookId), found -> !found.isEmpty())
         .getFirst();
+  }
+
+  /** Waits for all these hooks at once, since each wait takes at least one poll interval. */
+  public void awaitDeliveries(Collection<String> hookIds) {
+    await("deliveries")
+        .until(
+            () -> hookIds.stream().filter(id -> deliveriesOf(id).isEmpty()).toList(),
+            List::isEmpty);
   }
 
   private void handle(HttpExchange exchange) throws IOException {

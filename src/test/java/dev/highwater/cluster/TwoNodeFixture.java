@@ -1,5 +1,6 @@
 package dev.highwater.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.member.MemberSession;
@@ -117,10 +118,14 @@ abstract class TwoNodeFixture {
     reconnect(a);
     reconnect(b);
     awaitCount(0, "hw_delivery WHERE state = 0");
-    for (TestNode node : List.of(a, b)) {
-      await().until(() -> backlog(node), new ReplicationBacklog(0, 0, 0)::equals);
-      await().until(() -> stats(node).pending(), pending -> pending == 0);
-    }
+    await()
+        .untilAsserted(
+            () -> {
+              for (TestNode node : List.of(a, b)) {
+                assertThat(backlog(node)).isEqualTo(new ReplicationBacklog(0, 0, 0));
+                assertThat(stats(node).pending()).isZero();
+              }
+            });
   }
 
   @AfterAll

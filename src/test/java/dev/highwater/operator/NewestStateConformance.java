@@ -324,7 +324,7 @@ public abstract class NewestStateConformance extends OperatorConformance {
 
     var _ = replay("'kind':'stored','was':['waiting']");
 
-    hooks.forEach(consumer::awaitDelivery);
+    consumer.awaitDeliveries(hooks);
     String later = send(0, "{\"k\":1}");
     await().until(() -> delivery(later).has("waiting"));
     assertThat(consumer.attemptsOf(later)).isEmpty();

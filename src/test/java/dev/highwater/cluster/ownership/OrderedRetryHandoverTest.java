@@ -64,7 +64,7 @@ class OrderedRetryHandoverTest {
                         == 202);
         consumer.awaitDelivery(head);
       }
-      behind.values().forEach(consumer::awaitDelivery);
+      consumer.awaitDeliveries(behind.values());
       behind.forEach(
           (name, id) ->
               assertThat(consumer.deliveries())

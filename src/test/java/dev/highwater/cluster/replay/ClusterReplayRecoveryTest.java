@@ -79,7 +79,7 @@ class ClusterReplayRecoveryTest {
       runner.api().get("/api/v1/" + route).problem(503, "store_unavailable");
     }
     assertThat(awaitReplay(peer.api(), job, "done").path("delivered").asInt()).isEqualTo(LETTERS);
-    dead.forEach(cluster.consumer()::awaitDelivery);
+    cluster.consumer().awaitDeliveries(dead);
     peer.provider().get(claimPath(runner, runner.send("shop", "not uploaded"))).is(503);
   }
 
