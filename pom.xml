@@ -61,6 +61,13 @@
     <google-java-format.version>1.37.0</google-java-format.version>
     <!-- Base image for the 'image' profile; 'scratch' needs no registry but does not run. -->
     <image.base>eclipse-temurin:25-jre</image.base>
+    <!-- The default build leaves out these tests, and runs only these against the jar. The profile
+         'full' runs all, -Dtest and -Dit.test override both lists, and TestSuitesTest checks them. -->
+    <tests.excluded>
+      **/cluster/**/*Test.java, **/*Cluster*Test.java, **/Released*Test.java,
+      **/BrokerSuite.java, **/BrowserSuite.java
+    </tests.excluded>
+    <jar-tests.included>**/KillIT.java, **/FencedDiskIT.java, **/StopIT.java, **/GithubIT.java</jar-tests.included>
     <endurance>false</endurance>
     <!-- Whether a skipped test that .ci/allowed-skips.txt does not list fails the build. -->
     <skips.strict>false</skips.strict>
@@ -671,8 +678,9 @@
             <include>**/*Suite.java</include>
             <include>**/*Test.java</include>
           </includes>
-          <!-- These run in suites, to share costly set-up. TestSuitesTest checks the list. -->
           <excludes>
+            <exclude>${tests.excluded}</exclude>
+            <!-- These run in suites, to share costly set-up. TestSuitesTest checks the list. -->
             <exclude>**/sink/**/*Test.java</exclude>
             <exclude>**/Console*Test.java</exclude>
             <exclude>**/LocalSearchTest.java</exclude>
@@ -697,6 +705,9 @@
           </environmentVariables>
           <!-- Starts the longest, cluster.faults.ClusterFaultsIT, first, so that the others run beside it. -->
           <runOrder>reversealphabetical</runOrder>
+          <includes>
+            <include>${jar-tests.included}</include>
+          </includes>
           <systemPropertyVariables>
             <test.jar>${project.build.directory}/${project.build.finalName}.jar</test.jar>
             <endurance>${endurance}</endurance>
@@ -780,10 +791,20 @@
         <format.java>${java.home}/bin/java</format.java>
       </properties>
     </profile>
-    <!-- './mvnw -Pendurance verify' runs the long fault tests (docs/internals/guarantees.md). -->
+    <!-- './mvnw -Pfull verify' runs every test class. FastSuite would repeat some of them. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <tests.excluded>**/FastSuite.java</tests.excluded>
+        <jar-tests.included>**/*IT.java</jar-tests.included>
+      </properties>
+    </profile>
+    <!-- './mvnw -Pendurance verify' does the same, with the long fault tests (docs/internals/guarantees.md). -->
     <profile>
       <id>endurance</id>
       <properties>
+        <tests.excluded>**/FastSuite.java</tests.excluded>
+        <jar-tests.included>**/*IT.java</jar-tests.included>
         <endurance>true</endurance>
         <test.jit>4</test.jit>
       </properties>

@@ -39,7 +39,7 @@ class BuildProfilesTest {
           .forEach(named::add);
     }
 
-    assertThat(named).contains("endurance", "format");
+    assertThat(named).contains("endurance", "format", "full");
     assertThat(ids("/project/profiles/profile/id")).containsAll(named);
   }
 
