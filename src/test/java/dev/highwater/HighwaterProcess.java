@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -102,13 +103,14 @@ public final class HighwaterProcess implements AutoCloseable {
       throws IOException {
     // Not *.log: injected faults use that suffix to target the write-ahead log.
     Path output = Files.createTempFile(home, "output", ".txt");
+    List<String> command = new ArrayList<>(wrapper);
+    command.addAll(PreparedJar.command());
+    command.addAll(List.of(arguments));
     var builder =
-        new ProcessBuilder(PreparedJar.command())
+        Programs.command(command)
             .directory(home.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    builder.command().addAll(0, wrapper);
-    builder.command().addAll(List.of(arguments));
     builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
     builder.environment().putAll(environment);
     return new HighwaterProcess(builder.start(), output);

@@ -134,12 +134,8 @@ class PostgresWorkerIT {
 
   private Process startWorker(String classPath, TestDatabase database) throws IOException {
     var builder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath,
-                "Worker")
+        Programs.command(
+                Programs.jdk("java"), "-XX:TieredStopAtLevel=1", "-cp", classPath, "Worker")
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("worker.txt").toFile()));
     builder

@@ -18,7 +18,7 @@ import org.springframework.util.FileSystemUtils;
 final class PreparedJar {
   private static final List<String> JAVA =
       List.of(
-          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+          Programs.jdk("java"),
           "-Xms256m",
           "-Xmx256m",
           "-XX:MetaspaceSize=128m",
@@ -77,7 +77,7 @@ final class PreparedJar {
   }
 
   private static void run(List<String> command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    Process process = Programs.command(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(command + " failed:\n" + output);

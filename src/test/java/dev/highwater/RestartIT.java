@@ -157,13 +157,8 @@ class RestartIT {
   }
 
   private Process startProxy(int port, int nodePort, boolean tls) throws IOException {
-    Path debian = Path.of("/usr/sbin/haproxy");
     var builder =
-        new ProcessBuilder(
-                Files.exists(debian) ? debian.toString() : "haproxy",
-                "-db",
-                "-f",
-                "image/haproxy.single.cfg")
+        Programs.command("haproxy", "-db", "-f", "image/haproxy.single.cfg")
             .redirectErrorStream(true)
             .redirectOutput(home.resolve("proxy.txt").toFile());
     builder.environment().put("LISTEN", "127.0.0.1:" + port);
@@ -315,6 +310,8 @@ class RestartIT {
   }
 
   private static List<String> command() throws IOException {
+    // Skips before the jar is prepared, which takes long.
+    Programs.require("systemd-socket-activate");
     String launcher = System.getProperty("RestartIT.launcher");
     return launcher == null ? PreparedJar.command() : List.of(launcher);
   }

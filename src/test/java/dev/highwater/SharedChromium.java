@@ -1,14 +1,12 @@
 package dev.highwater;
 
 import dev.highwater.sink.TestBroker;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -91,10 +89,6 @@ final class SharedChromium {
   }
 
   private static Optional<Path> find(String... names) {
-    String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
-    return Arrays.stream(names)
-        .flatMap(name -> Arrays.stream(path.split(":")).map(folder -> Path.of(folder, name)))
-        .filter(Files::isExecutable)
-        .findFirst();
+    return Stream.of(names).flatMap(name -> Programs.find(name).stream()).findFirst();
   }
 }

@@ -2,6 +2,7 @@ package dev.highwater;
 
 import dev.highwater.sink.TestBroker;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -14,23 +15,19 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs {@code .ci/tools/sign-in-servers.js}: npm's {@code oidc-provider} and a balancer. */
 record SignInServers(Process process, String issuer, String balancer) implements AutoCloseable {
-  private static final String MISSING =
-      "Node.js or oidc-provider is missing. To enable, run npm ci --prefix .ci/tools.";
-
   static SignInServers start() {
     if (!Files.isDirectory(Path.of(".ci/tools/node_modules/oidc-provider"))) {
-      TestBroker.missing(MISSING);
+      TestBroker.missing("oidc-provider is missing. To enable, run npm ci --prefix .ci/tools.");
     }
     Path log = Path.of("target/sign-in-servers.log");
     Process process;
     try {
       process =
-          new ProcessBuilder("node", ".ci/tools/sign-in-servers.js")
+          Programs.command("node", ".ci/tools/sign-in-servers.js")
               .redirectError(log.toFile())
               .start();
     } catch (IOException e) {
-      TestBroker.missing(MISSING);
-      throw new AssertionError(e);
+      throw new UncheckedIOException(e);
     }
     String[] ready =
         process

@@ -95,8 +95,8 @@ final class SoakSamples {
   /** The histogram follows a full collection, and is saved because it shows what has leaked. */
   private long liveHeap(long pid, Path home) throws IOException {
     Process jcmd =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+        Programs.command(
+                Programs.jdk("jcmd"),
                 "-J-XX:TieredStopAtLevel=1",
                 "-J-Dsun.tools.attach.attachTimeout=" + TestTimeout.DEFAULT_TIMEOUT.toMillis(),
                 Long.toString(pid),

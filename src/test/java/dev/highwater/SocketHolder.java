@@ -39,7 +39,7 @@ final class SocketHolder implements AutoCloseable {
   SocketHolder(Path home, int port, List<String> command) throws IOException {
     this.home = home;
     var builder =
-        new ProcessBuilder(
+        Programs.command(
                 "systemd-socket-activate",
                 "--listen=127.0.0.1:" + port,
                 "--setenv=AWS_EC2_METADATA_DISABLED=true",

@@ -86,11 +86,11 @@ class StartFailureIT {
   private ProcessResult run(
       List<String> wrapper, List<String> args, Map<String, String> environment)
       throws IOException, InterruptedException {
-    String java = ProcessHandle.current().info().command().orElseThrow();
+    String java = Programs.jdk("java");
     String jar = System.getProperty("test.jar");
     Path output = directory.resolve("output");
     var builder =
-        new ProcessBuilder(
+        Programs.command(
                 Stream.of(wrapper, List.of(java, "-XX:TieredStopAtLevel=1", "-jar", jar), args)
                     .flatMap(List::stream)
                     .toList())

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.Programs;
 import dev.highwater.source.certificate.FakeProviderServer;
 import dev.highwater.source.certificate.TestPki;
 import java.io.IOException;
@@ -211,9 +212,8 @@ class CliRunnerTest extends FakeNodeFixture {
   @Test
   void aTokenFromAPipeServesEveryRequest(@TempDir Path directory) throws Exception {
     Path pipe = directory.resolve("token");
-    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
-    Process writer =
-        new ProcessBuilder("sh", "-c", "echo hw_1234 >\"$0\"", pipe.toString()).start();
+    assertThat(Programs.command("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Process writer = Programs.command("sh", "-c", "echo hw_1234 >\"$0\"", pipe.toString()).start();
     responses.put("POST /api/v1/replays", "{\"id\":\"j\",\"state\":\"running\"}");
     responses.put("GET /api/v1/replays/j", "{\"id\":\"j\",\"state\":\"done\"}");
 
@@ -504,7 +504,7 @@ class CliRunnerTest extends FakeNodeFixture {
         _complete_highwater; echo "${COMPREPLY[*]}"
         """
             .formatted(typed);
-    Process bash = new ProcessBuilder("bash", "-c", steps, script.toString()).start();
+    Process bash = Programs.command("bash", "-c", steps, script.toString()).start();
 
     assertThat(bash.getInputStream()).asString(UTF_8).isEqualTo(offered + "\n");
   }

@@ -3,6 +3,7 @@ package dev.highwater.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.Programs;
 import java.io.File;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class StandardOutputIT {
   private static ProcessBuilder command() {
-    String java = ProcessHandle.current().info().command().orElseThrow();
-    return new ProcessBuilder(java, "-jar", System.getProperty("test.jar"), "completion", "bash");
+    String java = Programs.jdk("java");
+    return Programs.command(java, "-jar", System.getProperty("test.jar"), "completion", "bash");
   }
 
   @Test

@@ -1,17 +1,15 @@
 package dev.highwater.cluster;
 
+import dev.highwater.Programs;
 import dev.highwater.sink.TestPort;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,13 +79,7 @@ final class PostgresProcess implements AutoCloseable {
 
   /** The directory of the server programs: on the PATH, or the newest of Debian's. */
   static Optional<Path> findPrograms() {
-    String[] versions =
-        Objects.requireNonNullElse(new File("/usr/lib/postgresql").list(), new String[0]);
-    return Stream.concat(
-            Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1)).map(Path::of),
-            Stream.of(versions)
-                .sorted(Comparator.reverseOrder())
-                .map(version -> Path.of("/usr/lib/postgresql", version, "bin")))
+    return Programs.directories()
         .filter(
             directory ->
                 Stream.of("initdb", "pg_ctl", "pg_basebackup")
@@ -138,7 +130,7 @@ final class PostgresProcess implements AutoCloseable {
     }
     command.add(program);
     command.addAll(List.of(arguments));
-    var builder = new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);
+    var builder = Programs.command(command).directory(home.toFile()).redirectErrorStream(true);
     builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
     builder
         .environment()

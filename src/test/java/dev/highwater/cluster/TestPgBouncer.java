@@ -1,6 +1,6 @@
 package dev.highwater.cluster;
 
-import dev.highwater.sink.TestBroker;
+import dev.highwater.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,14 +38,8 @@ public final class TestPgBouncer {
                     users,
                     "root".equals(System.getProperty("user.name")) ? "user = nobody" : ""));
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
-    try {
-      return new ProcessBuilder("pgbouncer", settings.toString())
-          .redirectError(ProcessBuilder.Redirect.DISCARD)
-          .start();
-    } catch (IOException e) {
-      TestBroker.missing(
-          "pgbouncer is not on the PATH. Install it with: apt-get install pgbouncer");
-      throw e;
-    }
+    return Programs.command("pgbouncer", settings.toString())
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
   }
 }

@@ -3,6 +3,7 @@ package dev.highwater.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.Programs;
 import dev.highwater.hook.Hook;
 import dev.highwater.store.DiskFaultInjector;
 import dev.highwater.store.TestStoreSettings;
@@ -50,7 +51,7 @@ final class CrashTestStore implements AutoCloseable {
   /** Starts the next process and waits until it has stored something. */
   void startFeeder() throws Exception {
     var builder =
-        new ProcessBuilder(
+        Programs.command(
                 DiskFaultInjector.command(
                     HookFeederProcess.class, directory.toString(), Long.toString(highest + 1)))
             .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()));

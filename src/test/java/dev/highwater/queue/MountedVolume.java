@@ -1,5 +1,6 @@
 package dev.highwater.queue;
 
+import dev.highwater.Programs;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -132,7 +133,11 @@ final class MountedVolume implements AutoCloseable {
   private record Result(int code, String output) {}
 
   private static Result run(List<String> command) throws IOException {
-    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    if (Programs.find(command.getFirst()).isEmpty()) {
+      // Like missing privileges, this is a skip that .ci/run accepts.
+      throw new IOException(command.getFirst() + " is not installed");
+    }
+    var process = Programs.command(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {

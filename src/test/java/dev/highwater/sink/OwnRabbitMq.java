@@ -3,6 +3,7 @@ package dev.highwater.sink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,10 +15,7 @@ public record OwnRabbitMq(Path directory, int port, String epmdPort) {
 
   public static void run(Path directory, int port, ThrowingConsumer<OwnRabbitMq> test)
       throws Throwable {
-    if (!Files.isExecutable(Path.of(RABBITMQ))) {
-      TestBroker.missing(
-          "RabbitMQ is not installed. Install it with: apt-get install rabbitmq-server");
-    }
+    String server = Programs.require(RABBITMQ);
     Files.writeString(directory.resolve("plugins"), "[rabbitmq_auth_mechanism_ssl].");
     String epmdPort = Integer.toString(TestPort.choose());
     // RabbitMQ would otherwise start a port mapper that outlives the test.
@@ -44,14 +42,14 @@ public record OwnRabbitMq(Path directory, int port, String epmdPort) {
                 "RABBITMQ_LOG_BASE=" + directory,
                 "RABBITMQ_ENABLED_PLUGINS_FILE=" + directory.resolve("plugins"),
                 "RABBITMQ_CONFIG_FILE=" + directory.resolve("rabbitmq.conf"),
-                RABBITMQ)) {
+                server)) {
       test.accept(new OwnRabbitMq(directory, port, epmdPort));
     }
   }
 
   public void eval(String erlang) throws Exception {
     var command =
-        new ProcessBuilder(
+        Programs.command(
             Path.of(RABBITMQ).resolveSibling("rabbitmqctl").toString(),
             "-n",
             "own" + port + "@localhost",

@@ -2,16 +2,14 @@ package dev.highwater.sink;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A real server that one test starts for itself, with its own password or certificate. */
 public final class ServerProcess implements AutoCloseable {
@@ -28,9 +26,9 @@ public final class ServerProcess implements AutoCloseable {
     this.port = port;
     List<String> command = new ArrayList<>(List.of(arguments));
     command.replaceAll(argument -> argument.equals("PORT") ? Integer.toString(port) : argument);
-    command.addFirst(find(program));
+    command.addFirst(program);
     process =
-        new ProcessBuilder(command)
+        Programs.command(command)
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("server.log").toFile())
@@ -47,26 +45,13 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
-  private static String find(String program) {
-    Optional<Path> found =
-        Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":", -1))
-            .map(directory -> Path.of(directory, program))
-            .filter(Files::isExecutable)
-            .findFirst();
-    if (found.isEmpty()) {
-      TestBroker.missing(
-          program + " is not installed. Install it with: apt-get install " + program);
-    }
-    return found.orElseThrow().toString();
-  }
-
   public int port() {
     return port;
   }
 
   /** Stops the process with its connections open, like a host that has lost its network. */
   public void freeze() throws IOException, InterruptedException {
-    new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid()).start().waitFor();
+    Programs.command("sh", "-c", "kill -STOP " + process.pid()).start().waitFor();
   }
 
   @Override

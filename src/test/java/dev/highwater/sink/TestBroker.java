@@ -58,7 +58,14 @@ public final class TestBroker {
     String variable = "TEST_BROKER_" + name.toUpperCase(Locale.ROOT);
     String given = System.getenv(variable);
     if (given != null && !given.isBlank()) {
-      return parse(variable, given);
+      InetSocketAddress address = parse(variable, given);
+      String fault = fault(address, Check.NONE);
+      if (fault != null) {
+        missing(
+            "No %s: %s %s. To enable, start it there, or change %s."
+                .formatted(name, given, fault, variable));
+      }
+      return address;
     }
     var usual = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     String fault = fault(usual, check);

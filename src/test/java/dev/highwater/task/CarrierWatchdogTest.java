@@ -3,6 +3,7 @@ package dev.highwater.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.Programs;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +37,8 @@ class CarrierWatchdogTest {
   private void run(Class<?> program, int threads) throws Exception {
     Path output = directory.resolve("output");
     Process process =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
+        Programs.command(
+                Programs.jdk("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-Djdk.virtualThreadScheduler.parallelism=2",
                 "-cp",

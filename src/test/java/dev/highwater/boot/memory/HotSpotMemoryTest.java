@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.highwater.Programs;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,8 @@ class HotSpotMemoryTest {
   void resizesOnlyAHeapThatTheUserHasNotTunedAndKeepsTheRatios(String option, String expected)
       throws Exception {
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Programs.command(
+                Programs.jdk("java"),
                 "-XX:+UseG1GC",
                 "-XX:TieredStopAtLevel=1",
                 option,

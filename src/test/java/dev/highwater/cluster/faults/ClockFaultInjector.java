@@ -2,6 +2,7 @@ package dev.highwater.cluster.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.Programs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,7 +24,7 @@ final class ClockFaultInjector {
     library = directory.resolve("clockfault.so");
     control = Files.write(directory.resolve("clockfault.skew"), new byte[Long.BYTES]);
     Process gcc =
-        new ProcessBuilder(
+        Programs.command(
                 "gcc",
                 "-shared",
                 "-fPIC",

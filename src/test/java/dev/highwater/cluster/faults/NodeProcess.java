@@ -3,6 +3,7 @@ package dev.highwater.cluster.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.HighwaterProcess;
+import dev.highwater.Programs;
 import dev.highwater.cluster.TcpProxy;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestDatabase;
@@ -111,7 +112,7 @@ final class NodeProcess implements AutoCloseable {
   }
 
   void signal(String signal) throws IOException {
-    Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start();
+    Process kill = Programs.command("sh", "-c", "kill -" + signal + " " + process.pid()).start();
     assertThat(kill.onExit().join().exitValue()).as("kill -" + signal).isZero();
   }
 

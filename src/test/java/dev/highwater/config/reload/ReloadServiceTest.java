@@ -3,6 +3,7 @@ package dev.highwater.config.reload;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.Programs;
 import dev.highwater.boot.check.StartFailureReporter;
 import dev.highwater.config.OversizedSettings;
 import dev.highwater.config.WatchedFiles;
@@ -133,8 +134,8 @@ class ReloadServiceTest {
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void keepsWhatAPipeGaveAndReloadsTheRest(String name) throws Exception {
     String pipe = directory.resolve(name).toString();
-    assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
-    new ProcessBuilder("sh", "-c", "echo 'suffix: piped' >\"$0\"", pipe).start();
+    assertThat(Programs.command("mkfifo", pipe).start().waitFor()).isZero();
+    Programs.command("sh", "-c", "echo 'suffix: piped' >\"$0\"", pipe).start();
     String settings =
         "spring.config.import: file:" + pipe + "\n" + SETTINGS.replace("first", "first-${suffix}");
     var service = start(settings);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.Programs;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.DeliveryOutcome;
@@ -45,8 +46,8 @@ class HttpSinkTlsTest {
   static void createCertificate(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("keys.p12");
     Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+        Programs.command(
+                Programs.jdk("keytool"),
                 "-genkeypair",
                 "-keyalg",
                 "EC",

@@ -3,6 +3,7 @@ package dev.highwater.sink.kafka;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.Programs;
 import dev.highwater.aws.FakeSts;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
@@ -143,8 +144,8 @@ class KafkaTlsTest {
   private KeyStore createKeys() throws Exception {
     Path file = directory.resolve("keys.p12");
     Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+        Programs.command(
+                Programs.jdk("keytool"),
                 "-genkeypair",
                 "-keyalg",
                 "EC",

@@ -2,6 +2,7 @@ package dev.highwater.source.signature;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.highwater.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -61,7 +62,7 @@ public final class TestCertificates {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                Programs.jdk("keytool"),
                 "-J-XX:TieredStopAtLevel=1",
                 "-J-XX:+UseSerialGC",
                 "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
@@ -82,7 +83,7 @@ public final class TestCertificates {
                 file.toString()));
     command.addAll(List.of(more));
     try {
-      Process keytool = new ProcessBuilder(command).inheritIO().start();
+      Process keytool = Programs.command(command).inheritIO().start();
       if (!keytool.waitFor(120, TimeUnit.SECONDS) || keytool.exitValue() != 0) {
         throw new IllegalStateException("keytool could not generate " + alias);
       }
