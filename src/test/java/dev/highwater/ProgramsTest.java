@@ -19,9 +19,8 @@ class ProgramsTest {
       Pattern.compile(
           "new [\\w.]*ProcessBuilder\\(|ProcessBuilder::ne[w]|Runtime\\(\\)\\s*\\.exec");
 
-  /** The other two start only the JDK and {@code gcc}, whose absence they handle. */
-  private static final Set<String> EXEMPT =
-      Set.of("Programs.java", "DiskFaultInjector.java", "RocksEngineTest.java");
+  /** The second starts only the JDK and {@code gcc}, whose absence it handles. */
+  private static final Set<String> EXEMPT = Set.of("Programs.java", "DiskFaultInjector.java");
 
   @Test
   void testsStartProcessesOnlyThroughPrograms() throws IOException {

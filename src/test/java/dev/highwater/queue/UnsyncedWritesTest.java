@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.EnduranceMode;
+import dev.highwater.Programs;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.store.DiskFaultInjector;
 import dev.highwater.store.TestStoreSettings;
@@ -157,7 +158,7 @@ class UnsyncedWritesTest {
       throws Exception {
     Path output = home.resolve("output-" + ++runs + ".txt");
     var builder =
-        new ProcessBuilder(
+        Programs.command(
                 DiskFaultInjector.command(
                     UnsyncedWritesScenario.class, root.toString(), "" + runs * 1000, "" + flushes))
             .redirectErrorStream(true)

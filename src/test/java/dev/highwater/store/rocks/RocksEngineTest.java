@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.Programs;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
@@ -291,8 +292,8 @@ class RocksEngineTest {
   }
 
   private Process child() throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    return Programs.command(
+            Programs.jdk("java"),
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
             System.getProperty("java.class.path"),
