@@ -238,7 +238,7 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
     assertThat(browser.count("samp[title^='highwater:']")).isOne();
     String yaml = json(SOURCES + "copied/yaml").path("yaml").asString();
     assertThat(yaml)
-        .contains("X-Key: ${COPIED_APP_HEADERS_X_KEY}", "- invoice.paid")
+        .contains("X-Key: ${COPIED_APP_HEADERS_X_KEY}", "- ${COPIED_APP_FILTER_IN}")
         .doesNotContain("canary", "(hidden)");
     String[] check = {"check", Files.writeString(folder.resolve("a.yml"), yaml).toString()};
     var output = new StringWriter();

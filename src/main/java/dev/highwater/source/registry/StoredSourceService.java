@@ -3,7 +3,6 @@ package dev.highwater.source.registry;
 import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.rows.SinkIdTable;
-import dev.highwater.source.EventRule;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.registry.CombinedSourceDirectory.Entry;
@@ -357,8 +356,7 @@ public final class StoredSourceService {
     if (entry == null) {
       return null;
     }
-    EventRule events = entry.source() == null ? EventRule.NONE : entry.source().events();
-    return SourceYamlWriter.write(source, SourceDocument.parseOrEmpty(entry.document()), events);
+    return SourceYamlWriter.write(source, SourceDocument.parseOrEmpty(entry.document()));
   }
 
   /**

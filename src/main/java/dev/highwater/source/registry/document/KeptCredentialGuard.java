@@ -35,6 +35,8 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
   private static final Set<String> HOST_KEYS =
       Set.of("type", "bootstrapservers", "sentinelmaster", "tls");
 
+  private static final String HOST_HEADER = "headershost";
+
   /** Scheme and authority of each address in a comma-separated list. */
   private static final Pattern ORIGIN = Pattern.compile("(?:^|,) *((?:[a-z]+://)?[^/?#,]*)");
 
@@ -72,10 +74,24 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
   /** Checks a change of the server, which receives every credential. */
   void checkHost() throws InvalidDocumentException {
     if (!hosts(before).equals(hosts(merged))) {
+      // With another Host header, even a URL that stays reaches another owner.
       requireAgain(
-          name -> SettingSecrecy.isCredential(name) || isCarried(name),
+          name ->
+              SettingSecrecy.isCredential(name)
+                  || isCarried(name)
+                  || (isSinkUrl(name) && hasOtherHostHeader()),
           "the host, port, scheme or type changes");
     }
+  }
+
+  private boolean hasOtherHostHeader() {
+    return !hostHeaders(before).equals(hostHeaders(merged));
+  }
+
+  private Set<String> hostHeaders(Object sink) {
+    return hosts(sink).stream()
+        .filter(host -> host.startsWith(HOST_HEADER))
+        .collect(Collectors.toSet());
   }
 
   /** Checks every change of one sink. */
@@ -243,9 +259,9 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
               if (name.equals("url") && PostgresUrl.hasItsScheme(value.toString())) {
                 // Its parameters decide whether the server must prove who it is.
                 hosts.add(name + "=" + value);
-              } else if (name.equals("headershost")) {
+              } else if (name.equals(HOST_HEADER)) {
                 // One server may serve many names, each with another owner.
-                hosts.add((child + "=" + value).toLowerCase(Locale.ROOT));
+                hosts.add(HOST_HEADER + (child + "=" + value).toLowerCase(Locale.ROOT));
               } else if (HOST_KEYS.contains(name) || SettingSecrecy.isUrl(key + "." + child)) {
                 ORIGIN
                     .matcher(value.toString().toLowerCase(Locale.ROOT))

@@ -3,7 +3,6 @@ package dev.highwater.source.registry.document;
 import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.source.EventRule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,22 +19,18 @@ import org.yaml.snakeyaml.Yaml;
  * SourceSecretMasker} hides, even in part, becomes a variable of its own.
  */
 public final class SourceYamlWriter {
-  private final EventRule events;
   private final Set<String> variables = new HashSet<>();
 
-  private SourceYamlWriter(EventRule events) {
-    this.events = events;
-  }
+  private SourceYamlWriter() {}
 
   /** Returns a whole settings file with this one source. */
-  public static String write(SourceRef source, SourceDocument document, EventRule events) {
+  public static String write(SourceRef source, SourceDocument document) {
     boolean isDefault = source.tenant().equals(SourceRef.DEFAULT_TENANT);
     String name = isDefault ? source.name() : source.tenant() + "_" + source.name();
     // A variable cannot start with a digit, and one that starts with HIGHWATER_ is a setting.
     String prefix = name.matches("(\\d|highwater).*") ? "source_" + name : name;
     Object settings =
-        new SourceYamlWriter(events)
-            .convert(prefix, document.tree(), SourceSecretMasker.of(document));
+        new SourceYamlWriter().convert(prefix, document.tree(), SourceSecretMasker.of(document));
     Map<String, ?> sources = Map.of("sources", Map.of(source.name(), settings));
 
     var options = new DumperOptions();
@@ -58,9 +53,8 @@ public final class SourceYamlWriter {
       section.forEach(
           (key, child) -> {
             String setting = uniform(key.toString());
-            boolean listsTypes = Set.of("in", "matches").contains(setting) && testsType(visible);
             String childName = setting.equals("sinks") ? name : name + "_" + key;
-            converted.put(key, convert(childName, child, listsTypes ? child : visible.get(key)));
+            converted.put(key, convert(childName, child, visible.get(key)));
           });
       return converted;
     }
@@ -77,15 +71,6 @@ public final class SourceYamlWriter {
       return "${" + newVariable(name) + "}";
     }
     return value instanceof String text ? text.replace("${", "\\${") : value;
-  }
-
-  /**
-   * A filter's accepted values may be tokens, unless they are event types, which any list shows.
-   */
-  private boolean testsType(Map<?, ?> rule) {
-    return rule.get("header") instanceof String header
-        ? events.readsTypeFrom(header.strip())
-        : rule.get("body") instanceof String path && events.readsTypeFromBody(path.strip());
   }
 
   private String newVariable(String name) {

@@ -162,6 +162,14 @@ class KeptCredentialGuardTest {
   }
 
   @Test
+  void anotherFixedHostNeedsTheHiddenUrl() {
+    assertThatThrownBy(
+            () ->
+                merge("'url':'https://a/key'", "'url':'https://a/(hidden)','headers':{'Host':'b'}"))
+        .hasMessageStartingWith("sinks[0].url: must be given again");
+  }
+
+  @Test
   void theRefusalDoesNotConfirmAGuessedPassword() {
     for (String guess : new String[] {"'password':'right'", "'password':'wrong'"}) {
       assertThatThrownBy(() -> merge("'password':'right'" + KEY, guess + KEPT_KEY))

@@ -4,7 +4,6 @@ import static dev.highwater.source.registry.RegistryRig.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.SourceRef;
-import dev.highwater.source.EventRule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +49,6 @@ class SourceYamlWriterTest {
   }
 
   private static String write(SourceRef source, String json) throws Exception {
-    return SourceYamlWriter.write(source, SourceDocument.parse(document(json)), EventRule.NONE);
+    return SourceYamlWriter.write(source, SourceDocument.parse(document(json)));
   }
 }
