@@ -102,7 +102,7 @@ class ConsoleSourceFormTest {
     browser.go("sources/new", "Deliver to");
     form.choose("Provider", "github");
     browser.write("Name", "form-wrong");
-    browser.write("Secret", "mistyped");
+    browser.write("Secret", "s3cret");
     browser.write("URL", cluster.consumer().url("form-wrong"));
     browser.press("Save");
     browser.awaitText("Waiting for hooks");
@@ -110,7 +110,12 @@ class ConsoleSourceFormTest {
     cluster.a().post("form-wrong", "{}", "X-Hub-Signature-256", "sha256=" + "0".repeat(64)).is(401);
 
     await().until(() -> !browser.text().contains("Waiting for hooks"));
-    assertThat(browser.text()).doesNotContain("No problems");
+    assertThat(browser.text()).contains("Rejecting requests");
+
+    // printf {} | openssl dgst -sha256 -hmac s3cret
+    String right = "sha256=adbde1ce40c89c14215687d5d762a47df6dfaefcfad61e2e86718ffc8498571b";
+    cluster.a().send("form-wrong", "{}", "X-Hub-Signature-256", right);
+    await().until(() -> !browser.text().contains("Rejecting requests"));
   }
 
   @Test

@@ -97,8 +97,8 @@ final class NotificationQueue {
   }
 
   /** Ignores what the target does not {@linkplain NotificationTarget#wants want}. */
-  synchronized void add(Notification notification, @Nullable Duration incidentAge) {
-    if (!target.wants(notification.type(), incidentAge)) {
+  synchronized void add(Notification notification, boolean isCoveredByIncident) {
+    if (!target.wants(notification.type(), isCoveredByIncident)) {
       return;
     }
     ArrayDeque<Waiting> queue = notification.source() == null ? urgent : ordinary;

@@ -2,7 +2,6 @@ package dev.highwater.notification;
 
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.SecretIndex;
-import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.SinkFactory;
 import java.time.Duration;
@@ -145,7 +144,7 @@ public final class NotificationService {
       if (!informed.containsValue(queue)) {
         tracker
             .lastingStarts(troubles, member, isMuted)
-            .forEach(start -> queue.add(linked(start), null));
+            .forEach(start -> queue.add(linked(start), SinkIncidents.covers(start.type(), null)));
       }
     }
     informed = current;
@@ -172,16 +171,8 @@ public final class NotificationService {
     if (recent.size() > MAX_RECENT) {
       recent.removeLast();
     }
-    Duration age = incidentAgeOf(notification);
-    queues.values().forEach(queue -> queue.add(notification, age));
-  }
-
-  private @Nullable Duration incidentAgeOf(Notification about) {
-    if (about.tenant() == null || about.source() == null) {
-      return null;
-    }
-    var source = new SourceRef(about.tenant(), about.source());
-    return tracker.ageOf(TroubleKind.SINK_INCIDENT.key(source, about.sink()), clock.get());
+    boolean isCovered = SinkIncidents.covers(notification, tracker, clock.get());
+    queues.values().forEach(queue -> queue.add(notification, isCovered));
   }
 
   /** Sends a test to every target and waits for the responses. */

@@ -17,7 +17,6 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.source.SinkCredentialFinder;
 import dev.highwater.source.SinkDefinition;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A validated receiver. It posts through an HTTP sink, for its signature, TLS, egress policy and
@@ -107,11 +105,11 @@ record NotificationTarget(
     return format == NotificationFormat.SLACK && types.containsAll(SinkIncidents.TYPES);
   }
 
-  /** Takes the age as {@link SinkIncidents#covers} does. */
-  boolean wants(String type, @Nullable Duration incidentAge) {
+  /** Takes the result of {@link SinkIncidents#covers}. */
+  boolean wants(String type, boolean isCoveredByIncident) {
     return SinkIncidents.isIncident(type)
         ? getsIncidents()
-        : types.contains(type) && !(getsIncidents() && SinkIncidents.covers(type, incidentAge));
+        : types.contains(type) && !(getsIncidents() && isCoveredByIncident);
   }
 
   /** Makes one attempt, which takes at most the timeout. */

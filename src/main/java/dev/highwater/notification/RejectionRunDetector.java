@@ -46,6 +46,7 @@ public final class RejectionRunDetector implements TroubleDetector {
   /** Where only some requests fail, it takes this long without a failure to believe in a fix. */
   static final Duration SETTLING_PERIOD = Duration.ofMinutes(1);
 
+  private static final Duration MAX_WAIT_FOR_PROOF = Duration.ofDays(1);
   private static final Duration RELAPSE_INTERVAL = Duration.ofHours(12);
 
   private final Supplier<Map<SourceRef, Map<String, Long>>> counts;
@@ -295,7 +296,8 @@ public final class RejectionRunDetector implements TroubleDetector {
   public List<Trouble> detect(Moment now) {
     NotificationProperties.Rejections limits = settings.get();
     unfixed.entrySet().removeIf(run -> followOwnState(run.getKey(), run.getValue(), now));
-    runs.values().removeIf(run -> !now.isBefore(run.last.plus(limits.quietPeriod())));
+    runs.entrySet()
+        .removeIf(run -> isOver(run.getKey(), run.getValue(), limits.quietPeriod(), now));
     unfixed.keySet().retainAll(runs.keySet());
     Map<SourceRef, Map<String, Long>> latest = counts.get();
     latest.forEach(
@@ -332,6 +334,16 @@ public final class RejectionRunDetector implements TroubleDetector {
           }
         });
     return found;
+  }
+
+  /**
+   * Silence does not show that a secret is right, but one forged request must not count for ever.
+   */
+  private boolean isOver(SourceRef source, RejectionRun run, Duration quietPeriod, Moment now) {
+    RejectionRun rest = unfixed.get(source);
+    boolean awaitsProof =
+        rest != null && rest.doubtsSecret && now.isBefore(run.last.plus(MAX_WAIT_FOR_PROOF));
+    return !awaitsProof && !now.isBefore(run.last.plus(quietPeriod));
   }
 
   /** Secrets that no request has tried cannot be those that the run's requests failed. */

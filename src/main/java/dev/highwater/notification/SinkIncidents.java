@@ -1,5 +1,6 @@
 package dev.highwater.notification;
 
+import dev.highwater.hook.SourceRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,6 +101,19 @@ final class SinkIncidents {
 
   static boolean isIncident(String type) {
     return TroubleKind.SINK_INCIDENT.ownTypes().anyMatch(type::equals);
+  }
+
+  /**
+   * Whether the sink's incident stands for this message. One that returned too soon to be announced
+   * does not, or the last word in the chat would be its earlier end.
+   */
+  static boolean covers(Notification message, TroubleTracker tracker, Moment now) {
+    if (message.tenant() == null || message.source() == null) {
+      return false;
+    }
+    var source = new SourceRef(message.tenant(), message.source());
+    String key = TroubleKind.SINK_INCIDENT.key(source, message.sink());
+    return !tracker.isHeldBack(key) && covers(message.type(), tracker.ageOf(key, now));
   }
 
   /**

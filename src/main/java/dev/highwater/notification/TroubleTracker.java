@@ -50,6 +50,9 @@ final class TroubleTracker {
     boolean reported;
     boolean announced;
 
+    /** Whether its latest start has been waiting for the minimum interval. */
+    boolean isHeldBack;
+
     /** Whether the start was announced without the ledger, which then cannot decide on the end. */
     boolean unknownToLedger;
 
@@ -107,6 +110,9 @@ final class TroubleTracker {
           if (entry.active != active.contains(key)) {
             entry.active = !entry.active;
             entry.nextStep = Moment.MIN;
+          }
+          if (entry.active) {
+            entry.isHeldBack = entry.isQuiet(now, minInterval);
           }
         });
     tracked.values().stream()
@@ -190,6 +196,12 @@ final class TroubleTracker {
     return entry == null || !entry.announced
         ? null
         : Duration.ofMillis(now.elapsedMillis() - entry.announcedAt.elapsedMillis());
+  }
+
+  /** Whether that trouble returned too soon to be announced; still true when it ends. */
+  boolean isHeldBack(String key) {
+    Tracked entry = tracked.get(key);
+    return entry != null && entry.isHeldBack;
   }
 
   /** The ids of the announced problems whose end no other node would announce, by key. */

@@ -125,6 +125,17 @@ class ProblemListTest {
   }
 
   @Test
+  void aSecretThatNoHookHasProvedStaysAProblemThroughAQuietDay() {
+    ProblemMonitor node = rejecting();
+    requests.wronglySigned = 1;
+    reject(1, 401, "verification_failed", "The secret differs.");
+    assertThat(after(SECOND, node)).hasSize(1);
+
+    assertThat(after(Duration.ofHours(23), node)).hasSize(1);
+    assertThat(after(Duration.ofHours(1), node)).isEmpty();
+  }
+
+  @Test
   void theCommonestRejectionExplainsARunUntilAHookVerifies() {
     ProblemMonitor node = rejecting();
     reject(2, 401, "verification_failed", "The secret differs.");
@@ -753,7 +764,20 @@ class ProblemListTest {
   private static final class Requests implements RejectionRunDetector.RequestCounts {
     final Map<String, Long> counts = new HashMap<>();
     long failuresBeforeSuccess;
+    long wronglySigned;
     @Nullable UsualFailure usualFailure;
+
+    @Override
+    public long wronglySigned(SourceRef source) {
+      return wronglySigned;
+    }
+
+    @Override
+    public RejectionRunDetector.SecretState secretState(SourceRef source) {
+      return wronglySigned > 0
+          ? RejectionRunDetector.SecretState.FAILING
+          : RejectionRunDetector.SecretState.PROVED;
+    }
 
     @Override
     public @Nullable UsualFailure usualFailure(SourceRef source) {

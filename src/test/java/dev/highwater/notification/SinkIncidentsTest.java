@@ -49,9 +49,8 @@ class SinkIncidentsTest {
     List<Trouble> all = new ArrayList<>(List.of(found));
     all.addAll(incidents.update(List.of(found)));
     tracker.update(all, null, muted::contains, now, Duration.ofMinutes(15));
-    Duration age = tracker.ageOf(TroubleKind.SINK_INCIDENT.key(SHOP, "out"), now);
     return announced.stream()
-        .filter(one -> chat.wants(one.type(), age))
+        .filter(one -> chat.wants(one.type(), SinkIncidents.covers(one, tracker, now)))
         .map(Notification::message)
         .toList();
   }
@@ -73,6 +72,15 @@ class SinkIncidentsTest {
     assertThat(poll(listed)).isEmpty();
     assertThat(poll(listed, DOWN)).containsExactly("Down. HTTP 500.");
     assertThat(poll(listed)).isEmpty();
+    assertThat(poll()).containsExactly("Down ends.");
+  }
+
+  @Test
+  void anOutageSoonAfterAnIncidentIsNotLeftBehindItsEnd() {
+    poll(FAILING);
+    assertThat(poll()).containsExactly("Failing ends.");
+
+    assertThat(poll(DOWN)).containsExactly("Down starts.");
     assertThat(poll()).containsExactly("Down ends.");
   }
 
