@@ -5,6 +5,7 @@ import dev.highwater.boot.HighwaterProperties;
 import dev.highwater.boot.PortCertificateDetector;
 import dev.highwater.boot.ShutdownProperties;
 import dev.highwater.cluster.status.MissingMemberDetector;
+import dev.highwater.config.SettingWarnings;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.source.SourceDirectory;
@@ -15,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -44,7 +47,7 @@ public final class CheckSettingsCommand {
   static CheckResult startTrialNode(Class<?> application, String[] arguments) {
     Path store = directory();
     List<String> missingMembers = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
+    Set<String> warnings = new LinkedHashSet<>();
     var program = new SpringApplication(application);
     program.addInitializers(
         // A start logs these, at a level that a check hides.
@@ -80,7 +83,7 @@ public final class CheckSettingsCommand {
                             "0",
                             "highwater.shutdown.grace",
                             "0s"))));
-    try (ConfigurableApplicationContext context = program.run(arguments)) {
+    try (ConfigurableApplicationContext context = start(program, arguments, warnings)) {
       int sources = context.getBean(SourceDirectory.class).all().size();
       int sinks = context.getBean(Dispatcher.class).stats().sinks().size();
       System.out.println("The settings are good. Sources: " + sources + ", sinks: " + sinks + ".");
@@ -92,7 +95,7 @@ public final class CheckSettingsCommand {
       warnings.forEach(warning -> System.err.println("Warning: " + warning));
       Map<String, Object> details = new HashMap<>(Map.of("sources", sources, "sinks", sinks));
       if (!warnings.isEmpty()) {
-        details.put("warnings", warnings);
+        details.put("warnings", List.copyOf(warnings));
       }
       if (!missingMembers.isEmpty()) {
         // No failure, because this is also how a lost database is replaced.
@@ -103,6 +106,13 @@ public final class CheckSettingsCommand {
     } finally {
       FileSystemUtils.deleteRecursively(store.toFile());
     }
+  }
+
+  private static ConfigurableApplicationContext start(
+      SpringApplication program, String[] arguments, Set<String> warnings) {
+    List<ConfigurableApplicationContext> started = new ArrayList<>();
+    SettingWarnings.collect(() -> started.add(program.run(arguments)), warnings::add);
+    return started.getFirst();
   }
 
   /**

@@ -77,6 +77,25 @@ class CheckSettingsCommandTest {
             List.of("highwater.sources.a.allow-from has no effect, because its variable is empty"));
   }
 
+  @Test
+  void theWarningsOfAStartAreReported() {
+    String source = "--highwater.sources.a.";
+    String[] arguments = {
+      source + "type=stripe",
+      source + "secrets[0]=canary\n",
+      source + "sinks[0].name=out",
+      source + "sinks[0].type=http",
+      source + "sinks[0].url=http://127.0.0.1:9"
+    };
+
+    CheckResult result = CheckSettingsCommand.startTrialNode(Highwater.class, arguments);
+
+    assertThat(result.ok()).isTrue();
+    assertThat(String.valueOf(result.details().get("warnings")))
+        .contains("ends in a line break", "renew-signature")
+        .doesNotContain("canary");
+  }
+
   private static void check(Map<String, Object> settings) {
     var environment = new StandardEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("mine", settings));
