@@ -115,7 +115,12 @@ export const toneOf = (problem) => ['bad', 'warn', 'muted'][rank(problem)];
 export const problemPage = ({ id }) => `#/problems/${encodeURIComponent(id)}`;
 
 /** @param {Problem} problem */
-export const labelOf = ({ kind }) => KINDS[kind]?.[0] ?? kind.charAt(0).toUpperCase() + kind.slice(1).replaceAll('_', ' ');
+export function labelOf({ kind, severity }) {
+  if (kind === 'rejections' && severity === 'warning') {
+    return 'Secret not proved';
+  }
+  return KINDS[kind]?.[0] ?? kind.charAt(0).toUpperCase() + kind.slice(1).replaceAll('_', ' ');
+}
 
 /**
  * @param {Problem} problem

@@ -83,7 +83,8 @@ final class AttemptsCommand implements Runnable {
         "%s  attempt %s  %s  %s%s"
             .formatted(
                 attempt.path("sink").asString(),
-                attempt.path("number").asString(),
+                attempt.path("number").asString()
+                    + (attempt.path("counted").asBoolean(true) ? "" : " (extra, not counted)"),
                 attempt.path("endedAt").asString(),
                 attempt.path("error").asString("delivered"),
                 attempt.has("durationMillis")

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -152,18 +153,21 @@ final class ReplayCommand implements Callable<Integer> {
           replay = node.get(path);
           break;
         }
-        news.addAll(failuresDuring(replay, busy));
+        for (JsonNode sink : busy) {
+          String failure = failureDuring(replay, sink);
+          if (failure != null && told.size() < MAX_REMARKS && told.add(failure)) {
+            news.add(failure + latestResponse(replay, sink.path("name").asString()));
+          }
+        }
       }
       String waits = state(replay).equals("running") ? replay.path("note").asString("") : "";
-      if (!waits.isEmpty()) {
+      if (!waits.isEmpty() && told.add(waits)) {
         news.add("The replay is " + waits + (waits.endsWith(".") ? "" : "."));
       }
       bar.show(shareEnded(replay), line(replay));
       for (String one : news) {
-        if (told.size() < MAX_REMARKS && told.add(one)) {
-          bar.interrupt();
-          out.note(one);
-        }
+        bar.interrupt();
+        out.note(one);
       }
       LockSupport.parkNanos(POLL_INTERVAL_NANOS);
       replay = node.get(path);
@@ -295,17 +299,35 @@ final class ReplayCommand implements Callable<Integer> {
     return replay.path("share").asDouble() * (1 - open);
   }
 
-  private static List<String> failuresDuring(JsonNode replay, List<JsonNode> sinks) {
+  private static @Nullable String failureDuring(JsonNode replay, JsonNode sink) {
     Instant start = Instant.parse(replay.path("createdAt").asString(Instant.EPOCH.toString()));
-    return sinks.stream()
-        .filter(sink -> sink.has("lastFailure"))
-        .filter(sink -> !Instant.parse(sink.at("/lastFailure/at").asString()).isBefore(start))
-        .map(
-            sink ->
-                "An attempt at %s failed and will be retried: %s"
-                    .formatted(
-                        sink.path("name").asString(), sink.at("/lastFailure/why").asString()))
-        .toList();
+    JsonNode failure = sink.path("lastFailure");
+    return failure.isObject() && !Instant.parse(failure.path("at").asString()).isBefore(start)
+        ? "An attempt at %s failed and will be retried: %s"
+            .formatted(sink.path("name").asString(), failure.path("why").asString())
+        : null;
+  }
+
+  /**
+   * The start of the sink's response to the source's newest hook that is retried, if it has one.
+   */
+  private String latestResponse(JsonNode replay, String sink) {
+    var name = new SourceName(replay.path("tenant").asString(), replay.path("source").asString());
+    try {
+      var retrying =
+          new ApiQuery("/api/v1/hooks").with(name).with("progress", "retrying").with("limit", 1);
+      for (JsonNode hook : node.get(retrying).path("items")) {
+        var attempts = new ApiQuery("/api/v1/hooks/" + hook.path("id").asString() + "/attempts");
+        JsonNode all = node.get(attempts.with("sink", sink)).path("items");
+        String body = all.path(all.size() - 1).at("/response/body").asString("").strip();
+        if (!body.isEmpty()) {
+          return ", with the response " + StringUtils.truncate(body.replaceAll("\\s+", " "), 200);
+        }
+      }
+    } catch (ApiClientException _) {
+      // The status is shown all the same.
+    }
+    return "";
   }
 
   /** The replay's sinks at which something is pending. One from the quarantine lists none. */

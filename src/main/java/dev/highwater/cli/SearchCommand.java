@@ -192,7 +192,9 @@ final class SearchCommand implements Runnable {
     var text = new StringBuilder(hook.path("progress").asString("-"));
     JsonNode failure = hook.path("lastFailure");
     if (failure.path("attempt").asInt(0) > 0) {
-      text.append(": attempt ").append(failure.path("attempt").asInt());
+      int number = failure.path("attempt").asInt();
+      boolean isCounted = failure.path("attempts").asInt(number) >= number;
+      text.append(isCounted ? ": attempt " + number : ": an extra attempt");
       text.append(failure.has("status") ? " got " + failure.path("status").asInt() : " failed");
     }
     if (failure.has("nextAttemptAt")) {

@@ -277,9 +277,14 @@ class CliRunnerTest extends FakeNodeFixture {
         {"items":[{"name":"out","pending":1,
           "lastFailure":{"at":"2026-01-31T12:00:01Z","why":"HTTP 422"}}]}""");
 
+    responses.put("GET /api/v1/hooks", "{\"items\":[{\"id\":\"h\"}]}");
+    responses.put(
+        "GET /api/v1/hooks/h/attempts", "{\"items\":[{},{\"response\":{\"body\":\"no plan\"}}]}");
+
     var exit = CompletableFuture.supplyAsync(() -> run("replay", "shop"));
     try {
       await().until(() -> err.toString().contains("at out failed and will be retried: HTTP 422"));
+      assertThat(err.toString()).contains("with the response no plan");
       assertThat(out.toString()).contains("1 being tried").doesNotContain("#", "0 remaining");
     } finally {
       responses.put("GET /api/v1/replays/j", job.formatted(1));
@@ -300,6 +305,22 @@ class CliRunnerTest extends FakeNodeFixture {
     assertThat(run(command, id)).as("%s", err).isZero();
     assertThat(queries).anyMatch(query -> query.contains("event-id=" + id));
     assertThat(requests.getLast()).startsWith("POST /api/v1/hooks/h/" + command);
+  }
+
+  @Test
+  void anAttemptThatWasNotCountedIsLabelled() {
+    String hook = "GET /api/v1/hooks/" + HOOK;
+    responses.put(hook, "{}");
+    responses.put(hook + "/skipped-sinks", "{}");
+    responses.put(hook + "/attempts", "{\"items\":[{\"number\":3,\"counted\":false}]}");
+    responses.put(
+        "GET /api/v1/hooks",
+        "{\"items\":[{\"lastFailure\":{\"attempt\":3,\"attempts\":2,\"status\":500}}]}");
+
+    assertThat(run("attempts", HOOK)).isZero();
+    assertThat(out.toString()).contains("attempt 3 (extra, not counted)");
+    assertThat(run("search")).isZero();
+    assertThat(out.toString()).contains("an extra attempt got 500");
   }
 
   @Test

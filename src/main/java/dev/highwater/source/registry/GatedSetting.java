@@ -185,7 +185,7 @@ public record GatedSetting(
   /** A new keyword before the colon in a released setting of a sink. */
   private static GatedSetting prefix(String name, String keyword, FeatureLevel level) {
     return when(
-        "the prefix " + keyword + ": in the sink setting " + name,
+        "the sink setting " + name + " with \"" + keyword + ":\"",
         level,
         settings -> settings.hasPrefix("sinks." + name, keyword));
   }

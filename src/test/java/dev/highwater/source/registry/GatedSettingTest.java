@@ -103,10 +103,10 @@ class GatedSettingTest {
       delimiter = '|',
       textBlock =
           """
-          order-by | cel:string(body.id) | the prefix cel: in the sink setting order-by
-          orderBy  | ' CEL :body.id'     | the prefix cel: in the sink setting order-by
-          version  | Cel:[body.v, 1]     | the prefix cel: in the sink setting version
-          version  | header:X-Time       | the prefix header: in the sink setting version
+          order-by | cel:string(body.id) | the sink setting order-by with "cel:"
+          orderBy  | ' CEL :body.id'     | the sink setting order-by with "cel:"
+          version  | Cel:[body.v, 1]     | the sink setting version with "cel:"
+          version  | header:X-Time       | the sink setting version with "header:"
           order-by | header:cel          |
           order-by | body:cel:x          |
           """)
