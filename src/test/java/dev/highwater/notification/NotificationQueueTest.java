@@ -60,7 +60,7 @@ class NotificationQueueTest {
                 null,
                 "text")
             .about(type.startsWith("breaker") ? "sink_down" : type, null),
-        null);
+        false);
   }
 
   private void run(long seconds) {
