@@ -148,7 +148,12 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
 
     browser.go("hooks?source=tabs", "No sink took it");
 
-    assertThat(browser.textOf(".inspector-tabs")).contains("Filtered").doesNotContain("Superseded");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(browser.textOf(".inspector-tabs"))
+                    .contains("Filtered")
+                    .doesNotContain("Superseded"));
     browser.press("More tabs");
     browser.press("Superseded");
     browser.awaitText("No hooks match.");
@@ -186,7 +191,11 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
     send("typed", hook.formatted("<b>paid</b>", "live"));
     send("typed", hook.formatted("void", "live"));
     browser.go("sources/default/typed", "Event types");
-    assertThat(browser.textOf("[aria-label='Known event types']")).isEqualTo("<b>paid</b> void");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(browser.textOf("[aria-label='Known event types']"))
+                    .isEqualTo("<b>paid</b> void"));
 
     browser.write("Event types", "invoice.*");
     browser.press("Save");
@@ -196,7 +205,9 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
     browser.press("Save");
 
     browser.awaitText("event.type in [\"refunded\", \"<b>paid</b>\"]");
-    assertThat(browser.count("[aria-label='Known event types'] :checked")).isOne();
+    await()
+        .untilAsserted(
+            () -> assertThat(browser.count("[aria-label='Known event types'] :checked")).isOne());
     assertThat(browser.accessibilityViolations()).isEmpty();
     browser.sourceForm().screenshots("event-types");
     awaitHook(send("typed", hook.formatted("<b>paid</b>", "live")), "/progress", "delivered");
@@ -209,7 +220,11 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
     browser.go("sources/new", "Deliver to");
 
     browser.sourceForm().choose("Provider", "stripe");
-    assertThat(browser.textOf("[aria-label='Known event types']")).contains("invoice.paid");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(browser.textOf("[aria-label='Known event types']"))
+                    .contains("invoice.paid"));
     browser.sourceForm().screenshots("new-stripe");
     browser.sourceForm().unfoldAll();
     browser.press("Add filter rule");

@@ -63,8 +63,11 @@ class ConsoleProblemsTest {
     browser.go("", "Set up your first source");
     assertThat(browser.text()).doesNotContain("Healthy");
     inspect("welcome");
-    assertThat(browser.textsOnScreen(".nav a"))
-        .containsExactly("Overview", "Hooks", "Sources", "Sinks", "Settings");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(browser.textsOnScreen(".nav a"))
+                    .containsExactly("Overview", "Hooks", "Sources", "Sinks", "Settings"));
     browser.press("More pages");
     assertThat(browser.textsOnScreen(".nav a"))
         .contains("Replays", "Rejections", "Quarantine", "Limits", "Engine", "Audit");
@@ -119,8 +122,11 @@ class ConsoleProblemsTest {
     browser.awaitText("Deliveries failing");
     assertThat(browser.text()).contains("shopify/warehouse").doesNotContain("stripe/analytics");
     browser.go("sinks", "stripe/analytics");
-    assertThat(browser.textsOnScreen(".sinks h2"))
-        .startsWith("shopify/warehouse", "stripe/billing");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(browser.textsOnScreen(".sinks h2"))
+                    .startsWith("shopify/warehouse", "stripe/billing"));
     pictures("sinks");
   }
 
