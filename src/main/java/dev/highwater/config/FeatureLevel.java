@@ -20,7 +20,10 @@ public enum FeatureLevel {
    */
   DELIVERY_REQUESTS(2),
 
-  /** Computed order keys and versions, and a sink's fixed {@code Host}. */
+  /**
+   * Computed order keys and versions, a sink's fixed {@code Host}, recovery from Stripe and
+   * recovery jobs. Release 1.2.0.
+   */
   COMPUTED_KEYS(3);
 
   /** The level of this release. */
@@ -32,11 +35,12 @@ public enum FeatureLevel {
     this.number = number;
   }
 
-  /** The level of an earlier release, such as {@code 1.1.0} or {@code v1.1}; null if unknown. */
+  /** The level of a release, such as {@code 1.1.0} or {@code v1.1}; null if unknown. */
   public static @Nullable FeatureLevel ofRelease(String version) {
     return switch (version.strip().replaceFirst("^v?(\\d+\\.\\d+)(\\.\\d+)?$", "$1")) {
       case "1.0" -> INITIAL;
       case "1.1" -> DELIVERY_REQUESTS;
+      case "1.2" -> COMPUTED_KEYS;
       default -> null;
     };
   }
