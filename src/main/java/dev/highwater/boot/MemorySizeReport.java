@@ -38,7 +38,7 @@ public final class MemorySizeReport {
             heap.heapBytes() >> 20,
             store.cacheBytes() >> 20,
             store.memtableBytes() >> 20,
-            heap.bytes() >> 20);
+            heap.usableBytes() >> 20);
   }
 
   static Optional<String> warning(@Nullable Long megabytes, @Nullable String variable) {

@@ -10,6 +10,9 @@ import org.springframework.util.unit.DataSize;
 public record HeapBodyLimit(long heapBytes) {
   public static final HeapBodyLimit PROCESS = new HeapBodyLimit(Runtime.getRuntime().maxMemory());
 
+  /** The highest {@code max-body} that a source may have. */
+  public static final String HIGHEST_SETTING = "64MB";
+
   /**
    * Two bodies being received, the parts of one that is split, one being delivered, one being read
    * and one that the writer copies.
@@ -26,6 +29,11 @@ public record HeapBodyLimit(long heapBytes) {
   public long bytes() {
     long fitting = Math.min(heapBytes / HEAP_PER_BODY_BYTE, (heapBytes - NODE_BYTES) / BODIES);
     return Math.max(Provider.DEFAULT_MAX_BODY.toBytes(), fitting);
+  }
+
+  /** The largest body that any source can take, which a heap with room to spare does not raise. */
+  public long usableBytes() {
+    return Math.min(bytes(), DataSize.parse(HIGHEST_SETTING).toBytes());
   }
 
   static long heapMegabytesFor(long bodyBytes) {

@@ -21,6 +21,13 @@ class MemorySizeReportTest {
   }
 
   @Test
+  void namesNoBodyAboveTheHighestMaxBody() {
+    var report = new MemorySizeReport(StoreSettings.defaults(Path.of("data")));
+    assertThat(report.line(null, new HeapBodyLimit(6L << 30))).endsWith("fits is 64 MB");
+    assertThat(report.line(null, new HeapBodyLimit(256 << 20))).endsWith("fits is 32 MB");
+  }
+
+  @Test
   void warnsOfAFigureThatNoLauncherHasRead() {
     assertThat(MemorySizeReport.warning(null, "512MB").orElseThrow()).contains("no effect");
     assertThat(MemorySizeReport.warning(null, "")).isEmpty();

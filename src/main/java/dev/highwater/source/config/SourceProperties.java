@@ -6,6 +6,7 @@ import static dev.highwater.config.Setting.Kind.URL;
 import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingValueParser;
+import dev.highwater.source.HeapBodyLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -177,7 +178,7 @@ public record SourceProperties(
             help = "Up to 64MB. The default is 8MB, or the provider's higher limit.",
             example = "8MB",
             min = "1B",
-            max = "64MB",
+            max = HeapBodyLimit.HIGHEST_SETTING,
             group = "Requests and responses")
         @Nullable DataSize maxBody,
     @Setting(
