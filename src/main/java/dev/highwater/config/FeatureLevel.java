@@ -24,10 +24,13 @@ public enum FeatureLevel {
    * Computed order keys and versions, a sink's fixed {@code Host}, recovery from Stripe and
    * recovery jobs. Release 1.2.0.
    */
-  COMPUTED_KEYS(3);
+  COMPUTED_KEYS(3),
+
+  /** Hooks that are stored without their credential, and the types that hand over their secret. */
+  SAFE_DEFAULTS(4);
 
   /** The level of this release. */
-  public static final FeatureLevel CURRENT = COMPUTED_KEYS;
+  public static final FeatureLevel CURRENT = SAFE_DEFAULTS;
 
   private final int number;
 

@@ -71,8 +71,12 @@ public enum TroubleKind {
       "certificate_unusable", CRITICAL, "certificate.unusable", "certificate.usable"),
   /** A source's calls to GitHub or Stripe for missed hooks keep failing. Sent after a minute. */
   RECOVERY("recovery", WARNING, "recovery.failed", "recovery.resumed"),
-  /** Recovery gave up on a missed hook in the last hour, and it has not come since. */
+  /** Recovery gave up on a missed hook, which has neither come since nor been dismissed. */
   ABANDONED_HOOKS("recovery_abandoned", WARNING, "recovery.abandoned", null),
+  /**
+   * Stripe's list of events lacks one that Stripe sent, so recovery cannot see all that is missed.
+   */
+  INCOMPLETE_LISTING("recovery_incomplete", WARNING, "recovery.incomplete", null),
   /**
    * After a restore, an accepted loss or a long pause of its checks, a source's provider may have
    * hooks that the store lacks.
@@ -121,6 +125,12 @@ public enum TroubleKind {
   REMOVED_SOURCE("source_removed", WARNING, "source.missing", "source.recovered"),
   /** A node cannot load a stored source, and answers its hooks with {@code 503}. */
   UNUSABLE_SOURCE("source_unusable", CRITICAL, "source.unusable", "source.usable"),
+  /** A stored source works, but has a setting that is unsafe or would be refused today. */
+  FLAWED_SOURCE("source_flawed", WARNING, "source.flawed", "source.corrected"),
+  /** A sender has handed over a signing secret, which an admin must check and set. */
+  OFFERED_SECRET("secret_offered", WARNING, "secret.offered", null),
+  /** An unverified source has a catch URL, but requests still come to its usual URL. */
+  USUAL_URL("usual_url", WARNING, "usual_url.used", null),
   /**
    * A node or source lacks what a sink needs, such as an SSL bundle, or the egress policy refuses
    * its address. Sent for a refused address only when deliveries fail.
