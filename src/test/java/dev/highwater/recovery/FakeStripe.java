@@ -147,7 +147,11 @@ public final class FakeStripe implements ProviderApiClient {
 
   /** Starts a server and returns its base URL. */
   public String serve() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    return serve(0);
+  }
+
+  public String serve(int port) throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext(
         "/",
         exchange -> {
