@@ -477,9 +477,8 @@ standard-webhooks:
   sections: |
     ## Supabase
 
-    Supabase's auth hooks use this type. Give the secret as its dashboard shows it, with the `v1,` in front. Supabase takes `201` for a
-    failure, so also set `response: {status: 200}`. Only hooks that need no answer, such as Send Email and Send SMS, can go through
-    Highwater.
+    Supabase's auth hooks use this type. Give the secret as its dashboard shows it, with the `v1,` in front. Only hooks that need no
+    answer, such as Send Email and Send SMS, can go through Highwater.
 
 slack:
   setup:

@@ -139,7 +139,7 @@ public abstract class ProblemConformance {
     awaitProblem("fresh", "Copy the current secret");
 
     replace("fresh", "right", "");
-    hook("fresh", 201);
+    hook("fresh", 200);
     await().until(() -> problems("fresh").isEmpty());
     sender().call("POST", "/webhooks/fresh", "{}", "Authorization", "Bearer guess").is(401);
     awaitDetectors("after-proof");
@@ -162,7 +162,7 @@ public abstract class ProblemConformance {
   protected void oneFailedAttemptIsNoProblemInStatusEither() {
     create("once-failed", "right", ", \"retry\": {\"delays\": [\"1h\"]}");
     receiver().respondWith("once-failed", 500);
-    String id = hook("once-failed", 201);
+    String id = hook("once-failed", 200);
 
     await()
         .untilAsserted(
@@ -183,9 +183,9 @@ public abstract class ProblemConformance {
         "breaker": {"failures": 1, "wait": "1s", "max-wait": "1s"}\
         """);
     receiver().respondWith("in-order", 500);
-    String first = hook("in-order", 201);
-    hook("in-order", 201);
-    hook("in-order", 201);
+    String first = hook("in-order", 200);
+    hook("in-order", 200);
+    hook("in-order", 200);
     await().until(() -> notified("hooks", "type", "in-order").contains("breaker.opened"));
     await().until(() -> notified("hooks", "type", "in-order").contains("sink.stalled"));
     await().until(() -> !notified("chat", "text", "in-order").isEmpty());

@@ -399,7 +399,7 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
       provider.call("POST", "/webhooks/polite", "[" + i + "]").is(401);
       provider
           .call("POST", "/webhooks/polite", "[" + i + "]", "Authorization", "Basic " + login)
-          .is(i < 15 ? 201 : 401);
+          .is(i < 15 ? 200 : 401);
     }
 
     JsonNode problem = awaitProblem("polite", "rejections");

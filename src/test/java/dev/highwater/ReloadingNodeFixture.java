@@ -50,7 +50,7 @@ abstract class ReloadingNodeFixture {
 
     // Before any reload, so that it shows that the start recorded its files.
     write("token", "second");
-    await().until(() -> post("shop").status() == 201);
+    await().until(() -> post("shop").status() == 200);
   }
 
   @AfterEach
@@ -110,7 +110,7 @@ abstract class ReloadingNodeFixture {
 
   static String send(String source) {
     ApiResponse response = post(source);
-    assertThat(response.status()).as(response.body()).isEqualTo(201);
+    assertThat(response.json().path("status").asString()).as(response.body()).isEqualTo("accepted");
     return response.json().path("id").asString();
   }
 

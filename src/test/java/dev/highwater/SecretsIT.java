@@ -103,7 +103,7 @@ class SecretsIT {
     String path = json(post(operator(made + "/catch-urls"), "{}")).get("path").asString();
     catchToken = path.substring(path.lastIndexOf('/') + 1);
     HttpResponse<String> hook = post(publicPort(path));
-    assertThat(hook.statusCode()).isEqualTo(201);
+    assertThat(hook.statusCode()).isEqualTo(200);
     caught = json(hook).get("id").asString();
 
     String claim =

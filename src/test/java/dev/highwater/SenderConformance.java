@@ -174,7 +174,7 @@ abstract class SenderConformance {
     String token =
         "'type':'custom','secrets':['s3cret-token'],'scheme':{'algorithm':'token','encoding':'raw','signature':{'query':'k'}}";
     String tag = define(token + ",'methods':'GET'", ",'forward':'query'").is(201).tag();
-    String id = idOf(provider().get(url + "?k=s3cret-token&kind=paid").is(201));
+    String id = idOf(provider().get(url + "?k=s3cret-token&kind=paid").is(200));
 
     String changed =
         document("'type':'none','event-id':{'body':'k'},'event-type':{'body':'kind'}", "");

@@ -202,7 +202,7 @@ class StandardSendersTest {
     assertThat(send("POST", "events", HmacTokens.sign("HS256", "other", claims + 1)).statusCode())
         .isEqualTo(401);
     assertThat(call("management", "POST", SOURCES + "events/test", "").body())
-        .contains("\"status\":201");
+        .contains("\"status\":200");
   }
 
   @Test
@@ -224,7 +224,7 @@ class StandardSendersTest {
         "'type':'http-signature','secrets':['s3cret'],'external-url':'https://hooks.example.com/x',"
             + "'http-signature':{'algorithm':'hmac-sha256','tag':'t','components':['@path','host','content-length','X-Id']}");
     assertThat(call("management", "POST", SOURCES + "signed/test", "").body())
-        .contains("\"status\":201");
+        .contains("\"status\":200");
   }
 
   @Test

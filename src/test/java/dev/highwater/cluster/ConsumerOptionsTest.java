@@ -57,7 +57,7 @@ class ConsumerOptionsTest {
   }
 
   private String forwarded(ServerSocket consumer, String request) throws IOException {
-    assertThat(send(request)).startsWith("HTTP/1.1 201");
+    assertThat(send(request)).startsWith("HTTP/1.1 200");
     try (Socket socket = consumer.accept()) {
       List<String> head = reader(socket).lines().takeWhile(line -> !line.isEmpty()).toList();
       socket

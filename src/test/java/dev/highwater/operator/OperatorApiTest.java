@@ -30,13 +30,13 @@ class OperatorApiTest extends OperatorApiFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "'{\"type\":\"cloudevents\"', ?a=b&access%5Ftoken=canary-token, x-other",
-    "'{\"type\":\"gitlab\"', '', x-gitlab-token",
+    "'{\"type\":\"cloudevents\"', ?a=b&access%5Ftoken=canary-token, x-other, 200",
+    "'{\"type\":\"gitlab\"', '', x-gitlab-token, 201",
     "'{\"type\":\"custom\",\"scheme\":{\"signature\":{\"header\":\"x-key\"},\"algorithm\":\"token\",\"encoding\":\"raw\"}',"
-        + " '', x-key"
+        + " '', x-key, 200"
   })
   void redactsSenderCredentialsEvenAfterTheSourceIsDeleted(
-      String type, String query, String header) {
+      String type, String query, String header, int status) {
     String source = "/api/v1/tenants/default/sources/" + header;
     String settings =
         type
@@ -44,7 +44,9 @@ class OperatorApiTest extends OperatorApiFixture {
             + "[{\"name\":\"a\",\"type\":\"http\",\"url\":\"%s\"}]}".formatted(url());
     String revision = api.post(source, settings).is(201).tag();
     ApiResponse sent =
-        provider.call("POST", "/webhooks/" + header + query, "{}", header, "canary-token").is(201);
+        provider
+            .call("POST", "/webhooks/" + header + query, "{}", header, "canary-token")
+            .is(status);
     String hook = "/api/v1/hooks/" + sent.json().path("id").asString();
 
     assertThat(api.get(hook).is(200).response().body())
@@ -277,7 +279,7 @@ class OperatorApiTest extends OperatorApiFixture {
   @Test
   void sendsASignedTestHook() {
     JsonNode result = api.post("/api/v1/tenants/default/sources/guarded/test", null).is(200).json();
-    assertThat(result.path("status").asInt()).isEqualTo(201);
+    assertThat(result.path("status").asInt()).isEqualTo(200);
     assertThat(awaitState(result.path("id").asString(), "delivered").path("verification"))
         .hasToString("\"verified\"");
     api.post("/api/v1/tenants/default/sources/nix/test", null).problem(404, "not_found");

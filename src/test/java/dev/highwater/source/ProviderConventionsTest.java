@@ -11,6 +11,8 @@ import dev.highwater.hook.Headers;
 import dev.highwater.source.config.ConfiguredSources;
 import dev.highwater.source.config.SourceFixture;
 import dev.highwater.source.config.SourcesProperties;
+import dev.highwater.source.schema.SourceDescription;
+import dev.highwater.source.schema.SourceType;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import java.security.GeneralSecurityException;
@@ -21,12 +23,17 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -38,34 +45,50 @@ class ProviderConventionsTest {
   private static final String TYPE = "Content-Type";
   private static final String FORM = "application/x-www-form-urlencoded";
 
+  static Stream<String> typesWithAnExpectedStatus() {
+    return ProviderRegistry.types().stream()
+        .filter(type -> !ProviderRegistry.get(type).documentation().expectedStatus().isEmpty());
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "linear, 200",
-    "meta, 200",
-    "paddle, 200",
-    "mailgun, 200",
-    "zoom, 200",
-    "x, 200",
-    "dropbox, 200",
-    "intercom, 200",
-    "docusign, 200",
-    "xero, 200",
-    "quickbooks, 200",
-    "workos, 200",
-    "discord, 204",
-    "okta, 204",
-    "github, 201",
-    "custom, 201",
-    "bearer, 201"
-  })
-  void successHasTheDocumentedStatus(String type, int status) {
-    assertThat(SourceFixture.provider(type).success().status()).isEqualTo(status);
+  @MethodSource("typesWithAnExpectedStatus")
+  void theResponseIsOneThatThePageSaysTheProviderExpects(String type) {
+    Provider provider = ProviderRegistry.get(type);
+    String expects = provider.documentation().expectedStatus().replace("2xx", "200–299");
+
+    List<Integer> statuses = new ArrayList<>();
+    Matcher range = Pattern.compile("(\\d{3})(?:–(\\d{3}))?").matcher(expects);
+    while (range.find()) {
+      int last = Integer.parseInt(range.group(range.group(2) == null ? 1 : 2));
+      IntStream.rangeClosed(Integer.parseInt(range.group(1)), last).forEach(statuses::add);
+    }
+
+    assertThat(provider.success().status()).isIn(statuses);
+    if (expects.contains("without a body")) {
+      assertThat(provider.success().body()).isEmpty();
+    }
+  }
+
+  static Stream<String> typesOfManySenders() {
+    return Stream.concat(
+        Stream.of("svix"),
+        SourceDescription.INSTANCE.types().stream()
+            .filter(SourceType::generic)
+            .map(SourceType::name));
+  }
+
+  /** Some of those senders, such as Mailjet and Supabase, take any other status for a failure. */
+  @ParameterizedTest
+  @MethodSource("typesOfManySenders")
+  void aTypeOfManySendersResponds200IfItVerifies(String type) {
+    assertThat(SourceFixture.provider(type).success().status())
+        .isEqualTo(type.equals("none") ? 201 : 200);
   }
 
   @Test
   void aConfiguredResponseBodyKeepsAnAcceptedStatus() {
     assertThat(source("okta", "response.body", "ok").success().status()).isEqualTo(200);
-    assertThat(source("bearer", "response.body", "ok").success().status()).isEqualTo(201);
+    assertThat(source("github", "response.body", "ok").success().status()).isEqualTo(201);
     assertThat(source("linear", "response.status", "201").success().status()).isEqualTo(201);
   }
 

@@ -4,6 +4,7 @@ import dev.highwater.config.SettingValueParser;
 import dev.highwater.rules.BodyPath;
 import dev.highwater.source.Provider;
 import dev.highwater.source.SourceConfigurationException;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.config.CustomSchemeProperties.EventKeyProperties;
 import dev.highwater.source.config.CustomSchemeProperties.SignatureProperties;
 import dev.highwater.source.config.CustomSchemeProperties.TimestampProperties;
@@ -101,6 +102,7 @@ final class CustomSchemeParser {
     DedupeKeySpec eventKey = eventKey(properties.eventKey());
     return Provider.named(TYPE)
         .scheme(new ProviderSignatureSchemes.Variant(scheme, eventKey))
+        .success(SuccessResponse.receipt(200))
         .build();
   }
 

@@ -2,6 +2,7 @@ package dev.highwater.source.provider;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.SignatureSchemeBuilder;
 import dev.highwater.source.signature.scheme.SecretFormat;
@@ -25,6 +26,7 @@ final class BasicAuthProvider implements ProviderDefinition {
                     SecretFormat.USER_AND_PASSWORD)
                 .signs("")
                 .dedupeBy(new DedupeKeySpec.None()))
+        .success(SuccessResponse.receipt(200))
         .retries("up to the sender; assume none")
         .build();
   }

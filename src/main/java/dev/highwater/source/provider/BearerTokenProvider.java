@@ -2,6 +2,7 @@ package dev.highwater.source.provider;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.SignatureSchemeBuilder;
 
@@ -18,6 +19,7 @@ final class BearerTokenProvider implements ProviderDefinition {
                 .credentials("Bearer")
                 .token()
                 .dedupeBy(new DedupeKeySpec.None()))
+        .success(SuccessResponse.receipt(200))
         .retries("up to the sender; assume none")
         .build();
   }

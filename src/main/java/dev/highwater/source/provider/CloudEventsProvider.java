@@ -9,6 +9,7 @@ import static dev.highwater.source.signature.DedupeKeySpec.join;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.handshake.Handshake;
 import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.SignatureSchemeBuilder;
@@ -36,6 +37,7 @@ final class CloudEventsProvider implements ProviderDefinition {
         .eventId(header("ce-id").or(body("id")).or(body("0.id")))
         .eventType(header("ce-type").or(body("type")).or(body("0.type")))
         .handshake(new Handshake.AllowOrigin("OPTIONS", "WebHook-Request-Origin"))
+        .success(SuccessResponse.receipt(200))
         .retries("up to the sender; assume none")
         .build();
   }

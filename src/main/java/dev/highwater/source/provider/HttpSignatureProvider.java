@@ -2,6 +2,7 @@ package dev.highwater.source.provider;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.StandardScheme;
 
@@ -14,6 +15,7 @@ final class HttpSignatureProvider implements ProviderDefinition {
         .documentation("https://www.rfc-editor.org/rfc/rfc9421")
         .credential("public key or shared secret; none with `jwks-url`")
         .standardScheme(new StandardScheme.HttpSignature(), new DedupeKeySpec.None())
+        .success(SuccessResponse.receipt(200))
         .retries("up to the sender; assume none")
         .build();
   }

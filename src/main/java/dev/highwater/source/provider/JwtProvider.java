@@ -2,6 +2,7 @@ package dev.highwater.source.provider;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.signature.DedupeKeySpec;
 import dev.highwater.source.signature.StandardScheme;
 import dev.highwater.source.signature.StandardScheme.Jwt.Recipient;
@@ -21,6 +22,7 @@ final class JwtProvider implements ProviderDefinition {
         .standardScheme(
             new StandardScheme.Jwt(Secrets.OPTIONAL, null, List.of(), Map.of(), Recipient.AUDIENCE),
             new DedupeKeySpec.None())
+        .success(SuccessResponse.receipt(200))
         .retries("up to the sender; assume none")
         .build();
   }

@@ -5,6 +5,7 @@ import static dev.highwater.source.EventField.header;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 
 /** Resend webhooks, signed as Standard Webhooks. */
 final class ResendProvider implements ProviderDefinition {
@@ -18,6 +19,7 @@ final class ResendProvider implements ProviderDefinition {
         .scheme(StandardWebhooksProvider.scheme("svix-"))
         .eventId(header("webhook-id").or(header("svix-id")))
         .eventType(body("type"))
+        .success(SuccessResponse.receipt(200))
         .expectedStatus("200")
         .retries("7 in about 28 h")
         .disablesEndpoint("after continued failures")

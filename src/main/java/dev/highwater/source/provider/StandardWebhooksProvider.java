@@ -6,6 +6,7 @@ import static dev.highwater.source.signature.DedupeKeySpec.inHeader;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 import dev.highwater.source.signature.ProviderSignatureSchemes;
 import dev.highwater.source.signature.SignatureSchemeBuilder;
 import dev.highwater.source.signature.scheme.SecretFormat;
@@ -27,6 +28,7 @@ final class StandardWebhooksProvider implements ProviderDefinition {
         .eventId(header("webhook-id").or(header("svix-id")))
         .eventType(body("type").or(body("0.type")))
         .dedupeWindow(Duration.ofDays(4))
+        .success(SuccessResponse.receipt(200))
         .expectedStatus("2xx")
         .timeout("15 to 30 s recommended")
         .retries("up to the sender; the example schedule lasts about 76 h")

@@ -5,6 +5,7 @@ import static dev.highwater.source.EventField.header;
 
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderDefinition;
+import dev.highwater.source.SuccessResponse;
 
 /** Svix webhooks, signed as Standard Webhooks. */
 final class SvixProvider implements ProviderDefinition {
@@ -18,6 +19,7 @@ final class SvixProvider implements ProviderDefinition {
         .scheme(StandardWebhooksProvider.scheme("svix-"))
         .eventId(header("webhook-id").or(header("svix-id")))
         .eventType(body("type").or(body("0.type")))
+        .success(SuccessResponse.receipt(200))
         .expectedStatus("2xx")
         .timeout("15 s")
         .retries("7 in about 28 h")

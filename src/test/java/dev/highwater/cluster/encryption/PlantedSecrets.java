@@ -47,7 +47,7 @@ record PlantedSecrets(String token, String catchPath, String hookId, List<String
             "Bearer " + token,
             "Cookie",
             all.get(3));
-    node.post("guarded", "{}", "Authorization", all.get(4)).is(202);
+    node.post("guarded", "{}", "Authorization", all.get(4)).is(200);
     cluster.consumer().awaitDelivery(id);
     return new PlantedSecrets(token, catchPath, id, all);
   }
@@ -55,7 +55,7 @@ record PlantedSecrets(String token, String catchPath, String hookId, List<String
   /** The node can still read the catch URL and the source. */
   void assertUsable(TestCluster cluster, TestNode node) {
     var response =
-        node.provider().call("POST", catchPath, "{}", "Authorization", "Bearer " + token).is(201);
+        node.provider().call("POST", catchPath, "{}", "Authorization", "Bearer " + token).is(200);
     assertThat(cluster.consumer().awaitDelivery(response.json().path("id").asString()).headers())
         .containsEntry("authorization", "Bearer " + all.get(1));
   }

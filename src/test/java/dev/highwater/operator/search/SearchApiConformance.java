@@ -170,7 +170,7 @@ public abstract class SearchApiConformance {
                 "Bearer canary",
                 "X-Kind",
                 "a=b:c")
-            .is(201)
+            .is(200)
             .json()
             .path("id")
             .asString();
@@ -255,7 +255,7 @@ public abstract class SearchApiConformance {
                 "Bearer canary",
                 "Content-Encoding",
                 "gzip");
-    String path = "/api/v1/hooks/" + sent.is(201).json().path("id").asString();
+    String path = "/api/v1/hooks/" + sent.is(200).json().path("id").asString();
 
     try (var _ = UsedReadBudget.take()) {
       assertThat(api().get(path).is(200).json().has("eventType")).isFalse();
@@ -515,7 +515,7 @@ public abstract class SearchApiConformance {
   protected final String send(String source, String body) {
     return provider()
         .call("POST", "/webhooks/" + source, body, "Authorization", "Bearer canary")
-        .is(201)
+        .is(200)
         .json()
         .path("id")
         .asString();

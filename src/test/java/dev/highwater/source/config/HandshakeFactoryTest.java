@@ -128,7 +128,7 @@ class HandshakeFactoryTest {
 
   @Test
   void otherTypesUseTheDefaultResponseAndOnlyDiscordAlwaysRejects() {
-    for (String type : List.of("github", "stripe", "custom")) {
+    for (String type : List.of("github", "stripe", "none")) {
       assertThat(SourceFixture.provider(type).success()).isEqualTo(SuccessResponse.DEFAULT);
       assertThat(SourceFixture.provider(type).alwaysRejectsForgeries()).isFalse();
     }
