@@ -1,5 +1,6 @@
 package dev.highwater.sink;
 
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,7 +73,7 @@ public record ReloadingEgressSinkFactory(SinkFactory factory, EgressPolicySelect
       lock.lock();
       try {
         if (!closed && !egress.policyFor(spec.source()).equals(current.policy) && hasSameOrigin()) {
-          Transport unused = open();
+          Transport unused = SettingFlaws.tolerating(this::open);
           if (hasSameOrigin()) {
             Transport next = unused;
             unused = current;

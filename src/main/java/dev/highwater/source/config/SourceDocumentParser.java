@@ -101,8 +101,8 @@ public final class SourceDocumentParser {
     return bound == null ? new Binder().bindOrCreate("nothing", type) : bound;
   }
 
-  /** Takes a comma-separated list of keys. */
-  private static String withoutRoot(String keys) {
+  /** Makes a comma-separated list of keys relative to the document. */
+  public static String withoutRoot(String keys) {
     return Arrays.stream(keys.split(", ", -1))
         .map(
             key ->

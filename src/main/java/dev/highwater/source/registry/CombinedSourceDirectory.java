@@ -70,6 +70,7 @@ public final class CombinedSourceDirectory implements SourceDirectory {
    * @param document the JSON including secrets; empty if the row is corrupt
    * @param source null if unusable
    * @param problem why it is unusable, or null
+   * @param flaws the settings with which it loads, but could not be saved
    */
   public record Entry(
       long revision,
@@ -77,7 +78,19 @@ public final class CombinedSourceDirectory implements SourceDirectory {
       long changedAt,
       byte[] document,
       @Nullable Source source,
-      @Nullable String problem) {
+      @Nullable String problem,
+      List<String> flaws) {
+
+    /** One without flaws. */
+    public Entry(
+        long revision,
+        long createdAt,
+        long changedAt,
+        byte[] document,
+        @Nullable Source source,
+        @Nullable String problem) {
+      this(revision, createdAt, changedAt, document, source, problem, List.of());
+    }
 
     /** Its sink names; empty if unusable. */
     List<String> sinks() {
@@ -143,6 +156,18 @@ public final class CombinedSourceDirectory implements SourceDirectory {
           }
         });
     return broken;
+  }
+
+  /** The {@linkplain Entry#flaws flaws} of each stored source in use that has any. */
+  public Map<SourceRef, List<String>> flaws() {
+    Map<SourceRef, List<String>> flaws = new HashMap<>();
+    stored.forEach(
+        (ref, entry) -> {
+          if (!entry.flaws().isEmpty() && !isConfigured(ref)) {
+            flaws.put(ref, entry.flaws());
+          }
+        });
+    return flaws;
   }
 
   @Override

@@ -145,7 +145,8 @@ public final class ConfiguredSourceReloader {
                 entry.changedAt(),
                 entry.document(),
                 source.source(),
-                null));
+                null,
+                source.flaws()));
       } catch (InvalidDocumentException e) {
         rebuilt.put(ref, entry.broken(String.valueOf(e.getMessage())));
       }

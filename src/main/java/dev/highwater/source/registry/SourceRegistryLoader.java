@@ -119,7 +119,8 @@ final class SourceRegistryLoader {
           value.changedAt(),
           value.document(),
           candidate.source(),
-          null);
+          null,
+          candidate.flaws());
     } catch (InvalidDocumentException | UnreadableValueException e) {
       return unusable.broken(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {

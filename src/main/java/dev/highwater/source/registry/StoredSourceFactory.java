@@ -1,5 +1,6 @@
 package dev.highwater.source.registry;
 
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.SinkMapReader;
 import dev.highwater.source.RateLimit;
@@ -11,7 +12,11 @@ import dev.highwater.source.config.SourceDocumentParser;
 import dev.highwater.source.registry.SinkInstaller.Prepared;
 import dev.highwater.source.registry.document.SourceDocument;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +36,26 @@ final class StoredSourceFactory {
   /** A source that owns its prepared sinks until they are taken. */
   static final class PreparedSource implements AutoCloseable {
     private final Source source;
+    private final List<String> flaws;
     private @Nullable Prepared prepared;
 
     PreparedSource(Source source, Prepared prepared) {
+      this(source, prepared, List.of());
+    }
+
+    PreparedSource(Source source, Prepared prepared, Collection<String> flaws) {
       this.source = source;
+      this.flaws = List.copyOf(flaws);
       this.prepared = prepared;
     }
 
     Source source() {
       return source;
+    }
+
+    /** What {@link SettingFlaws} tolerated, each with its key. */
+    List<String> flaws() {
+      return flaws;
     }
 
     /** Transfers ownership of the sinks. Call once. */
@@ -58,7 +74,7 @@ final class StoredSourceFactory {
   }
 
   /**
-   * Builds a source.
+   * Builds a source that is already stored, whatever its {@linkplain SettingFlaws flaws}.
    *
    * @throws InvalidDocumentException if the document is invalid; the message has no secrets
    */
@@ -69,7 +85,13 @@ final class StoredSourceFactory {
   PreparedSource create(SourceRef ref, byte[] json, @Nullable RateLimit tenantLimit)
       throws InvalidDocumentException {
     SourceDocument document = SourceDocument.parse(json);
-    return prepare(parse(ref, document, tenantLimit), document, sinks::prepareStored);
+    Set<String> flaws = new LinkedHashSet<>();
+    return SettingFlaws.collect(
+        (key, problem) -> flaws.add(SourceDocumentParser.withoutRoot(key) + ": " + problem),
+        () -> {
+          Source source = parse(ref, document, tenantLimit);
+          return new PreparedSource(source, prepare(source, document, sinks::prepareStored), flaws);
+        });
   }
 
   /** Also refuses the mistakes with which a source that is already stored must still load. */
@@ -84,7 +106,7 @@ final class StoredSourceFactory {
             "sinks[" + i + "]." + mistakes.getFirst().key(), mistakes.getFirst().problem());
       }
     }
-    return prepare(source, document, sinks::prepare);
+    return new PreparedSource(source, prepare(source, document, sinks::prepare));
   }
 
   private Source parse(SourceRef ref, SourceDocument document, @Nullable RateLimit tenantLimit)
@@ -96,11 +118,11 @@ final class StoredSourceFactory {
     }
   }
 
-  private static PreparedSource prepare(
+  private static Prepared prepare(
       Source source, SourceDocument document, Function<Source, Prepared> sinksOf)
       throws InvalidDocumentException {
     try {
-      return new PreparedSource(source, sinksOf.apply(source));
+      return sinksOf.apply(source);
     } catch (IllegalArgumentException e) {
       throw new InvalidDocumentException("sinks", String.valueOf(e.getMessage()), document.flat());
     }

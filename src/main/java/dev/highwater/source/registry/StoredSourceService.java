@@ -183,7 +183,8 @@ public final class StoredSourceService {
             value.changedAt(),
             value.document(),
             candidate.source(),
-            null);
+            null,
+            candidate.flaws());
     try {
       sinks.install(candidate.takeSinks(), done.removed().keySet());
     } catch (RuntimeException e) {
