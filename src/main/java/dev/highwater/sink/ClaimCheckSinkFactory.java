@@ -74,7 +74,7 @@ public final class ClaimCheckSinkFactory implements SinkFactory {
       }
       String url = urls.apply(attempt.hook().content().id());
       if (url == null) {
-        return new DeliveryOutcome.Transient("claim URL temporarily unavailable", null);
+        return DeliveryOutcome.Transient.unsent("claim URL temporarily unavailable");
       }
       byte[] body = attempt.hook().content().body();
       var claim = new ClaimCheckReference(url, attempt.passOver(body, () -> digest(body)));

@@ -10,7 +10,11 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +57,24 @@ public final class ConnectionErrors {
       }
     }
     return null;
+  }
+
+  /** Whether the cause chain shows that no connection came about, so that nothing was sent. */
+  public static boolean failedToConnect(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(8)
+        .anyMatch(
+            e ->
+                e instanceof UnknownHostException
+                    || e instanceof EgressResolver.RefusedAddressException
+                    || e instanceof ConnectException
+                    || e instanceof NoRouteToHostException
+                    || e instanceof SSLHandshakeException
+                    || e instanceof SSLPeerUnverifiedException
+                    // The JDK has no classes for these.
+                    || String.valueOf(e.getMessage())
+                        .matches(
+                            "(Connect timed out|Network is unreachable|Too many open files).*"));
   }
 
   private static boolean isConnectionFailure(IOException e) {

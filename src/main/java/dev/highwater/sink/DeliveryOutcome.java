@@ -41,9 +41,17 @@ public sealed interface DeliveryOutcome {
     return switch (this) {
       case Delivered _, NotSent _ -> this;
       case Transient failure ->
-          new Transient(detail(), failure.retryAfter(), response, failure.isRefusal());
+          new Transient(
+              detail(), failure.retryAfter(), response, failure.isRefusal(), failure.isUnsent());
       case Permanent failure -> new Permanent(detail(), failure.isTooLarge(), response);
     };
+  }
+
+  /** Marks a transient failure as one of which the destination has nothing, if that is certain. */
+  default DeliveryOutcome unsentIf(boolean isCertain) {
+    return isCertain && this instanceof Transient failure
+        ? new Transient(detail(), failure.retryAfter(), response(), failure.isRefusal(), true)
+        : this;
   }
 
   /** Hides these credentials in the body of the response. */
@@ -69,17 +77,20 @@ public sealed interface DeliveryOutcome {
    * @param retryAfter the delay that the destination asked for, or null
    * @param isRefusal whether the destination rejected this message, and may well take the next. It
    *     does not affect equality
+   * @param isUnsent whether the destination certainly does not have the message, as without a
+   *     connection. It does not affect equality
    */
   record Transient(
       String detail,
       @Nullable Duration retryAfter,
       @Nullable ResponseExcerpt response,
-      boolean isRefusal)
+      boolean isRefusal,
+      boolean isUnsent)
       implements DeliveryOutcome {
 
     public Transient(
         String detail, @Nullable Duration retryAfter, @Nullable ResponseExcerpt response) {
-      this(detail, retryAfter, response, false);
+      this(detail, retryAfter, response, false, false);
     }
 
     public Transient(String detail, @Nullable Duration retryAfter) {
@@ -87,7 +98,18 @@ public sealed interface DeliveryOutcome {
     }
 
     public static Transient refusal(String detail) {
-      return new Transient(detail, null, null, true);
+      return new Transient(detail, null, null, true, true);
+    }
+
+    public static Transient unsent(String detail) {
+      return new Transient(detail, null, null, false, true);
+    }
+
+    /**
+     * Whether the application may have done the hook's work, so that another attempt repeats it.
+     */
+    public boolean mayHaveArrived() {
+      return !isUnsent && httpStatus() != 429 && httpStatus() != 503;
     }
 
     /**

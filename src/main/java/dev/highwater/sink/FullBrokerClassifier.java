@@ -34,10 +34,16 @@ public final class FullBrokerClassifier {
     if (outcome instanceof DeliveryOutcome.Delivered) {
       takenBytes = bodyBytes;
       takenAt = nanoTime.getAsLong();
-    } else if (outcome.detail().equals(fullDetail)) {
+    } else if (outcome instanceof DeliveryOutcome.Transient failure
+        && failure.detail().equals(fullDetail)) {
       if (bodyBytes > MIN_SIZE_RATIO * takenBytes
           && nanoTime.getAsLong() - takenAt < MAX_AGE.toNanos()) {
-        return DeliveryOutcome.Transient.refusal(fullDetail + ", though smaller hooks fitted");
+        return new DeliveryOutcome.Transient(
+            fullDetail + ", though smaller hooks fitted",
+            null,
+            null,
+            /* isRefusal= */ true,
+            failure.isUnsent());
       }
       takenBytes = Integer.MAX_VALUE;
     }

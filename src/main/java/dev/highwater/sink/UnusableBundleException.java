@@ -11,7 +11,7 @@ public final class UnusableBundleException extends IllegalArgumentException {
 
   /** Stands in for the sink, so that its hooks wait and its source's other sinks go on. */
   public Sink asFailingSink() {
-    return new FailingSink(new DeliveryOutcome.Transient(String.valueOf(getMessage()), null));
+    return new FailingSink(DeliveryOutcome.Transient.unsent(String.valueOf(getMessage())));
   }
 
   private record FailingSink(DeliveryOutcome outcome) implements Sink {

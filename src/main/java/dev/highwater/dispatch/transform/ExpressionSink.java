@@ -217,7 +217,7 @@ public final class ExpressionSink implements Sink {
       String detail = String.valueOf(e.getMessage());
       return new Withhold(
           e.isTransient()
-              ? new DeliveryOutcome.Transient(detail, null)
+              ? DeliveryOutcome.Transient.unsent(detail)
               : new DeliveryOutcome.NotSent(detail, true));
     }
   }

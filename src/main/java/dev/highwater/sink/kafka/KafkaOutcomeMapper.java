@@ -55,15 +55,15 @@ final class KafkaOutcomeMapper {
   }
 
   DeliveryOutcome notReady() {
-    return failed("the producer was not ready within half of the timeout");
+    return unsent("the producer was not ready within half of the timeout");
   }
 
   DeliveryOutcome noBroker() {
-    return failed("no broker responded in time; check bootstrap-servers, tls and sasl");
+    return unsent("no broker responded in time; check bootstrap-servers, tls and sasl");
   }
 
   DeliveryOutcome loginFailedAtOneBroker() {
-    return failed(
+    return unsent(
         "authentication failed at one of the brokers; check the certificates and the login");
   }
 
@@ -79,7 +79,7 @@ final class KafkaOutcomeMapper {
   }
 
   DeliveryOutcome bufferFull() {
-    return failed("the sink's share of the producer buffer is full");
+    return unsent("the sink's share of the producer buffer is full");
   }
 
   DeliveryOutcome of(@Nullable Throwable cause) {
@@ -89,48 +89,48 @@ final class KafkaOutcomeMapper {
       // Small records share batches far below the smallest segment, so this one was alone.
       case RecordBatchTooLargeException large ->
           DeliveryOutcome.Permanent.tooLarge("the record is larger than the topic's segment.bytes");
-      case SslAuthenticationException tls -> failed(TlsErrors.describe(tls));
+      case SslAuthenticationException tls -> unsent(TlsErrors.describe(tls));
       case UnsupportedSaslMechanismException sasl ->
-          failed("authentication failed: the broker does not offer this sasl mechanism");
+          unsent("authentication failed: the broker does not offer this sasl mechanism");
       case IllegalSaslStateException sasl ->
-          failed("authentication failed: the listener does not expect sasl");
+          unsent("authentication failed: the listener does not expect sasl");
       case LoginException iam
           when String.valueOf(iam.getMessage()).startsWith(MskTokenHandler.FAILED) ->
-          failed(String.valueOf(iam.getMessage()));
+          unsent(String.valueOf(iam.getMessage()));
       case AuthenticationException login when iamLogin ->
-          failed(
+          unsent(
               "authentication failed: the broker refuses the IAM identity; check region and kafka-cluster:Connect");
       case AuthenticationException login ->
-          failed("authentication failed: the broker refuses the username or password");
+          unsent("authentication failed: the broker refuses the username or password");
       case ConfigException config
           when String.valueOf(config.getMessage()).contains("No resolvable bootstrap") ->
-          failed("unknown host in bootstrap-servers");
+          unsent("unknown host in bootstrap-servers");
       case BootstrapProbe.UnusableServersException servers ->
-          failed(String.valueOf(servers.getMessage()));
+          unsent(String.valueOf(servers.getMessage()));
       case InvalidRecordException invalid ->
           DeliveryOutcome.Transient.refusal(
               "the topic refuses the record; a compacted topic needs a key");
       case KafkaException other when sharedABatchWithAnInvalidRecord(other) ->
           DeliveryOutcome.Transient.refusal("the topic refuses another record of the same batch");
       case UnsupportedVersionException port ->
-          failed(
+          unsent(
               "the server takes no records from this client; it may be a controller, or older than Kafka 2.1");
       case InvalidTimestampException time ->
-          failed("the broker refuses the record's timestamp; check its clock and this node's");
-      case TopicAuthorizationException topic -> failed("not authorized to write to the topic");
-      case AuthorizationException other -> failed("not authorized");
-      case NotEnoughReplicasException few -> failed("too few replicas are in sync");
+          unsent("the broker refuses the record's timestamp; check its clock and this node's");
+      case TopicAuthorizationException topic -> unsent("not authorized to write to the topic");
+      case AuthorizationException other -> unsent("not authorized");
+      case NotEnoughReplicasException few -> unsent("too few replicas are in sync");
       case NotEnoughReplicasAfterAppendException few -> failed("too few replicas are in sync");
       case TimeoutException slow when slow.getCause() instanceof UnknownTopicOrPartitionException ->
-          failed("the topic does not exist");
+          unsent("the topic does not exist");
       // The client throws a denial in one waiting thread; the others time out.
       case TimeoutException slow when slow.getCause() instanceof AuthorizationException denial ->
           of(denial);
-      case UnknownTopicOrPartitionException unknown -> failed("the topic does not exist");
+      case UnknownTopicOrPartitionException unknown -> unsent("the topic does not exist");
       case TimeoutException slow -> failed(EXPIRED);
       case InvalidConfigurationException pem
           when String.valueOf(pem.getMessage()).contains("PEM") ->
-          failed("ca-file or certificate-file does not load, or certificate-password is wrong");
+          unsent("ca-file or certificate-file does not load, or certificate-password is wrong");
       case null -> failed("failed");
       case Throwable other -> failed(other.getClass().getSimpleName());
     };
@@ -174,6 +174,10 @@ final class KafkaOutcomeMapper {
   /** The client has no class for it. */
   private static boolean sharedABatchWithAnInvalidRecord(KafkaException failure) {
     return String.valueOf(failure.getMessage()).contains("because it was part of a batch");
+  }
+
+  private static DeliveryOutcome unsent(String detail) {
+    return DeliveryOutcome.Transient.unsent(detail);
   }
 
   private static DeliveryOutcome failed(String detail) {

@@ -47,6 +47,6 @@ final class PartitionLeaders {
     return partitions.stream()
             .anyMatch(one -> one.leader() != null && working.contains(one.partition()))
         ? DeliveryOutcome.Transient.refusal(NO_LEADER)
-        : new DeliveryOutcome.Transient(NO_LEADER, null);
+        : DeliveryOutcome.Transient.unsent(NO_LEADER);
   }
 }

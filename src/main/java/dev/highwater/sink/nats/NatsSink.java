@@ -63,8 +63,10 @@ final class NatsSink implements Sink {
     CloudEvent event = CloudEvent.of(spec, attempt);
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
     long deadline = System.nanoTime() + timeout.toNanos();
+    boolean isConnected = false;
     try (SharedConnections<NatsConnectionKey, NatsConnection>.Loan loan =
         failover.endpoint().borrow(MessageClass.ofSize(event.body().length), timeout)) {
+      isConnected = true;
       Headers headers =
           NatsHeaders.of(event, BrokerDedupeId.forNats(spec.name(), attempt), settings.stream());
       long bytes = (long) headers.serializedLength() + event.body().length;
@@ -83,9 +85,9 @@ final class NatsSink implements Sink {
       }
       return room.classify(outcome, event.body().length);
     } catch (TimeoutException e) {
-      return failed(ConnectionErrors.timedOut(timeout));
+      return failed(ConnectionErrors.timedOut(timeout)).unsentIf(!isConnected);
     } catch (ExecutionException e) {
-      return failed(e.getCause());
+      return failed(e.getCause()).unsentIf(!isConnected);
     }
   }
 
@@ -124,7 +126,8 @@ final class NatsSink implements Sink {
     } catch (JetStreamApiException e) {
       // Only the text tells this limit from one in bytes, which smaller hooks may still fit.
       return String.valueOf(e.getErrorDescription()).startsWith("maximum messages ")
-          ? failed("the stream or the subject holds its maximum number of messages")
+          ? DeliveryOutcome.Transient.unsent(
+              "the stream or the subject holds its maximum number of messages")
           : refused(e.getApiErrorCode());
     } catch (IOException | RuntimeException e) {
       return failed(NO_ACK);
@@ -137,9 +140,9 @@ final class NatsSink implements Sink {
       case 10054 ->
           DeliveryOutcome.Permanent.tooLarge("larger than the stream's maximum message size");
 
-      case 10060 -> failed("the subject belongs to another stream");
+      case 10060 -> DeliveryOutcome.Transient.unsent("the subject belongs to another stream");
       // The limit of the account, the server or the stream.
-      case 10002, 10023, 10077 -> failed(FULL);
+      case 10002, 10023, 10077 -> DeliveryOutcome.Transient.unsent(FULL);
       case 10097 -> new DeliveryOutcome.Permanent("the headers exceed the stream's limit");
       default -> failed(code > 0 ? "refused by the stream (error " + code + ")" : NO_ACK);
     };
@@ -148,10 +151,10 @@ final class NatsSink implements Sink {
   private static DeliveryOutcome failed(@Nullable Throwable cause) {
     return switch (cause) {
       case Error error -> throw error;
-      case JetStreamStatusException noResponders -> failed(NO_STREAM);
+      case JetStreamStatusException noResponders -> DeliveryOutcome.Transient.unsent(NO_STREAM);
       case AuthenticationException refused -> failed("the server refuses the credentials");
       case NatsErrorListener.ForbiddenException forbidden ->
-          failed("the user may not " + forbidden.action());
+          DeliveryOutcome.Transient.unsent("the user may not " + forbidden.action());
       case NatsErrorListener.ExplainedException explained ->
           failed(String.valueOf(explained.getMessage()));
       case null -> failed("connection lost");

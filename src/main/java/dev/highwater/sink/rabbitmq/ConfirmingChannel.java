@@ -122,8 +122,9 @@ final class ConfirmingChannel {
       return failed(RabbitErrorFormatter.describe(signal));
     }
     return switch (close.getReplyCode()) {
-      case AMQP.NOT_FOUND -> failed("the exchange does not exist");
-      case AMQP.ACCESS_REFUSED -> failed("the user may not publish to the exchange");
+      case AMQP.NOT_FOUND -> DeliveryOutcome.Transient.unsent("the exchange does not exist");
+      case AMQP.ACCESS_REFUSED ->
+          DeliveryOutcome.Transient.unsent("the user may not publish to the exchange");
       case AMQP.PRECONDITION_FAILED ->
           // Only the reply text tells these apart. It is matched but never quoted.
           close.getReplyText().contains("larger than")

@@ -64,11 +64,13 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
     CloudEvent event = CloudEvent.of(spec, attempt);
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
     long deadline = System.nanoTime() + timeout.toNanos();
+    boolean isPublishing = false;
     try (SharedConnections<RabbitConnectionKey, RabbitConnection>.Loan loan =
         failover.endpoint().borrow(MessageClass.ofSize(event.body().length), timeout)) {
       if (loan.connection().isBlocked()) {
-        return blocked();
+        return blocked().unsentIf(true);
       }
+      isPublishing = true;
       DeliveryOutcome outcome = publish(loan, event, false, timeout, deadline);
       if (outcome.equals(ConfirmingChannel.TOO_LARGE)) {
         // A channel keeps the limit that applied when it was opened.
@@ -82,10 +84,10 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
       }
       return outcome;
     } catch (TimeoutException e) {
-      return failed(ConnectionErrors.timedOut(timeout));
+      return failed(ConnectionErrors.timedOut(timeout)).unsentIf(!isPublishing);
     } catch (ExecutionException e) {
       throwIfError(e.getCause());
-      return failed(RabbitErrorFormatter.describe(e.getCause()));
+      return failed(RabbitErrorFormatter.describe(e.getCause())).unsentIf(!isPublishing);
     }
   }
 
@@ -108,8 +110,8 @@ final class RabbitSink implements Sink, ChannelPermits.Holder {
                 deadline);
     if (publishing == null) {
       return loan.connection().isBlocked()
-          ? blocked()
-          : failed(
+          ? blocked().unsentIf(true)
+          : DeliveryOutcome.Transient.unsent(
               ConnectionErrors.timedOut(timeout)
                   + " waiting for a channel; the broker allows "
                   + loan.connection().maxChannels()

@@ -97,11 +97,12 @@ final class RedisSink implements Sink {
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), event.body().length);
     long deadline = System.nanoTime() + timeout.toNanos();
     String detail = ConnectionErrors.timedOut(timeout);
+    var unanswered = new AtomicInteger();
     for (long pause = 0; ; pause = FAILOVER_POLL.toNanos()) {
       try {
-        return append(event, deadline);
+        return append(event, deadline, unanswered);
       } catch (TimeoutException e) {
-        return failed(detail);
+        return failed(detail).unsentIf(unanswered.get() == 0);
       } catch (RedisSizeLimit.RefusedSizeException e) {
         return e.outcome();
       } catch (IOException e) {
@@ -113,19 +114,21 @@ final class RedisSink implements Sink {
                 && (largeInFlight.get() > 0 || largeBufferUntil - System.nanoTime() > 0);
         if (!(isFailover(e) || isCrowdedOut)
             || deadline - System.nanoTime() <= FAILOVER_POLL.toNanos()) {
-          return failed(detail);
+          return failed(detail).unsentIf(unanswered.get() == 0);
         }
       }
       LockSupport.parkNanos(pause);
     }
   }
 
-  private DeliveryOutcome append(CloudEvent event, long deadline)
+  /** Counts the command in {@code unanswered}, unless it is not sent or the server refuses it. */
+  private DeliveryOutcome append(CloudEvent event, long deadline, AtomicInteger unanswered)
       throws IOException, InterruptedException, TimeoutException {
     try (var loan =
         endpoint.borrow(
             MessageClass.ofSize(event.body().length),
             Duration.ofNanos(deadline - System.nanoTime()))) {
+      unanswered.incrementAndGet();
       CommandArgs<byte[], byte[]> arguments = arguments(event);
       RedisReply alone =
           loan.connection().sizeLimit().appendIfUntried(arguments, event.body().length, deadline);
@@ -143,6 +146,7 @@ final class RedisSink implements Sink {
         loan.discard();
         throw e;
       } catch (RedisRefusedException e) {
+        unanswered.decrementAndGet();
         if (isFailover(e)) {
           loan.connection().passOver();
           loan.discard();

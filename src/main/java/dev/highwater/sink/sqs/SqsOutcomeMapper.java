@@ -39,16 +39,16 @@ final class SqsOutcomeMapper {
     String detail = ConnectionErrors.describeCause(thrown);
     String login = AwsLoginException.messageIn(thrown);
     if (login != null) {
-      return failed(detail == null ? login : login + ": " + detail);
+      return DeliveryOutcome.Transient.unsent(detail == null ? login : login + ": " + detail);
     }
     if (detail != null) {
-      return failed(detail);
+      return failed(detail).unsentIf(ConnectionErrors.failedToConnect(thrown));
     }
     if (messageContains(thrown, "MD5")) {
       return failed("SQS returned a mismatching MD5 digest");
     }
     if (messageContains(thrown, "Unable to load credentials")) {
-      return failed(AwsErrors.NO_CREDENTIALS);
+      return DeliveryOutcome.Transient.unsent(AwsErrors.NO_CREDENTIALS);
     }
     // The SDK's parser is shaded, so its class has no stable package.
     String cause = innermost(thrown).getClass().getSimpleName();
@@ -66,7 +66,8 @@ final class SqsOutcomeMapper {
     return switch (AwsErrors.codeOf(error)) {
       case "InvalidMessageContents", "InvalidParameterValue" ->
           DeliveryOutcome.Transient.refusal(detail);
-      case null, default -> failed(detail);
+      case null, default ->
+          failed(detail).unsentIf(error.statusCode() / 100 == 4 || error.statusCode() == 503);
     };
   }
 
