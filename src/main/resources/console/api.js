@@ -27,7 +27,7 @@ export class Silent extends Error {
 let person = { name: null, role: 'admin' };
 let asking = null;
 
-/** Who is signed in; a node without credentials knows nobody by name. */
+/** Who is signed in. */
 export const me = () => person;
 
 /** Whether somebody may do what needs that role. What may not be done is not offered. */
@@ -35,15 +35,18 @@ export const may = (role) => (ranks[person.role] ?? 0) >= ranks[role];
 
 /** Finds out who is asking; again after each change of the token. */
 export async function introduce() {
-  try {
-    person = await get('me');
-  } catch (problem) {
-    if (problem.status !== 404) {
-      throw problem;
-    }
-    person = { name: null, role: 'admin' };
-  }
+  person = await get('me');
   return person;
+}
+
+/** Takes the token from the link that a start prints, and removes it from the address. Says whether there was one. */
+export function takeTokenFromLink() {
+  const token = /^#token=([\w.~+/=-]+)$/.exec(location.hash)?.[1];
+  if (token) {
+    sessionStorage.setItem(KEPT, token);
+    history.replaceState(null, '', '#/');
+  }
+  return token !== undefined;
 }
 
 export const isSignedIn = () => sessionStorage.getItem(KEPT) !== null || hasSession();
@@ -150,11 +153,12 @@ function signIn(problem, wasThere) {
 }
 
 function askForToken(problem, wasThere) {
+  const where = /The token is in .*/.exec(problem.message)?.[0] ?? 'Ask its administrator for one.';
   return ask({
     title: 'Sign in',
     text: wasThere
       ? `Your token is no longer valid. ${problem.message}`
-      : 'This node requires a token. Ask its administrator for one.',
+      : `This node requires a token. ${where}`,
     fields: [
       {
         name: 'token',

@@ -1,6 +1,6 @@
 // The frame, and which page is in it.
 
-import { introduce, isSignedIn, may, me, signOut, Silent } from './api.js';
+import { introduce, isSignedIn, may, me, signOut, Silent, takeTokenFromLink } from './api.js';
 import { messages } from './dialog.js';
 import { h, swap } from './dom.js';
 import { span } from './format.js';
@@ -187,7 +187,8 @@ function showNode() {
 }
 
 document.body.append(...frame());
-addEventListener('hashchange', () => show(true));
+takeTokenFromLink();
+addEventListener('hashchange', () => (takeTokenFromLink() ? location.reload() : show(true)));
 addEventListener('introduced', () => look().then(() => show(true)));
 try {
   await introduce();

@@ -34,6 +34,7 @@ final class ConsoleBrowser implements AutoCloseable {
   private final ChromeDriver driver;
   private final String console;
   private int windowWidth = 1280;
+  private boolean isSignedIn;
 
   private ConsoleBrowser(ChromeDriver driver, String console) {
     this.driver = driver;
@@ -61,10 +62,22 @@ final class ConsoleBrowser implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
   }
 
-  /** Opens a page and waits for the given text. */
+  /** Opens a page, with the node's generated token if it has one, and waits for the given text. */
   void go(String page, String heading) {
+    String token = isSignedIn ? null : AdminTokens.of(URI.create(console).getPort());
+    if (token != null) {
+      // A file of the console's origin that runs no script.
+      driver.get(console + "mark.svg");
+      storeToken(token);
+      isSignedIn = true;
+    }
+    open("#/" + page, heading);
+  }
+
+  /** Opens the console with this fragment and no help to sign in, and waits for the given text. */
+  void open(String fragment, String heading) {
     driver.get("about:blank");
-    driver.get(console + "#/" + page);
+    driver.get(console + fragment);
     awaitText(heading);
   }
 

@@ -117,7 +117,7 @@ abstract class ConsoleFixture {
 
   static HttpResponse<String> get(String url, String... headers)
       throws IOException, InterruptedException {
-    var request = HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT);
+    var request = AdminTokens.request(URI.create(url)).timeout(TIMEOUT);
     if (headers.length > 0) {
       request.headers(headers);
     }
@@ -127,7 +127,7 @@ abstract class ConsoleFixture {
   static HttpResponse<String> post(String url, String json)
       throws IOException, InterruptedException {
     var request =
-        HttpRequest.newBuilder(URI.create(url))
+        AdminTokens.request(URI.create(url))
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(json));

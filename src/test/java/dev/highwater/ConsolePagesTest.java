@@ -8,7 +8,6 @@ import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
@@ -223,7 +222,7 @@ class ConsolePagesTest extends ConsoleFixture {
 
   @Test
   void streamsEventsAndRecordsHistory() throws Exception {
-    var request = HttpRequest.newBuilder(URI.create(operatorUrl() + "/api/v1/events")).build();
+    var request = AdminTokens.request(URI.create(operatorUrl() + "/api/v1/events")).build();
     HttpResponse<InputStream> stream = client.send(request, BodyHandlers.ofInputStream());
     try (var lines = new BufferedReader(new InputStreamReader(stream.body(), UTF_8))) {
       assertThat(lines.readLine()).isEqualTo(": listening");

@@ -24,7 +24,7 @@ class ConsoleRecoveryTest extends ConsoleFixture {
            "recovery": {"endpoint-id": "we_1", "api-key": "rk_test_1", "base-url": "%1$s", "interval": "1s"}}"""
               .formatted(stripe.serve());
       var create =
-          HttpRequest.newBuilder(URI.create(operatorUrl() + "/api/v1/tenants/default/sources/paid"))
+          AdminTokens.request(URI.create(operatorUrl() + "/api/v1/tenants/default/sources/paid"))
               .header("Content-Type", "application/json")
               .POST(HttpRequest.BodyPublishers.ofString(settings));
       assertThat(client.send(create.build(), HttpResponse.BodyHandlers.discarding()).statusCode())

@@ -20,7 +20,7 @@ class ConsoleSourceEditTest extends ConsoleFixture {
         {"type": "github", "sub-paths": true, "secrets": ["s3cret"], "sinks": [{"name": "a", "type": "http",
          "url": "https://app.invalid/path", "bearer-token": "t0ken"}]}""";
     var create =
-        HttpRequest.newBuilder(URI.create(operatorUrl() + "/api/v1/tenants/default/sources/edited"))
+        AdminTokens.request(URI.create(operatorUrl() + "/api/v1/tenants/default/sources/edited"))
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(settings));
     assertThat(client.send(create.build(), HttpResponse.BodyHandlers.discarding()).statusCode())

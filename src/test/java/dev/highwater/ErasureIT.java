@@ -181,7 +181,7 @@ class ErasureIT {
 
   private int call(HighwaterProcess node, String method, String path) throws Exception {
     var request =
-        HttpRequest.newBuilder(
+        AdminTokens.request(
                 URI.create("http://127.0.0.1:" + node.operatorPort() + "/api/v1/" + path))
             .method(method, HttpRequest.BodyPublishers.noBody());
     return client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();

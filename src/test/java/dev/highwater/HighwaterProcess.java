@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +31,9 @@ public final class HighwaterProcess implements AutoCloseable {
 
   private static final Pattern PUBLIC_PORT = Pattern.compile("Post to http://[^/]+:(\\d+)/");
   private static final Pattern OPERATOR_PORT = Pattern.compile("Operators: http://[^/]+:(\\d+)/");
+
+  private static final Pattern DATA_DIRECTORY =
+      Pattern.compile("write-ahead log in (.+): it survives");
 
   private static final String BASE =
       """
@@ -134,7 +136,7 @@ public final class HighwaterProcess implements AutoCloseable {
         .atMost(MAX_WAIT)
         .pollInterval(Duration.ofMillis(50))
         .failFast("the process has ended", () -> !process.isAlive())
-        .until(() -> portIn(OPERATOR_PORT) != null && operator("/readyz").status() == 200);
+        .until(() -> DATA_DIRECTORY.matcher(log()).find() && operator("/readyz").status() == 200);
   }
 
   /** The source's webhook URL. */
@@ -149,15 +151,21 @@ public final class HighwaterProcess implements AutoCloseable {
 
   /** GETs a path of the operator port. */
   public Response operator(String path) throws IOException {
-    return get(port(OPERATOR_PORT), path);
+    return get(operatorPort(), path);
   }
 
   int publicPort() {
     return port(PUBLIC_PORT);
   }
 
+  /** Also makes the node's generated token known to {@link AdminTokens}. */
   public int operatorPort() {
-    return port(OPERATOR_PORT);
+    int port = port(OPERATOR_PORT);
+    Matcher directory = DATA_DIRECTORY.matcher(log());
+    if (directory.find() && process.isAlive()) {
+      AdminTokens.register(port, Path.of(directory.group(1)), process::isAlive);
+    }
+    return port;
   }
 
   /** The health of a component: its {@code status} and {@code details}. */
@@ -257,7 +265,7 @@ public final class HighwaterProcess implements AutoCloseable {
 
   private static Response get(int port, String path) throws IOException {
     var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+        AdminTokens.request(URI.create("http://127.0.0.1:" + port + path))
             .timeout(Duration.ofMinutes(1))
             .build();
     try {

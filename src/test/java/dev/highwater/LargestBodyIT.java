@@ -167,11 +167,11 @@ class LargestBodyIT {
   /** Repeats a call while the node is busy, which may also close the connection. */
   private byte[] call(HighwaterProcess node, String method, String url, byte[] content) {
     var request =
-        HttpRequest.newBuilder(URI.create(url))
+        AdminTokens.request(URI.create(url))
             .header("content-type", "application/json")
             .method(method, BodyPublishers.ofByteArray(content));
     if (url.contains("/pull/")) {
-      request.header("authorization", "Bearer " + TOKEN);
+      request.setHeader("authorization", "Bearer " + TOKEN);
     }
     HttpResponse<byte[]> response =
         await()

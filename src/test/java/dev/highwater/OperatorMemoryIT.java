@@ -320,7 +320,7 @@ class OperatorMemoryIT {
             .replace("{sink}", "down")
             .replaceAll("\\{[^}]+}", "other");
     boolean isBody = variant.startsWith("{");
-    return HttpRequest.newBuilder(
+    return AdminTokens.request(
             URI.create(base + path + (isBody || variant.isEmpty() ? "" : "?" + variant)))
         .header("content-type", "application/json")
         .method(route.method(), isBody ? BodyPublishers.ofString(variant) : BodyPublishers.noBody())

@@ -12,12 +12,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /** Logs the webhook URLs, the console URL and the durability guarantee at startup. */
 @Component
+@Import(SignInLink.class)
 public final class StartupReport {
   private static final Logger log = LoggerFactory.getLogger(StartupReport.class);
   private static final int MAX_LISTED_SOURCES = 5;
@@ -103,6 +105,10 @@ public final class StartupReport {
   }
 
   static String consoleUrl(Environment environment) {
+    return operatorUrl(environment) + "/console";
+  }
+
+  static String operatorUrl(Environment environment) {
     return baseUrl(
             environment,
             PortTlsSettings.isOperatorPortTls(environment),
@@ -110,8 +116,7 @@ public final class StartupReport {
             "local.management.port",
             "management.server.port",
             "8081")
-        + BasePath.ofOperatorPort(environment::getProperty)
-        + "/console";
+        + BasePath.ofOperatorPort(environment::getProperty);
   }
 
   /** Uses the bound port if the server is running, otherwise the configured one. */

@@ -110,7 +110,7 @@ public final class CliRunner {
       commandListHeading = "%nCommands (each has --help):%n",
       footer = {
         "%nCommands find the node by --url or HIGHWATER_URL, and take a token from",
-        "--token-file or HIGHWATER_TOKEN.",
+        "--token-file or HIGHWATER_TOKEN. Run with the node's settings, they need neither.",
         "%nChecks:",
         "  --check           Validate the configuration and exit.",
         "  --verify-store    Check the integrity of a stopped node's store.",
@@ -234,8 +234,9 @@ public final class CliRunner {
   /** The options that all commands have may come before the command's name. */
   private static void moveCommandToFront(List<String> arguments) {
     int at = 0;
-    while (at < arguments.size() && arguments.get(at).matches("--json|--(url|token-file)(=.*)?")) {
-      at += arguments.get(at).matches("--url|--token-file") ? 2 : 1;
+    while (at < arguments.size()
+        && arguments.get(at).matches("--json|--(url|token-file|config)(=.*)?")) {
+      at += arguments.get(at).matches("--url|--token-file|--config") ? 2 : 1;
     }
     if (at < arguments.size()) {
       Collections.rotate(arguments.subList(0, at + 1), 1);

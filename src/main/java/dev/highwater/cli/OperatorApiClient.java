@@ -1,5 +1,6 @@
 package dev.highwater.cli;
 
+import dev.highwater.cli.NodeLocator.Node;
 import dev.highwater.net.TlsErrors;
 import dev.highwater.net.UnderscoreHosts;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -46,6 +48,9 @@ final class OperatorApiClient {
 
   private static final Set<Integer> UNKNOWN_OUTCOMES = Set.of(502, 504);
 
+  private static final String DEFAULT_URL = "http://localhost:8081";
+  private static final String TOKEN_VARIABLE = "HIGHWATER_TOKEN";
+
   private static final int NO_CONTENT = 204;
   private static final int UNAUTHORIZED = 401;
   private static final int NOT_FOUND = 404;
@@ -58,18 +63,25 @@ final class OperatorApiClient {
   @Option(
       names = "--url",
       paramLabel = "URL",
-      defaultValue = "${env:HIGHWATER_URL:-http://localhost:8081}",
+      defaultValue = "${env:HIGHWATER_URL}",
       description = "Operator port URL (HIGHWATER_URL). Default: http://localhost:8081.")
-  private String url = "";
+  private @Nullable String url;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
       description =
-          "File containing the token, if one is required. Default: the value of "
-              + "HIGHWATER_TOKEN.")
+          "File containing the token. Default: the value of HIGHWATER_TOKEN, or else the node's "
+              + "admin.token.")
   private @Nullable Path tokenFile;
 
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "The node's settings file, to find its port and its admin.token.")
+  private @Nullable Path config;
+
+  private @Nullable Node node;
   private @Nullable String lastToken;
 
   /** Created on first use, because every command is constructed at each start. */
@@ -186,21 +198,57 @@ final class OperatorApiClient {
 
   /** A file is read each time, since its token may be rotated. A pipe can be read only once. */
   private synchronized @Nullable String token() {
-    if (lastToken == null || tokenFile == null || Files.isRegularFile(tokenFile)) {
-      lastToken = BearerToken.read(tokenFile, "HIGHWATER_TOKEN");
+    Path file = node().tokenFile();
+    if (lastToken == null || file == null || Files.isRegularFile(file)) {
+      lastToken = BearerToken.read(file, TOKEN_VARIABLE);
     }
     return lastToken;
   }
 
+  /** What the user has given wins over the node's settings. */
+  private synchronized Node node() {
+    if (node == null) {
+      boolean hasToken =
+          tokenFile != null || !System.getenv().getOrDefault(TOKEN_VARIABLE, "").isEmpty();
+      var given = new Node(url == null ? DEFAULT_URL : withScheme(url), tokenFile);
+      Node found = hasToken && config == null ? given : locate(given);
+      // Without the token, the node's refusal says where it is and who may read it.
+      Path generated = found.tokenFile();
+      boolean usesGenerated = !hasToken && generated != null && Files.isReadable(generated);
+      node = new Node(found.url(), usesGenerated ? generated : tokenFile);
+    }
+    return node;
+  }
+
+  private Node locate(Node given) {
+    try {
+      return SpringFactoriesLoader.forDefaultResourceLocation(getClass().getClassLoader())
+          .load(NodeLocator.class)
+          .getFirst()
+          .locate(config, url == null ? null : given.url());
+    } catch (RuntimeException e) {
+      if (config != null) {
+        throw new ApiClientException(
+            "The settings of --config cannot be loaded; --check says why.", e);
+      }
+      // This directory's application.yml may be another program's.
+      return given;
+    }
+  }
+
   /** User info is not sent, but may hold a password. */
   private String shownUrl() {
-    return url.replaceFirst("^(\\w+://)?.*@", "$1");
+    return node().url().replaceFirst("^(\\w+://)?.*@", "$1");
+  }
+
+  private String baseUrl() {
+    return node().url().replaceAll("/+$", "");
   }
 
   /** Assumes http only for this machine: elsewhere a guess could send the token in clear text. */
-  private String baseUrl() {
+  private static String withScheme(String url) {
     boolean local = url.matches("(localhost|127\\.0\\.0\\.1|\\[::1]):\\d+(/.*)?");
-    return (local ? "http://" : "") + url.replaceAll("/+$", "");
+    return (local ? "http://" : "") + url;
   }
 
   private HttpResponse<InputStream> send(HttpRequest request, Duration timeout) {
@@ -257,12 +305,12 @@ final class OperatorApiClient {
     }
   }
 
-  private static HttpClient newClient(URI node) {
+  private static HttpClient newClient(URI target) {
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(5));
-    if ("http".equalsIgnoreCase(node.getScheme())) {
+    if ("http".equalsIgnoreCase(target.getScheme())) {
       // No redirect is followed, so TLS is never used. The default context loads every trusted CA.
       builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
     }
@@ -276,9 +324,10 @@ final class OperatorApiClient {
       detail = problem.path("detail").asString("");
       if (status == UNAUTHORIZED) {
         // Other details refer to a header, which CLI users do not set themselves, or name no cause.
+        int hint = detail.indexOf("The token is in ");
+        String cause = hint >= 0 ? detail.substring(hint) : detail.contains("claims") ? detail : "";
         detail =
-            problem.path("title").asString("")
-                + (detail.contains("claims") ? " " + detail : "")
+            (problem.path("title").asString("") + " " + cause).strip()
                 + " Provide a token with --token-file or HIGHWATER_TOKEN.";
       }
     } catch (JacksonException e) {

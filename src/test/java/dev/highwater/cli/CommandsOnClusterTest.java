@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.highwater.AdminTokens;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.operator.TestApiClient;
@@ -106,7 +107,9 @@ class CommandsOnClusterTest {
           if (node != null) {
             URI url =
                 URI.create("http://127.0.0.1:" + node.operatorPort() + exchange.getRequestURI());
-            try (var response = url.toURL().openStream()) {
+            var call = url.toURL().openConnection();
+            call.setRequestProperty("Authorization", "Bearer " + AdminTokens.of(url.getPort()));
+            try (var response = call.getInputStream()) {
               exchange.sendResponseHeaders(200, 0);
               response.transferTo(exchange.getResponseBody());
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
+import dev.highwater.AdminTokens;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import dev.highwater.operator.http.ApiSerializationSetup;
 import java.io.IOException;
@@ -235,6 +236,7 @@ class OperatorRequestsTest extends OperatorApiFixture {
             .getOutputStream()
             .write(
                 ("POST " + path + " HTTP/1.1\r\nHost: localhost\r\n")
+                    .concat("Authorization: Bearer " + AdminTokens.of(operatorPort) + "\r\n")
                     .concat("Content-Type: application/json\r\nContent-Length: 9\r\n\r\n{")
                     .getBytes(StandardCharsets.UTF_8));
       }

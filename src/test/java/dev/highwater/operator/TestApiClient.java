@@ -2,6 +2,7 @@ package dev.highwater.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.AdminTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,12 +13,16 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Calls a running node and validates API responses with {@link OpenApiValidator}. */
+/**
+ * Calls a running node, with its generated token if it has one, and validates API responses with
+ * {@link OpenApiValidator}.
+ */
 public final class TestApiClient {
   private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -108,10 +113,15 @@ public final class TestApiClient {
     return send("application/x-www-form-urlencoded", "POST", path, form);
   }
 
+  private static boolean hasCredential(String... headers) {
+    return Stream.of(headers).anyMatch("Authorization"::equalsIgnoreCase);
+  }
+
   private ApiResponse send(
       String contentType, String method, String path, @Nullable String body, String... headers) {
+    URI url = URI.create(base + path);
     var request =
-        HttpRequest.newBuilder(URI.create(base + path))
+        (hasCredential(headers) ? HttpRequest.newBuilder(url) : AdminTokens.request(url))
             .timeout(Duration.ofSeconds(60))
             .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     if (body != null && !List.of(headers).contains("Content-Type")) {

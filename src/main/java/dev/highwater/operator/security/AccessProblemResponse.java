@@ -20,20 +20,6 @@ record AccessProblemResponse(
   /** The servlet API has no name for it. */
   private static final int TOO_MANY_REQUESTS = 429;
 
-  static final AccessProblemResponse NOT_LOCAL =
-      new AccessProblemResponse(
-          HttpServletResponse.SC_UNAUTHORIZED,
-          "unauthorized",
-          "Credentials are required.",
-          "No credentials are configured, so only callers on the same machine are allowed.");
-
-  static final AccessProblemResponse FORBIDDEN_HOST =
-      new AccessProblemResponse(
-          HttpServletResponse.SC_FORBIDDEN,
-          "forbidden_host",
-          "This Host is not allowed.",
-          "Without credentials it must be localhost or a loopback address.");
-
   static final AccessProblemResponse FORBIDDEN_ORIGIN =
       new AccessProblemResponse(
           HttpServletResponse.SC_FORBIDDEN,
@@ -95,6 +81,10 @@ record AccessProblemResponse(
 
   private AccessProblemResponse(int status, String code, String title, String detail) {
     this(status, code, title, detail, null);
+  }
+
+  AccessProblemResponse withHint(String hint) {
+    return new AccessProblemResponse(status, code, title, detail + " " + hint, retryAfter);
   }
 
   static AccessProblemResponse insufficientRole(Role needed, Role actual) {

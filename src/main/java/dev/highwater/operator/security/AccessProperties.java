@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Credentials for the operator port. With neither tokens nor an issuer, only loopback callers are
- * allowed.
+ * Credentials for the operator port. With neither tokens nor an issuer, the {@link AdminToken} is
+ * the only one.
  *
  * @param tokens static tokens by caller name, each with a {@code role} and either a {@code hash}
  *     (its SHA-256 in hex) or a {@code file} that holds it

@@ -36,6 +36,8 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
     PROBE,
     /** A static console file. Needs no token: it holds no data, and a browser cannot send one. */
     PAGE,
+    /** The metrics, which a local scraper may read while no credentials are configured. */
+    SCRAPE,
     /** An ordinary API call, audited if it is a change. */
     CALL,
     /** Returns a body or a secret, and is audited before it responds. */
@@ -86,7 +88,7 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
     probes.forEach(path -> all.add(Rule.get(Kind.PROBE, path + "/**", null)));
     String meters = endpoints.getPath(EndpointId.of("prometheus"));
     if (meters != null) {
-      all.add(Rule.get(Kind.CALL, meters, METRICS));
+      all.add(Rule.get(Kind.SCRAPE, meters, METRICS));
     }
     if (!endpoints.getBasePath().isEmpty()) {
       all.add(Rule.get(Kind.CALL, endpoints.getBasePath(), VIEWER));

@@ -13,9 +13,6 @@ import org.springframework.security.web.authentication.preauth.PreAuthenticatedA
  *     user; null for other callers
  */
 public record AuthenticatedCaller(String name, Role role, @Nullable String subject) {
-  /** Any loopback caller while no credentials are configured. */
-  static final AuthenticatedCaller LOCAL = new AuthenticatedCaller("local", Role.ADMIN);
-
   AuthenticatedCaller(String name, Role role) {
     this(name, role, null);
   }

@@ -10,7 +10,6 @@ import dev.highwater.store.Store;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -29,6 +28,7 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.oauth2.server.resource.web.DefaultBearerTokenResolver;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationConverter;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
+import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.DefaultSecurityFilterChain;
 import org.springframework.security.web.FilterChainProxy;
 import org.springframework.security.web.access.ExceptionTranslationFilter;
@@ -70,6 +70,7 @@ class OperatorSecurityConfiguration {
       AccessRules rules,
       AccessProperties access,
       StaticTokenVerifier tokens,
+      @Nullable AdminToken generated,
       SignInProperties signIn,
       ObjectProvider<SignOuts> signOutsIfNeeded,
       ObjectProvider<Store> storeIfNeeded,
@@ -78,7 +79,8 @@ class OperatorSecurityConfiguration {
       OutboundProxy outbound) {
     var roles =
         new ExceptionTranslationFilter(
-            (request, response, e) -> AccessProblemResponse.NO_TOKEN.writeTo(response),
+            (request, response, e) ->
+                withHint(AccessProblemResponse.NO_TOKEN, generated, request).writeTo(response),
             new NullRequestCache());
     roles.setAccessDeniedHandler(
         (request, response, e) -> rules.refusal(request).writeTo(response));
@@ -103,8 +105,11 @@ class OperatorSecurityConfiguration {
       filters.add(new SignInFilter(issuer, client, sessions, cookies, clock));
       filters.add(new SessionFilter(issuer, cookies, sessions, clock));
     }
-    filters.add(
-        access.isConfigured() ? bearerTokenFilter(tokens, oidc) : new LoopbackAccessFilter());
+    if (generated != null) {
+      filters.add(
+          new LoopbackMetricsFilter(request -> rules.ruleFor(request).kind() == Kind.SCRAPE));
+    }
+    filters.add(bearerTokenFilter(tokens, generated, oidc));
     filters.addAll(List.of(new AuditFilter(rules, trail), roles, new AuthorizationFilter(rules)));
     var proxy =
         new FilterChainProxy(
@@ -121,7 +126,9 @@ class OperatorSecurityConfiguration {
   }
 
   private static Filter bearerTokenFilter(
-      StaticTokenVerifier tokens, @Nullable OidcTokenVerifier oidc) {
+      StaticTokenVerifier tokens,
+      @Nullable AdminToken generated,
+      @Nullable OidcTokenVerifier oidc) {
     var standard = new DefaultBearerTokenResolver();
     var converter = new BearerTokenAuthenticationConverter();
     // The token behind a hash may have symbols that RFC 6750 does not allow.
@@ -135,17 +142,23 @@ class OperatorSecurityConfiguration {
         new BearerTokenAuthenticationFilter(
             new BearerTokenAuthenticator(tokens, oidc, new FailedLoginLimiter(System::nanoTime)),
             converter);
-    filter.setAuthenticationEntryPoint(OperatorSecurityConfiguration::refuse);
-    filter.setAuthenticationFailureHandler(OperatorSecurityConfiguration::refuse);
+    AuthenticationEntryPoint refuse =
+        (request, response, e) -> withHint(refusalOf(e), generated, request).writeTo(response);
+    filter.setAuthenticationEntryPoint(refuse);
+    filter.setAuthenticationFailureHandler(refuse::commence);
     return filter;
   }
 
-  private static void refuse(
-      HttpServletRequest request, HttpServletResponse response, AuthenticationException e)
-      throws IOException {
-    (e instanceof OperatorAuthenticationException refused
-            ? refused.refusal()
-            : AccessProblemResponse.UNKNOWN_TOKEN)
-        .writeTo(response);
+  private static AccessProblemResponse refusalOf(AuthenticationException e) {
+    return e instanceof OperatorAuthenticationException refused
+        ? refused.refusal()
+        : AccessProblemResponse.UNKNOWN_TOKEN;
+  }
+
+  private static AccessProblemResponse withHint(
+      AccessProblemResponse refusal, @Nullable AdminToken generated, HttpServletRequest request) {
+    return generated == null
+        ? refusal
+        : refusal.withHint(generated.hint(LoopbackMetricsFilter.isLocal(request)));
   }
 }

@@ -1,5 +1,9 @@
 package dev.highwater.operator.security;
 
+import dev.highwater.store.Store;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -22,9 +26,24 @@ class SecurityConfiguration {
     }
   }
 
+  /** Absent if credentials are configured. */
   @Bean
-  StaticTokenVerifier accessTokens(AccessProperties access, SignInProperties signIn) {
+  @Nullable AdminToken adminToken(
+      AccessProperties access, ObjectProvider<Store> store, Environment environment) {
+    if (access.isConfigured()) {
+      return null;
+    }
+    // Opening the store creates and locks the directory.
+    var _ = store.getIfAvailable();
+    return AdminToken.loadOrCreate(Path.of(environment.getRequiredProperty("highwater.data-dir")));
+  }
+
+  @Bean
+  StaticTokenVerifier accessTokens(
+      AccessProperties access, SignInProperties signIn, @Nullable AdminToken generated) {
     signIn.check(access.oidc());
-    return new StaticTokenVerifier(access.tokens());
+    return generated == null
+        ? new StaticTokenVerifier(access.tokens())
+        : new StaticTokenVerifier(generated);
   }
 }

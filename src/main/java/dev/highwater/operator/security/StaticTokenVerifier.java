@@ -44,6 +44,11 @@ final class StaticTokenVerifier {
     new TreeMap<>(settings).forEach(this::add);
   }
 
+  StaticTokenVerifier(AdminToken generated) {
+    var admin = new AuthenticatedCaller(AdminToken.NAME, Role.ADMIN);
+    all.add(new HashedToken(admin, hash(generated.token())));
+  }
+
   private void add(String name, AccessProperties.Token token) {
     String key = AccessProperties.PREFIX + "tokens." + name;
     if (!NAME.matcher(name).matches()) {
@@ -76,7 +81,7 @@ final class StaticTokenVerifier {
     return HexFormat.of().parseHex(token.hash());
   }
 
-  private static String read(String key, Path file) {
+  static String read(String key, Path file) {
     String token;
     try (var in = Files.newInputStream(file)) {
       token = SecretFileDecoder.decode(in.readNBytes(MAX_FILE_BYTES)).strip();

@@ -3,8 +3,7 @@
  * dev.highwater.operator.security.RequiresRole}.
  *
  * <p>Health is open to everyone. API routes require a token or a console session with a sufficient
- * role or, while no credentials are configured, a loopback caller. None of this applies to the
- * public port.
+ * role. None of this applies to the public port.
  */
 @NullMarked
 package dev.highwater.operator.security;

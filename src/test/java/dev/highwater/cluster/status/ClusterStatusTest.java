@@ -3,11 +3,11 @@ package dev.highwater.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.AdminTokens;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ class ClusterStatusTest {
   void eventsOfOneNodeAreStreamedAtTheOther() throws Exception {
     var cluster = TestCluster.shared();
     var events =
-        HttpRequest.newBuilder(
+        AdminTokens.request(
                 URI.create("http://localhost:" + cluster.b().operatorPort() + "/api/v1/events"))
             .build();
     String source = "status-events";

@@ -27,6 +27,8 @@ class ForwardedCallerTest {
       webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
       properties = {
         "management.server.port=0",
+        "highwater.data-dir=target",
+        "management.prometheus.metrics.export.enabled=true",
         "management.endpoint.health.validate-group-membership=false"
       })
   abstract static class StrategyCases {
@@ -58,7 +60,7 @@ class ForwardedCallerTest {
     private String open(String header) throws IOException {
       return LoopbackAndErrorValveInstallerTest.exchange(
           operatorPort,
-          "GET /actuator HTTP/1.1\r\nHost: localhost\r\n"
+          "GET /actuator/prometheus HTTP/1.1\r\nHost: localhost\r\n"
               + header
               + "\r\nConnection: close\r\n\r\n");
     }

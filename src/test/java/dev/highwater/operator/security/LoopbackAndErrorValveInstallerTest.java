@@ -30,11 +30,15 @@ import org.springframework.mock.env.MockEnvironment;
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
     properties = {
       "management.server.port=0",
+      "highwater.data-dir=target",
+      "management.prometheus.metrics.export.enabled=true",
       "server.http2.enabled=true",
       // The health groups name indicators of modules that are not loaded.
       "management.endpoint.health.validate-group-membership=false"
     })
 class LoopbackAndErrorValveInstallerTest {
+  private static final String METRICS = "/actuator/prometheus";
+
   @LocalServerPort int publicPort;
   @LocalManagementPort int operatorPort;
 
@@ -53,46 +57,23 @@ class LoopbackAndErrorValveInstallerTest {
   }
 
   @Test
-  void checksHostAndOriginOnTheOperatorPort() throws IOException {
-    assertThat(get(operatorPort, "/actuator", "localhost")).startsWith("HTTP/1.1 200");
-    assertThat(get(operatorPort, "/actuator", "evil.example"))
-        .startsWith("HTTP/1.1 403")
-        .contains("forbidden_host");
-    assertThat(get(operatorPort, "/actuator", "localhost", "Origin: http://evil.example"))
-        .startsWith("HTTP/1.1 403")
-        .contains("forbidden_origin");
+  void opensOnlyTheMetricsAndOnlyForALoopbackHost() throws IOException {
+    assertThat(get(operatorPort, METRICS, "localhost")).startsWith("HTTP/1.1 200");
+    assertThat(get(operatorPort, METRICS, "evil.example")).startsWith("HTTP/1.1 401");
+    assertThat(get(operatorPort, "/actuator", "localhost")).startsWith("HTTP/1.1 401");
   }
 
   @Test
-  void checksTheOriginAgainstTheAuthorityInHttp2() throws Exception {
-    String own = "http://127.0.0.1:" + operatorPort;
-    var request = HttpRequest.newBuilder(URI.create(own + "/actuator"));
+  void takesTheHostFromTheAuthorityInHttp2() throws Exception {
+    var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operatorPort + METRICS));
     try (var client = HttpClient.newHttpClient()) {
       // The first request upgrades the connection, and so still has a Host.
       client.send(request.build(), discarding());
-      var same = client.send(request.setHeader("Origin", own).build(), discarding());
-      var other =
-          client.send(request.setHeader("Origin", "http://127.0.0.1").build(), discarding());
+      var response = client.send(request.build(), discarding());
 
-      assertThat(same.version()).isEqualTo(HttpClient.Version.HTTP_2);
-      assertThat(same.statusCode()).isEqualTo(200);
-      assertThat(other.statusCode()).isEqualTo(403);
+      assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+      assertThat(response.statusCode()).isEqualTo(200);
     }
-  }
-
-  /** Image and script requests carry no {@code Origin}. */
-  @Test
-  void rejectsCrossSiteSubresourceRequests() throws IOException {
-    for (String site : new String[] {"cross-site", "same-site"}) {
-      String from = "Sec-Fetch-Site: " + site;
-      assertThat(get(operatorPort, "/actuator", "localhost", from, "Sec-Fetch-Dest: image"))
-          .startsWith("HTTP/1.1 403")
-          .contains("forbidden_origin");
-      assertThat(get(operatorPort, "/actuator", "localhost", from, "Sec-Fetch-Dest: document"))
-          .startsWith("HTTP/1.1 200");
-    }
-    assertThat(get(operatorPort, "/actuator", "localhost", "Sec-Fetch-Site: same-origin"))
-        .startsWith("HTTP/1.1 200");
   }
 
   @Test
@@ -133,12 +114,11 @@ class LoopbackAndErrorValveInstallerTest {
         "/livezz",
         "/actuator",
         "/api/v1/queue",
-        "/console",
         "/"
       })
   void pathsThatResembleHealthAreProtected(String path) throws IOException {
     assertThat(get(operatorPort, path, "evil.example"))
-        .matches("(?s)HTTP/1.1 40[03] .*")
+        .matches("(?s)HTTP/1.1 40[01] .*")
         .contains("application/problem+json")
         .doesNotContain("UP");
   }

@@ -17,15 +17,16 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.security.core.context.SecurityContextHolder;
 
-/** Access to the operator port while no credentials are configured. */
+/** Access to the metrics while no credentials are configured. */
 @Tag("fast")
-class LoopbackAccessFilterTest {
-  private final LoopbackAccessFilter filter = new LoopbackAccessFilter();
+class LoopbackMetricsFilterTest {
+  private final LoopbackMetricsFilter filter =
+      new LoopbackMetricsFilter(call -> call.getRequestURI().equals("/actuator/prometheus"));
   private final MockHttpServletRequest request =
       new MockHttpServletRequest("GET", "/actuator/prometheus");
   private final MockHttpServletResponse response = new MockHttpServletResponse();
 
-  LoopbackAccessFilterTest() {
+  LoopbackMetricsFilterTest() {
     LoopbackDetectionValve.remember(request, true);
     request.setRemoteAddr("127.0.0.1");
     request.addHeader("Host", "localhost:8081");
@@ -58,8 +59,7 @@ class LoopbackAccessFilterTest {
   void rejectsARemoteCallerRegardlessOfHost(String address) throws Exception {
     request.setRemoteAddr(address);
 
-    assertRefused(401, "unauthorized");
-    assertThat(response.getHeader("WWW-Authenticate")).isEqualTo("Bearer");
+    assertAnonymous();
   }
 
   @ParameterizedTest
@@ -87,14 +87,14 @@ class LoopbackAccessFilterTest {
   void rejectsAnAddressRewrittenToLoopback() throws Exception {
     LoopbackDetectionValve.remember(request, false);
 
-    assertRefused(401, "unauthorized");
+    assertAnonymous();
   }
 
   @Test
   void rejectsARequestThatBypassedTheValve() throws Exception {
     request.clearAttributes();
 
-    assertRefused(401, "unauthorized");
+    assertAnonymous();
   }
 
   @ParameterizedTest
@@ -134,51 +134,21 @@ class LoopbackAccessFilterTest {
     request.removeHeader("Host");
     request.addHeader("Host", host);
 
-    assertRefused(403, "forbidden_host");
+    assertAnonymous();
   }
 
   @Test
   void aRequestWithoutHostIsRefused() throws Exception {
     request.removeHeader("Host");
 
-    assertRefused(403, "forbidden_host");
+    assertAnonymous();
   }
 
   @Test
-  void allowsTheSameOrigin() throws Exception {
-    request.addHeader("Origin", "http://LocalHost:8081");
+  void allowsNoOtherRoute() throws Exception {
+    request.setRequestURI("/api/v1/me");
 
-    assertAllowed();
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "null",
-        "http://evil.example",
-        "http://localhost:3000",
-        "http://localhost",
-        "http://127.0.0.1:8081",
-        "https://localhost:8081",
-        "http://localhost:8081.evil.example",
-        ""
-      })
-  void rejectsOtherOrigins(String origin) throws Exception {
-    request.addHeader("Origin", origin);
-
-    assertRefused(403, "forbidden_origin");
-  }
-
-  /** Some browsers can be told to send no Origin. */
-  @Test
-  void allowsACrossSiteLinkButNotAFormPost() throws Exception {
-    request.addHeader("Sec-Fetch-Site", "cross-site");
-    request.addHeader("Sec-Fetch-Dest", "document");
-    assertAllowed();
-
-    SecurityContextHolder.clearContext();
-    request.setMethod("POST");
-    assertRefused(403, "forbidden_origin");
+    assertAnonymous();
   }
 
   private static Enumeration<String> headers(String... names) {
@@ -188,20 +158,13 @@ class LoopbackAccessFilterTest {
   private void assertAllowed() throws ServletException, IOException {
     assertThat(runFilter().getRequest()).as("request passed down the chain").isSameAs(request);
     assertThat(AuthenticatedCaller.current())
-        .isEqualTo(new AuthenticatedCaller("local", Role.ADMIN));
+        .isEqualTo(new AuthenticatedCaller("local", Role.METRICS));
     assertThat(response.getStatus()).isEqualTo(200);
   }
 
-  private void assertRefused(int status, String code) throws ServletException, IOException {
-    assertThat(runFilter().getRequest()).as("request passed down the chain").isNull();
+  private void assertAnonymous() throws ServletException, IOException {
+    assertThat(runFilter().getRequest()).as("request passed down the chain").isSameAs(request);
     assertThat(AuthenticatedCaller.find()).isNull();
-    assertThat(response.getStatus()).isEqualTo(status);
-    assertThat(response.getContentType()).isEqualTo("application/problem+json");
-    assertThat(response.getContentAsString())
-        .startsWith("{\"type\":\"urn:highwater:problem:" + code + "\"")
-        .contains("\"status\":" + status + ",\"code\":\"" + code + "\"")
-        .doesNotContain("evil")
-        .endsWith("}");
   }
 
   private MockFilterChain runFilter() throws ServletException, IOException {
