@@ -3,7 +3,6 @@ package dev.highwater.operator.security;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -48,13 +47,13 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
    *
    * @param issuer the URI of an OpenID Connect issuer whose tokens are accepted, exactly as in
    *     those tokens
-   * @param audience the required audience; empty accepts any
+   * @param audience the audience that bearer tokens must have; by default the client id
    * @param rolesClaim the claim with the caller's groups; dots select nested members
    * @param viewers claim values that grant the viewer role
    * @param operators claim values that grant the operator role
    * @param admins claim values that grant the admin role
    * @param splitRoles whether a claim that is text holds several values, separated by spaces;
-   *     unless set, it does if no listed value contains a space
+   *     unless set, only {@code scope} and {@code scp} do
    */
   record Oidc(
       @DefaultValue("") String issuer,
@@ -92,11 +91,13 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
 
     /** Some issuers send a user's only group as text, and its words may name other groups. */
     boolean splitsRoles() {
-      return splitRoles != null
-          ? splitRoles
-          : Stream.of(viewers, operators, admins)
-              .flatMap(List::stream)
-              .noneMatch(value -> value.contains(" "));
+      return splitRoles != null ? splitRoles : List.of("scope", "scp").contains(rolesClaim);
+    }
+
+    /** With some issuers, users can claim any address until it is verified. */
+    boolean reliesOnUnverifiedEmail(Map<String, Object> claims) {
+      return rolesClaim.equals("email")
+          && String.valueOf(claims.get("email_verified")).equals("false");
     }
 
     boolean isConfigured() {

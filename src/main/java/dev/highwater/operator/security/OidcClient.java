@@ -121,7 +121,7 @@ final class OidcClient {
     this.issuer = issuer;
     this.settings = settings;
     endpoints = new OidcEndpoints(issuer.issuer(), tokens, proxy);
-    users = new OidcUserReader(issuer.rolesClaim(), tokens, endpoints);
+    users = new OidcUserReader(issuer, tokens, endpoints);
     clientId = new ClientID(settings.clientId());
     secret = settings.resolveSecret();
     var algorithms = new HashSet<JWSAlgorithm>(JWSAlgorithm.Family.RSA);

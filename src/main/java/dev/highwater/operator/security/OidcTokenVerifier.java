@@ -32,12 +32,15 @@ final class OidcTokenVerifier {
   static final String CONSOLE_NONCE = "highwater-console-";
 
   private final AccessProperties.Oidc settings;
+  private final String audience;
   private final OidcKeyCache keys;
   private final NimbusJwtDecoder decoder;
   private final NimbusJwtDecoder userInfoDecoder;
 
-  OidcTokenVerifier(AccessProperties.Oidc settings, OutboundProxy proxy, LongSupplier nanoTime) {
+  OidcTokenVerifier(
+      AccessProperties.Oidc settings, String audience, OutboundProxy proxy, LongSupplier nanoTime) {
     this.settings = settings;
+    this.audience = audience;
     keys = new OidcKeyCache(settings.issuer(), proxy, nanoTime);
     var timestamps = new JwtTimestampValidator();
     timestamps.setAllowEmptyExpiryClaim(false);
@@ -76,8 +79,11 @@ final class OidcTokenVerifier {
     if (jwt == null || String.valueOf(jwt.getClaimAsString("nonce")).startsWith(CONSOLE_NONCE)) {
       return null;
     }
-    if (!hasAudience(jwt)) {
-      throw invalidClaims("aud lacks the value of highwater.access.oidc.audience");
+    if (jwt.getAudience() == null || !jwt.getAudience().contains(audience)) {
+      throw invalidClaims("aud lacks " + audience + "; see highwater.access.oidc.audience");
+    }
+    if (settings.reliesOnUnverifiedEmail(jwt.getClaims())) {
+      throw invalidClaims("email_verified is false, and the email address decides the role");
     }
     return callerOf(jwt);
   }
@@ -127,12 +133,6 @@ final class OidcTokenVerifier {
       }
       return null;
     }
-  }
-
-  private boolean hasAudience(Jwt jwt) {
-    List<String> audience = jwt.getAudience();
-    return settings.audience().isEmpty()
-        || (audience != null && audience.contains(settings.audience()));
   }
 
   /** The values of the roles claim. */

@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a user's name and groups from wherever the issuer puts them. Thread-safe. */
 final class OidcUserReader {
-  private final String rolesClaim;
+  private final AccessProperties.Oidc settings;
   private final OidcTokenVerifier tokens;
   private final OidcEndpoints endpoints;
 
-  OidcUserReader(String rolesClaim, OidcTokenVerifier tokens, OidcEndpoints endpoints) {
-    this.rolesClaim = rolesClaim;
+  OidcUserReader(
+      AccessProperties.Oidc settings, OidcTokenVerifier tokens, OidcEndpoints endpoints) {
+    this.settings = settings;
     this.tokens = tokens;
     this.endpoints = endpoints;
   }
@@ -66,14 +67,8 @@ final class OidcUserReader {
     return groups;
   }
 
-  /** With some issuers, users can claim any address until it is verified. */
   private boolean reliesOnUnverifiedEmail(List<Map<String, Object>> sources) {
-    return rolesClaim.equals("email")
-        && sources.stream().anyMatch(OidcUserReader::hasUnverifiedEmail);
-  }
-
-  private static boolean hasUnverifiedEmail(Map<String, Object> claims) {
-    return String.valueOf(claims.get("email_verified")).equals("false");
+    return sources.stream().anyMatch(settings::reliesOnUnverifiedEmail);
   }
 
   private static @Nullable String nameIn(List<Map<String, Object>> sources) {

@@ -86,7 +86,8 @@ class OperatorSecurityConfiguration {
         (request, response, e) -> rules.refusal(request).writeTo(response));
     OidcTokenVerifier oidc =
         access.oidc().isConfigured()
-            ? new OidcTokenVerifier(access.oidc(), outbound, System::nanoTime)
+            ? new OidcTokenVerifier(
+                access.oidc(), signIn.audienceOf(access.oidc()), outbound, System::nanoTime)
             : null;
     List<Filter> filters = new ArrayList<>();
     filters.add(new SecurityHeadersFilter(rules));

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -30,8 +28,6 @@ record SignInProperties(
     @DefaultValue Map<String, String> authorizationParameters,
     @DefaultValue("8h") Duration sessionLifetime) {
   static final String KEY = AccessProperties.PREFIX + "oidc.";
-
-  private static final Logger log = LoggerFactory.getLogger(SignInProperties.class);
 
   private static final Duration MAX_LIFETIME = Duration.ofDays(30);
   private static final Set<String> OWN_PARAMETERS =
@@ -80,14 +76,18 @@ record SignInProperties(
     if (isConfigured() && !issuer.isConfigured()) {
       throw new IllegalArgumentException(KEY + "issuer must be set when client-id is set");
     }
-    var _ = resolveSecret();
-    if (isConfigured() && issuer.audience().isEmpty()) {
-      log.warn(
-          "{}audience is not set, so a token that the issuer gave to any other application works"
-              + " here as a bearer token. If users only sign in, set it to {}",
-          KEY,
-          clientId);
+    if (issuer.isConfigured() && audienceOf(issuer).isEmpty()) {
+      throw new IllegalArgumentException(
+          KEY
+              + "audience or client-id must be set, or the issuer's tokens for any other"
+              + " application would work here");
     }
+    var _ = resolveSecret();
+  }
+
+  /** The audience that bearer tokens must have. */
+  String audienceOf(AccessProperties.Oidc issuer) {
+    return issuer.audience().isBlank() ? clientId : issuer.audience();
   }
 
   /** Reads the file, if the setting names one. */

@@ -63,6 +63,7 @@ class OidcTokenVerifierTest {
             List.of("on-call"),
             List.of("/ops/admins"),
             split),
+        audience,
         OutboundProxy.NONE,
         nanoTime::get);
   }
@@ -81,11 +82,11 @@ class OidcTokenVerifierTest {
   }
 
   @Test
-  void supportsSpaceSeparatedValuesAndDottedClaimNames() {
+  void supportsDottedClaimNames() {
     String name = "https://example.com/roles";
-    var claims = Map.<String, Object>of(name, "choir staff", "preferred_username", "alice");
+    var claims = Map.<String, Object>of(name, "staff", "preferred_username", "alice");
 
-    assertThat(tokens("", name).find(issuer.token(claims)))
+    assertThat(tokens("highwater", name).find(issuer.token(claims)))
         .isEqualTo(new AuthenticatedCaller("alice", Role.VIEWER, "4711"));
   }
 
@@ -94,7 +95,9 @@ class OidcTokenVerifierTest {
     Map<String, Object> claims =
         Map.of("resource_access", Map.of("hooks.example.com", Map.of("roles", List.of("staff"))));
 
-    assertThat(tokens("", "resource_access.hooks.example.com.roles").find(issuer.token(claims)))
+    assertThat(
+            tokens("highwater", "resource_access.hooks.example.com.roles")
+                .find(issuer.token(claims)))
         .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
   }
 
@@ -102,11 +105,11 @@ class OidcTokenVerifierTest {
   void aWordInTheNameOfAUsersOnlyGroupGrantsNoRole() {
     String token = issuer.token(Map.of("groups", "Sales on-call"));
 
-    assertThat(tokens("", "groups", "Sales on-call", null).find(token))
+    assertThat(tokens("highwater", "groups", "Sales on-call", null).find(token))
         .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
-    assertThatThrownBy(() -> tokens("", "groups", "staff", false).find(token))
+    assertThatThrownBy(() -> tokens("highwater", "groups", "staff", null).find(token))
         .isInstanceOf(OperatorAuthenticationException.class);
-    assertThat(tokens("", "groups", "All staff", true).find(token))
+    assertThat(tokens("highwater", "groups", "All staff", true).find(token))
         .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711"));
   }
 
@@ -119,9 +122,9 @@ class OidcTokenVerifierTest {
             "on-call", false,
             "/ops/admins", Map.of("roles", List.of("none")));
 
-    assertThat(tokens("", name).find(issuer.token(Map.of(name, roles))))
+    assertThat(tokens("highwater", name).find(issuer.token(Map.of(name, roles))))
         .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
-    assertThat(tokens("", name).find(issuer.token(Map.of(name, List.of(roles)))))
+    assertThat(tokens("highwater", name).find(issuer.token(Map.of(name, List.of(roles)))))
         .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
   }
 
@@ -216,9 +219,28 @@ class OidcTokenVerifierTest {
     assertRefused(tokens, issuer.token(without(claim)), claim);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"scope", "scp"})
+  void scopesAreSplitUnlessThatIsTurnedOff(String claim) {
+    String token = issuer.token(Map.of(claim, "openid on-call"));
+
+    assertThat(tokens("highwater", claim).find(token))
+        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711"));
+    assertThatThrownBy(() -> tokens("highwater", claim, "staff", false).find(token))
+        .isInstanceOf(OperatorAuthenticationException.class);
+  }
+
   @Test
-  void audienceIsOptionalUnlessConfigured() {
-    assertThat(tokens("", "realm.groups").find(issuer.token(without("aud")))).isNotNull();
+  void anUnverifiedEmailAddressGrantsNoRole() {
+    var byEmail = tokens("highwater", "email", "a@b.example", null);
+
+    assertThat(byEmail.find(issuer.token(Map.of("email", "a@b.example", "email_verified", true))))
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+    // Amazon Cognito sends it as text.
+    for (Object unverified : List.of(false, "false")) {
+      String token = issuer.token(Map.of("email", "a@b.example", "email_verified", unverified));
+      assertRefused(byEmail, token, "email_verified");
+    }
   }
 
   @Test

@@ -115,6 +115,7 @@ class OperatorAccessTest {
           key + ".hash", () -> HexFormat.of().formatHex(StaticTokenVerifier.hash(tokenOf(role))));
     }
     registry.add("highwater.access.oidc.issuer", issuer::uri);
+    registry.add("highwater.access.oidc.audience", () -> "highwater");
     registry.add("highwater.access.oidc.operators", () -> "on-call");
   }
 

@@ -32,11 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -91,7 +88,9 @@ class SignInTest {
             List.of(),
             null);
     var settings = new SignInProperties("highwater", secret, List.of(), Map.of(), hours(8));
-    bearerTokens = new OidcTokenVerifier(oidc, OutboundProxy.NONE, System::nanoTime);
+    bearerTokens =
+        new OidcTokenVerifier(
+            oidc, settings.audienceOf(oidc), OutboundProxy.NONE, System::nanoTime);
     var client = new OidcClient(oidc, settings, bearerTokens, OutboundProxy.NONE);
     var signOuts = new LocalSignOuts(_ -> CompletableFuture.completedFuture(false));
     var sessions = new ConsoleSessions(oidc, hours(8), client, bearerTokens, signOuts, clock);
@@ -501,16 +500,24 @@ class SignInTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void warnsThatOtherApplicationsTokensWorkWithoutAnAudience(CapturedOutput output) {
-    var settings = new SignInProperties("console", "", List.of(), Map.of(), hours(1));
-    for (String audience : List.of("console", "")) {
-      settings.check(
-          new AccessProperties.Oidc(
-              issuer.uri(), audience, "email", List.of(), List.of(), List.of("a@b.example"), null));
-      assertThat(output.getAll().contains("oidc.audience is not set"))
-          .isEqualTo(audience.isEmpty());
-    }
+  void theAudienceOfBearerTokensIsTheClientUnlessItIsSet() {
+    var oidc = AccessSettingsTest.oidc(issuer.uri(), List.of("ops"));
+    var withAudience =
+        new AccessProperties.Oidc(
+            issuer.uri(), "api", "roles", List.of(), List.of(), List.of("ops"), null);
+    var scriptsOnly = new SignInProperties("", "", List.of(), Map.of(), hours(1));
+    var console = new SignInProperties("console", "", List.of(), Map.of(), hours(1));
+
+    assertThat(console.audienceOf(oidc)).isEqualTo("console");
+    assertThat(console.audienceOf(withAudience)).isEqualTo("api");
+    scriptsOnly.check(withAudience);
+    assertThatThrownBy(() -> scriptsOnly.check(oidc))
+        .hasMessageContaining("oidc.audience or client-id must be set");
+    assertThatThrownBy(
+            () -> bearerTokens.find(issuer.token(Map.of("aud", "wiki", "roles", "on-call"))))
+        .isInstanceOfSatisfying(
+            OperatorAuthenticationException.class,
+            e -> assertThat(e.refusal().detail()).contains("aud lacks highwater"));
   }
 
   @Test
