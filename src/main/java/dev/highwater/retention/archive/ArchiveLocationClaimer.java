@@ -94,7 +94,7 @@ final class ArchiveLocationClaimer {
         last != null && last.id().equals(position.archive()) && !isAhead(last, position.upTo())
             ? last
             : claim(position, next);
-
+    GenerationEnds.record(location, mine.generation());
     segmentWriter.setGeneration(mine.generation());
     hasClaim = true;
     return mine;

@@ -169,7 +169,7 @@ public final class ArchiveReader implements AutoCloseable {
           hasMore = true;
         }
       }
-      for (SegmentGap gap : SegmentGap.among(names)) {
+      for (SegmentGap gap : SegmentGap.in(objects, names)) {
         if (gap.overlaps(from, to) && missing.size() <= ArchiveListing.MAX_NAMED_GAPS) {
           missing.add(gap + " are missing from " + objects);
         }

@@ -60,8 +60,8 @@ public final class ArchiveVerifier implements BackupOrArchiveVerifier {
               .formatted(oldest.first(), Instant.ofEpochMilli(oldest.from())));
     }
     long faults = 0;
-    for (SegmentGap gap : SegmentGap.among(names)) {
-      output.accept("- missing segment between seq " + gap.before().last() + " and " + gap.after());
+    for (SegmentGap gap : SegmentGap.in(objects, names)) {
+      output.accept("- " + gap + " of generation " + gap.before().generation() + " are missing");
       faults++;
     }
     long hooks = 0;

@@ -141,6 +141,11 @@ record SegmentName(long generation, long first, long last, long from, long to, l
     return TIME.parse(time, Instant::from).toEpochMilli();
   }
 
+  /** A point in this generation, which stands for a neighbour that a gap lacks. */
+  SegmentName at(long seq, long time) {
+    return new SegmentName(generation, seq, seq, time, time, 0);
+  }
+
   boolean overlaps(long since, long until) {
     return from <= until && to >= since;
   }

@@ -192,6 +192,36 @@ class ArchiverTest {
         .isEqualTo(new OwnerGeneration(position.archive(), 2, 1));
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 2, 1", "1, 2, 1", "0, 0, 0", "0, 2, 0"})
+  void theLossOfTheLastSegmentsBeforeARestoreIsAGapUnlessAllOlderOnesAreGone(
+      int firstLost, int lastLost, int expected) throws Exception {
+    Archiver first = started(path, TAKEOVER_TIMEOUT);
+    for (String body : List.of("a", "b", "c")) {
+      submitAndAwaitUpload(path, first, body);
+    }
+    first.task().stop();
+    UUID archive = ArchiveConfiguration.position(path.store).archive();
+    try (var restored = WritePathRig.fresh(directory.resolve("two"))) {
+      ArchiveRig.segmentWriter(restored, objects(), ArchiveRig.settings(location))
+          .savePosition(new ArchivePositionValue(archive, 0));
+      Archiver second = started(restored, TAKEOVER_TIMEOUT);
+      submitAndAwaitUpload(restored, second, "d");
+      second.task().stop();
+    }
+    List<SegmentName> segments = SegmentName.list(objects());
+    assertThat(SegmentGap.in(objects(), segments)).isEmpty();
+
+    for (SegmentName lost : segments.subList(firstLost, lastLost + 1)) {
+      objects().delete(lost.toString());
+    }
+
+    String seqs = "seqs %d-%d ".formatted(segments.get(firstLost).first(), segments.get(2).last());
+    assertThat(SegmentGap.in(objects(), SegmentName.list(objects())))
+        .hasSize(expected)
+        .allMatch(gap -> gap.toString().startsWith(seqs));
+  }
+
   @Test
   void reportsLostOwnership() throws Exception {
     Archiver archiver = started(path, TAKEOVER_TIMEOUT);
@@ -274,7 +304,7 @@ class ArchiverTest {
     submitAndAwaitUpload(path, second, "d");
 
     assertThat(archived()).containsExactly(expected.split(" ", -1));
-    assertThat(SegmentGap.among(SegmentName.list(objects()))).hasSize(gaps);
+    assertThat(SegmentGap.in(objects(), SegmentName.list(objects()))).hasSize(gaps);
   }
 
   @Test

@@ -354,7 +354,7 @@ class SegmentWriterTest {
             sum -> assertThat(sum).endsWith("1 faults"));
 
     Files.delete(segments.get(1));
-    assertThat(verified()).first().asString().startsWith("- missing segment between seq ");
+    assertThat(verified()).first().asString().matches("- seqs .* of generation 1 are missing");
 
     Files.delete(segments.get(0));
     Files.delete(segments.get(2));
@@ -380,7 +380,7 @@ class SegmentWriterTest {
 
     Files.delete(directory.resolve("archive").resolve(objects.put.get(1)));
 
-    assertThat(verified()).first().asString().startsWith("- missing segment between seq 1 ");
+    assertThat(verified()).first().asString().startsWith("- seqs 2-");
   }
 
   @Test
