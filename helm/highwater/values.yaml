@@ -24,8 +24,8 @@ commonLabels: {}
 # Contents of `application.yml`: sources, sinks and other settings. Stored in a ConfigMap, so keep secrets out
 config: {}
 
-# Apply changed sources, tenants and notifications in `config` without restarting the pods. Removals then need `POST /api/v1/reload`
-reloadConfig: false
+# Apply changed sources, tenants and notifications in `config` without restarting the pods
+reloadConfig: true
 
 # Existing Secrets to mount. Refer to a key as `file:/etc/highwater/secrets/NAME/KEY`
 secrets: []

@@ -107,7 +107,7 @@ cluster:
 encryption:
   secret: encryption
   keys: [new, old]
-reloadConfig: true
+reloadConfig: false
 nameOverride: highwater
 fullnameOverride: highwater
 commonLabels: {cost-centre: 4711}

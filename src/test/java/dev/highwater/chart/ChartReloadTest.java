@@ -12,22 +12,22 @@ import tools.jackson.databind.JsonNode;
 class ChartReloadTest {
   @TempDir Path directory;
 
-  private JsonNode pod(boolean reload, String settings) throws IOException {
+  private JsonNode pod(String reload, String settings) throws IOException {
     Path values =
         Files.writeString(
             Files.createTempFile(directory, "values", ".yaml"),
-            "{reloadConfig: %s, config: {highwater: {%s}}}".formatted(reload, settings));
+            "{%s config: {highwater: {%s}}}".formatted(reload, settings));
     return Chart.find(Chart.shipped().render(values), "StatefulSet", "highwater")
         .at("/spec/template");
   }
 
   @Test
-  void withReloadConfigOnlyOtherSettingsRestartThePods() throws IOException {
+  void onlySettingsThatDoNotReloadRestartThePods() throws IOException {
     String source = "sources: {shop: {type: none}}";
-    JsonNode pod = pod(true, "");
+    JsonNode pod = pod("", "");
     assertThat(pod.toString()).doesNotContain("subPath");
-    assertThat(pod(true, source)).isEqualTo(pod);
-    assertThat(pod(true, "dispatch: {slots: 8}")).isNotEqualTo(pod);
-    assertThat(pod(false, source)).isNotEqualTo(pod(false, ""));
+    assertThat(pod("", source)).isEqualTo(pod);
+    assertThat(pod("", "dispatch: {slots: 8}")).isNotEqualTo(pod);
+    assertThat(pod("reloadConfig: false,", source)).isNotEqualTo(pod("reloadConfig: false,", ""));
   }
 }

@@ -4,6 +4,7 @@ import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.config.reload.ReloadStatus.SourceChanges;
 import dev.highwater.config.reload.ReloadStatus.State;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,12 +160,20 @@ public final class ReloadService {
   }
 
   private List<String> removals(ConfigurableEnvironment settings, WatchedFiles files) {
-    Set<String> lost = new ReloadableSettings(settings).lostSince(new ReloadableSettings(running));
+    Set<String> lost =
+        runningFiles.changes().keySet().stream().allMatch(ReloadService::isFromKubernetes)
+            ? Set.of()
+            : new ReloadableSettings(settings).lostSince(new ReloadableSettings(running));
     return Stream.concat(lost.stream(), files.shortenedSecrets().stream())
         .map(SettingsErrorMasker::maskName)
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** The kubelet writes a new directory and swaps this link, so no file is seen half written. */
+  private static boolean isFromKubernetes(Path file) {
+    return Files.isSymbolicLink(file) && Files.isSymbolicLink(file.resolveSibling("..data"));
   }
 
   private ReloadStatus held(List<String> removals) {

@@ -193,10 +193,26 @@ class ReloadServiceTest {
     assertThat(target.secret).isEqualTo("two");
   }
 
+  @Test
+  void aRemovalFromAConfigMapIsNotHeld() throws IOException {
+    mount("one", "part.yml", SETTINGS + "highwater.sources.other.type: none\n");
+    Files.createSymbolicLink(directory.resolve("mount/part.yml"), Path.of("..data/part.yml"));
+    var service = start("spring.config.import: file:${dir}/mount/part.yml\n");
+
+    mount("two", "part.yml", SETTINGS.replace("first", "second"));
+
+    assertThat(settle(service).state()).isEqualTo(State.CURRENT);
+    assertThat(target.secret).isEqualTo("second");
+  }
+
   private void mount(String secret) throws IOException {
-    write("mount/.." + secret + "/key", secret + "\n");
+    mount(secret, "key", secret + "\n");
+  }
+
+  private void mount(String version, String name, String content) throws IOException {
+    write("mount/.." + version + "/" + name, content);
     Path link =
-        Files.createSymbolicLink(directory.resolve("mount/..data_tmp"), Path.of(".." + secret));
+        Files.createSymbolicLink(directory.resolve("mount/..data_tmp"), Path.of(".." + version));
     Files.move(link, directory.resolve("mount/..data"), ATOMIC_MOVE);
   }
 
