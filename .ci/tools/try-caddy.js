@@ -15,7 +15,7 @@ import {
   ROOT, SECRET, condaTool, freePort, githubHook, main, run, settingsOf, start, startConsumer, waitUntil,
 } from './deployment.js';
 
-/** @typedef {{version: string, port: number, ca: Buffer}} Caddy */
+/** @typedef {{version: string, port: number, ca: Buffer, process: import('./deployment.js').Process}} Caddy */
 /** @typedef {{id: string, body: Buffer, headers: Record<string, string>}} Hook */
 /** @typedef {(caddy: Caddy, hook: Hook) => Promise<number | string>} Sender resolves to a status or an error */
 
@@ -68,7 +68,7 @@ async function startCaddy(program) {
   });
   await waitUntil('Caddy has a certificate', started, () => started.log().includes('certificate obtained'));
   const ca = fs.readFileSync(path.join(home, '.local/share/caddy/pki/authorities/local/root.crt'));
-  const caddy = { version: run(program, ['version']).split(' ')[0], port, ca };
+  const caddy = { version: run(program, ['version']).split(' ')[0], port, ca, process: started };
   await waitUntil('Caddy serves it', started, async () => typeof (await request(caddy, '/livez')) === 'number');
   return caddy;
 }
@@ -216,13 +216,29 @@ async function letsConsumersPullFromADrainingNode(caddies) {
   }
 }
 
+/**
+ * A hook would be held for a minute, so these take a route that fails at once.
+ * @param {Caddy[]} caddies
+ */
+async function logsNoTokenWhileTheNodeIsDown(caddies) {
+  node.child.kill('SIGKILL');
+  await node.ended;
+  for (const caddy of caddies) {
+    const logged = caddy.process.log().length;
+    const headers = { 'x-gitlab-token': 'canary' };
+    assert.equal(await request(caddy, '/pull/canary?token=canary', { headers }, '{}'), 502);
+    await waitUntil('Caddy has logged it', caddy.process, () => caddy.process.log().includes('"status":502', logged));
+    assert.doesNotMatch(caddy.process.log(), /canary/);
+  }
+}
+
 await main(
   async () => {
     fs.writeFileSync(path.join(work, 'application.yml'), settingsOf('docs/guides/https.md', consumer.port));
     fs.writeFileSync(path.join(work, 'more.yml'), MORE_SOURCES);
     await startNode();
     const caddies = [await startCaddy('caddy'), await startCaddy(condaTool('caddy'))];
-    const named = /image: caddy:(\S+)/.exec(fs.readFileSync(path.join(ROOT, 'compose.server.yml'), 'utf8'))?.[1];
+    const named = /image: \S+\/caddy:(\S+)/.exec(fs.readFileSync(path.join(ROOT, 'compose.server.yml'), 'utf8'))?.[1];
     assert(caddies[1].version.includes(`${named}.`), `compose.server.yml names Caddy ${named}, not ${caddies[1].version}`);
     for (const caddy of caddies) {
       await passesTheSendersAddress(caddy);
@@ -233,6 +249,7 @@ await main(
     await losesNothingInARestart(caddies);
     await holdsHooksAfterACrash(caddies);
     await letsConsumersPullFromADrainingNode(caddies);
+    await logsNoTokenWhileTheNodeIsDown(caddies);
     const versions = caddies.map(({ version }) => version).join(' and ');
     console.log(`try-caddy: ${consumer.bodies.size} hooks passed Caddy ${versions}, and a restart lost none`);
   },
