@@ -3,27 +3,29 @@
 #
 # See docs/guides/docker.md.
 ARG JAVA=25
-# The stage that supplies the jar: prebuilt or source. The other one is not built.
+# The stage that supplies the jar: prebuilt or source. Docker without buildx builds both, and has no "RUN --mount".
 ARG JAR=prebuilt
 
 FROM scratch AS prebuilt
-COPY target/highwater.jar /build/target/
+# A pattern may match nothing, as long as another file is copied.
+COPY pom.xml target/highwater.ja[r] /build/target/
 
-FROM maven:3.9-eclipse-temurin-${JAVA} AS source
+FROM docker.io/library/maven:3.9-eclipse-temurin-${JAVA} AS source
 WORKDIR /build
 COPY pom.xml ./
+RUN mvn -B -ntp -Pquick dependency:resolve
 COPY src/main src/main
-RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Pquick -Dmaven.test.skip package
+RUN mvn -B -ntp -Pquick -Dmaven.test.skip package
 
 # The default stands here too, because buildah 1.28 ignores that of an ARG when it picks the stages to build.
 FROM ${JAR:-prebuilt} AS jar
 
-FROM eclipse-temurin:${JAVA}-jdk AS layers
+FROM docker.io/library/eclipse-temurin:${JAVA}-jdk AS layers
 COPY image/assemble image/StripNativeLibraries.java /build/
 COPY --from=jar /build/target/highwater.jar /build/
 RUN /build/assemble /build/highwater.jar /build/layers
 
-FROM eclipse-temurin:${JAVA}-jre
+FROM docker.io/library/eclipse-temurin:${JAVA}-jre
 WORKDIR /opt/highwater
 # The launcher looks for Java in "runtime".
 RUN mkdir -p config /var/lib/highwater && chown 10001:10001 /var/lib/highwater && \
@@ -34,7 +36,8 @@ COPY --from=layers /build/layers/native native
 COPY --from=layers /build/layers/lib lib
 COPY --from=layers /build/layers/highwater.jar highwater.jar
 # Only the Java that will use the cache can write it.
-RUN --mount=type=bind,source=image/train,target=/train /train /opt/highwater
+COPY image/train train
+RUN ./train /opt/highwater && rm train
 COPY image/application.yml application.yml
 COPY release/highwater bin/highwater
 

@@ -46,7 +46,7 @@ services:
 
   # No depends_on: Caddy must keep running while the node is replaced.
   caddy:
-    image: caddy:2.11
+    image: docker.io/library/caddy:2.11
     environment:
       DOMAIN: ${DOMAIN:?set it in .env, as .env.example describes}
       NODE: 172.29.81.2:8080

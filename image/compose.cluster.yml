@@ -43,7 +43,7 @@ services:
       - ./cluster.application.yml:/opt/highwater/config/application.yml:ro
 
   postgres:
-    image: postgres:17
+    image: docker.io/library/postgres:17
     environment:
       POSTGRES_USER: highwater
       POSTGRES_PASSWORD: not-a-real-secret
@@ -55,7 +55,7 @@ services:
       retries: 60
 
   proxy:
-    image: haproxy:3.2
+    image: docker.io/library/haproxy:3.2
     environment:
       LISTEN: ":8080"
       NODE_A: a:8080

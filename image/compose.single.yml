@@ -37,7 +37,7 @@ services:
 
   # No depends_on: the proxy must keep running while the node is replaced.
   proxy:
-    image: haproxy:3.2
+    image: docker.io/library/haproxy:3.2
     environment:
       LISTEN: ":8080"
       NODE: 172.29.80.2:8080

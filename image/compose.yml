@@ -22,7 +22,7 @@ services:
     depends_on: [kafka, rabbitmq-queue, nats-stream, redis]
 
   kafka:
-    image: apache/kafka:4.2.1
+    image: docker.io/apache/kafka:4.2.1
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -33,7 +33,7 @@ services:
       KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
 
   rabbitmq:
-    image: rabbitmq:4-management
+    image: docker.io/library/rabbitmq:4-management
     environment:
       RABBITMQ_DEFAULT_USER: highwater
       RABBITMQ_DEFAULT_PASS: not-a-real-secret
@@ -41,24 +41,24 @@ services:
 
   # A message that no queue takes is refused.
   rabbitmq-queue:
-    image: curlimages/curl:8.17.0
+    image: docker.io/curlimages/curl:8.17.0
     command: >-
       -sSf --retry 60 --retry-delay 1 --retry-all-errors -u highwater:not-a-real-secret -X PUT
       -H content-type:application/json -d '{"durable":true}' http://rabbitmq:15672/api/queues/%2F/hooks
     depends_on: [rabbitmq]
 
   nats:
-    image: nats:2
+    image: docker.io/library/nats:2
     command: [--jetstream]
 
   # And so is one that no stream keeps.
   nats-stream:
-    image: natsio/nats-box:0.18.0
+    image: docker.io/natsio/nats-box:0.18.0
     command: sh -c "until nats -s nats://nats:4222 stream add hooks --subjects 'hooks.>' --defaults; do sleep 1; done"
     depends_on: [nats]
 
   redis:
-    image: redis:8
+    image: docker.io/library/redis:8
 
 volumes:
   data:

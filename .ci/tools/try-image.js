@@ -96,8 +96,8 @@ function build() {
   buildah('add', base, run(STAND_IN_BASE), '/');
   buildah('config', '--env', 'JAVA_HOME=/opt/java/openjdk', '--env',
     'PATH=/opt/java/openjdk/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', base);
-  buildah('commit', '--rm', base, 'eclipse-temurin:25-jdk');
-  buildah('tag', 'eclipse-temurin:25-jdk', 'eclipse-temurin:25-jre');
+  buildah('commit', '--rm', base, 'docker.io/library/eclipse-temurin:25-jdk');
+  buildah('tag', 'docker.io/library/eclipse-temurin:25-jdk', 'docker.io/library/eclipse-temurin:25-jre');
   buildah('build', '--isolation', 'chroot', '--pull-never', '--tag', 'highwater', '.');
   const { Entrypoint, Volumes } = JSON.parse(buildah('inspect', '--type', 'image', 'highwater')).OCIv1.config;
   assert.deepEqual(Object.keys(Volumes), ['/var/lib/highwater']);
