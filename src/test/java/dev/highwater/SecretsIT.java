@@ -259,11 +259,13 @@ class SecretsIT {
   }
 
   private HttpResponse<String> post(URI address, String body) throws Exception {
+    String token =
+        Objects.requireNonNullElse(AdminTokens.of(address.getPort()), CANARY + "-header");
     var request =
         HttpRequest.newBuilder(address)
             .timeout(Duration.ofMinutes(1))
             .header("content-type", "application/json")
-            .header("authorization", "Bearer " + CANARY + "-header")
+            .header("authorization", "Bearer " + token)
             .header("cookie", "session=" + CANARY)
             .header("x-hub-signature-256", "sha256=" + CANARY)
             .POST(BodyPublishers.ofString(body, UTF_8));
