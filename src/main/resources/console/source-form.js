@@ -8,7 +8,6 @@ import { hookPath, publicAddress } from './node.js';
 import { card, copy } from './parts.js';
 import { action, valueField } from './setting-controls.js';
 import { grid } from './setting-fields.js';
-import { dropSuggestedRenewals, withDefaults } from './sink-defaults.js';
 import { Draft, draftOf, parseSettings } from './source-draft.js';
 import { providerField, providerHint, providerSettings, sinksSection } from './source-sections.js';
 
@@ -45,9 +44,6 @@ class SourceForm {
     this.description = description;
     this.stored = stored;
     this.draft = draftOf(stored?.settings ?? { type: undefined, sinks: [{ name: 'app', type: 'http' }] }, stored?.settings);
-    if (!stored) {
-      this.draft.field('sinks').children.forEach(withDefaults);
-    }
     this.tenant = new Draft('tenant', stored?.tenant ?? 'default');
     this.name = new Draft('name', stored?.name);
     const onsubmit = (/** @type {Event} */ event) => {
@@ -182,7 +178,6 @@ class SourceForm {
       return;
     }
     this.fail('');
-    dropSuggestedRenewals(this.draft);
     const hadErrors = [...this.checks.keys()].some(({ error }) => error);
     this.checks.forEach((check, draft) => (draft.error = check()));
     if (this.showErrors() || (this.json && !this.parse(this.json))) {

@@ -6,7 +6,7 @@ import { eventTypesField, withOwnExamples } from './event-types.js';
 import { publicAddress } from './node.js';
 import { labelled, select, withCode } from './setting-controls.js';
 import { addButton, fieldset, foldedFields, grid, mainFields, otherSettingsNote, removeButton } from './setting-fields.js';
-import { offeredSettings, withDefaults } from './sink-defaults.js';
+import { offeredSettings } from './sink-defaults.js';
 import { Draft } from './source-draft.js';
 
 /** @import { Form, Setting } from './setting-controls.js' */
@@ -22,7 +22,6 @@ import { Draft } from './source-draft.js';
  * @property {string[]} main
  * @property {string[]} unused
  * @property {boolean} renewable
- * @property {boolean} renewedByDefault
  */
 /**
  * @typedef {object} Description
@@ -130,7 +129,7 @@ export function sinksSection(form, description, source, seenTypes) {
     while (taken.includes(`sink-${number}`)) {
       number++;
     }
-    return sinks.add(withDefaults(new Draft('', { name: `sink-${number}`, type: 'http' })));
+    return sinks.add(new Draft('', { name: `sink-${number}`, type: 'http' }));
   });
   // A provider's examples do not apply to a source that reads the type from elsewhere.
   const examples = source.field('event-type').isSet ? [] : description.eventTypes[source.field('type').keyword];

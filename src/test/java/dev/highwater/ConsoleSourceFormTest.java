@@ -120,15 +120,12 @@ class ConsoleSourceFormTest {
   }
 
   @Test
-  void aNewSinkRenewsSignaturesThatExpireUnlessTheUserDeclines() {
+  void aNewSinkLeavesRenewalToTheDefaultUnlessTheUserDeclines() {
     browser.go("sources/new", "Deliver to");
     form.choose("Provider", "stripe");
-    assertThat(form.valueOf(RENEW)).isEqualTo("true");
-    form.choose("Provider", "github");
+    form.unfoldAll();
     assertThat(form.valueOf(RENEW)).isEmpty();
-    form.choose("Provider", "slack");
     form.choose(RENEW, "false");
-    form.choose("Provider", "stripe");
     browser.write("Name", "form-renew");
     browser.write("Secret", "s");
     browser.write("URL", cluster.consumer().url("form"));
@@ -139,7 +136,7 @@ class ConsoleSourceFormTest {
 
     assertThat(sourceOnB("form-renew").sinks())
         .extracting(sink -> sink.settings().get("renew-signature"))
-        .containsExactly("false", "true");
+        .containsExactly("false", null);
   }
 
   @Test
@@ -189,7 +186,7 @@ class ConsoleSourceFormTest {
   }
 
   @Test
-  void aSourceThatSplitsIsSavedWithoutTheSuggestedRenewal() {
+  void aSourceThatSplitsIsSaved() {
     browser.go("sources/new", "Deliver to");
     form.choose("Provider", "stripe");
     browser.write("Name", "form-split");
@@ -201,7 +198,6 @@ class ConsoleSourceFormTest {
     browser.awaitText("Waiting for hooks");
 
     assertThat(sourceOnB("form-split").split().lists()).contains(PathSteps.of("data", "lines"));
-    assertThat(sourceOnB("form-split").sinks().getFirst().has("renew-signature")).isFalse();
   }
 
   @Test

@@ -1,6 +1,9 @@
 package dev.highwater.cli;
 
+import dev.highwater.hook.RawQuery;
+import dev.highwater.net.OutboundProxy;
 import dev.highwater.net.PlainHttpClients;
+import dev.highwater.net.ProxyRouter;
 import dev.highwater.net.TlsErrors;
 import dev.highwater.sink.http.ForwardedPart;
 import dev.highwater.sink.http.ForwardedTarget;
@@ -23,10 +26,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
@@ -79,6 +82,8 @@ final class HookForwarder implements AutoCloseable {
               + "|te|trailer|transfer-encoding|upgrade|via|proxy(-.*)?|highwater-.*|x-forwarded-.*"
               + "|x-real-ip|x-http-method(-override)?|x-method-override|x-(original|rewrite)-url");
 
+  private static final ProxyRouter DIRECT = ProxyRouter.unrestricted(OutboundProxy.NONE);
+
   private final URI url;
   private final List<Header> ownHeaders;
   private final InstantSource clock;
@@ -105,6 +110,7 @@ final class HookForwarder implements AutoCloseable {
         PoolingHttpClientConnectionManagerBuilder.create()
             .setConnectionFactory(
                 ManagedHttpClientConnectionFactory.builder().charCodingConfig(bytePerChar).build())
+            .setDnsResolver(DIRECT)
             .setMaxConnTotal(MAX_CONNECTIONS)
             .setMaxConnPerRoute(MAX_CONNECTIONS)
             .setDefaultConnectionConfig(
@@ -183,7 +189,11 @@ final class HookForwarder implements AutoCloseable {
     return execute(request, body);
   }
 
-  /** Sends a pulled item once. The node has already chosen its headers. */
+  /**
+   * Sends a pulled item once. The node has already chosen its headers.
+   *
+   * @param parts empty for the default of an HTTP sink
+   */
   Outcome send(
       JsonNode item,
       Set<ForwardedPart> parts,
@@ -195,11 +205,14 @@ final class HookForwarder implements AutoCloseable {
         new HttpUriRequestBase(parts.contains(ForwardedPart.METHOD) ? method : "POST", url);
     // A GET hook has its data in the query, so no sink may drop that.
     boolean hasQuery = parts.contains(ForwardedPart.QUERY) || method.equals("GET");
+    String query = item.path("query").asString("");
     request.setPath(
         ForwardedTarget.of(
             url,
             parts.contains(ForwardedPart.PATH) ? item.path("path").asString("") : "",
-            hasQuery ? item.path("query").asString("") : ""));
+            parts.isEmpty()
+                ? ForwardedTarget.withoutMethodOverride(query)
+                : hasQuery ? query : ""));
     headers.stream()
         .filter(header -> !header.getName().matches("(?i)host|content-length|transfer-encoding"))
         .forEach(request::addHeader);
@@ -229,7 +242,7 @@ final class HookForwarder implements AutoCloseable {
   @Nullable String connectionProblem() {
     HttpHost host = hostOf(url);
     try {
-      for (InetAddress address : InetAddress.getAllByName(host.getHostName())) {
+      for (InetAddress address : DIRECT.resolve(host.getHostName())) {
         try (var socket = new Socket()) {
           socket.connect(
               new InetSocketAddress(address, host.getPort()),
@@ -291,20 +304,12 @@ final class HookForwarder implements AutoCloseable {
   }
 
   private String targetOf(JsonNode hook) {
-    var query = new StringJoiner("&", "?", "").setEmptyValue("");
-    if (url.getRawQuery() != null) {
-      query.add(url.getRawQuery());
-    }
-    String[] received = hook.path("target").asString().split("\\?", 2);
-    if (received.length == 2) {
-      Stream.of(received[1].split("&", -1))
-          .filter(parameter -> !parameter.endsWith("(hidden)"))
-          .forEach(query::add);
-    }
-    String subPath = hook.path("subPath").asString("");
-    String path =
-        subPath.isEmpty() ? url.getRawPath() : url.getRawPath().replaceFirst("/$", "") + subPath;
-    return (path.isEmpty() ? "/" : path) + query;
+    String query =
+        Stream.of(RawQuery.of(hook.path("target").asString()).split("&", -1))
+            .filter(parameter -> !parameter.endsWith("(hidden)"))
+            .collect(Collectors.joining("&"));
+    return ForwardedTarget.of(
+        url, hook.path("subPath").asString(""), ForwardedTarget.withoutMethodOverride(query));
   }
 
   private static String startOf(@Nullable HttpEntity body) throws IOException {

@@ -80,8 +80,8 @@ final class PullCommand implements Callable<Integer> {
       paramLabel = "PART",
       converter = Part.class,
       description =
-          "Pass on the hook's method, path or query, such as method,path,query. Default: only the"
-              + " query of a GET hook.")
+          "Pass on the hook's method, path or query, such as method,path,query. Default: the"
+              + " query.")
   private Set<ForwardedPart> parts = Set.of();
 
   @Option(

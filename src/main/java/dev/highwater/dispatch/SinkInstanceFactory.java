@@ -1,6 +1,7 @@
 package dev.highwater.dispatch;
 
 import dev.highwater.body.LazyDecodedBody;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.dispatch.instance.ProviderSignatures;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.instance.SinkPolicies;
@@ -91,7 +92,7 @@ final class SinkInstanceFactory {
    * attempts fail.
    */
   SinksAwaitingInstall prepareStored(Source source) {
-    return prepare(source, (_, _) -> true);
+    return SettingFlaws.tolerating(() -> prepare(source, (_, _) -> true));
   }
 
   /** Takes the test of whether the sink of that name may have that unmet need. */

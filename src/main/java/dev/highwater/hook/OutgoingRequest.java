@@ -6,18 +6,19 @@ import java.util.Set;
 /**
  * An attempt's HTTP request as it is about to be sent, without its body.
  *
- * @param origin the scheme and authority, such as {@code https://app.example.com:8443}
+ * @param origin the scheme and authority, such as {@code https://app.example.com:8443}; empty for a
+ *     hook that is pulled, whose URL is unknown
  * @param target the raw path and query
  * @param headers including those that the transport adds
  * @param at Unix milliseconds
- * @param forwardsQuery whether the target has the query of the received request
+ * @param forwardsQuery whether the target has the query of the received request, verified or not
  */
 public record OutgoingRequest(
     String method, String origin, String target, Headers headers, long at, boolean forwardsQuery) {
 
   /** Headers that describe the new request, so that the received values do not apply. */
   private static final Set<String> OWN_HEADERS =
-      Set.of("host", "content-length", "user-agent", "webhook-id", "webhook-timestamp");
+      Set.of("host", "content-length", "webhook-id", "webhook-timestamp");
 
   /** Whether every request has this header, with a value that the sink chose. */
   public static boolean isOwnHeader(String name) {
@@ -26,8 +27,11 @@ public record OutgoingRequest(
 
   /** Whether a signature may cover this header: it is the sink's own, or arrives as received. */
   public boolean isSignable(String name, Headers received) {
-    return isOwnHeader(name)
-        || headers.all(name).equals(received.all(name).stream().map(String::trim).toList());
+    return isOwnHeader(name) || hasAsReceived(name, received);
+  }
+
+  public boolean hasAsReceived(String name, Headers received) {
+    return headers.all(name).equals(received.all(name).stream().map(String::trim).toList());
   }
 
   /** Returns a copy in which this header replaces all of the same name. */

@@ -15,6 +15,12 @@ public final class RawQuery {
 
   private RawQuery() {}
 
+  /** The query of a request's target, or empty. */
+  public static String of(String target) {
+    int mark = target.indexOf('?');
+    return mark < 0 ? "" : target.substring(mark + 1);
+  }
+
   /** The decoded parameter names. */
   public static Set<String> names(String query) {
     return Arrays.stream(query.split("&")).map(RawQuery::nameOf).collect(Collectors.toSet());

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs a hook again as its provider would. Sources implement it and HTTP sinks call it; it is here
+ * Signs a hook again as its provider would. Sources implement it and sinks call it; it is here
  * because neither module sees the other. Thread-safe.
  */
 public interface SignatureRenewer {
@@ -40,9 +40,27 @@ public interface SignatureRenewer {
     return null;
   }
 
-  /** Whether the provider signs a time, so that consumers refuse an old signature. */
-  default boolean expires() {
+  /** Whether forwarding the provider's headers unchanged can leave a consumer unable to verify. */
+  default boolean isPerishable() {
     return false;
+  }
+
+  /**
+   * Whether {@link #renew} would gain a consumer nothing. Reads the body only if the source lists
+   * several secrets.
+   */
+  default boolean isCurrent(Hook.Content received, OutgoingRequest request) {
+    return true;
+  }
+
+  /** Whether a renewal needs the consumer's URL. */
+  default boolean signsUrl() {
+    return false;
+  }
+
+  /** The query that was verified in place of the hook's own; null if that is not the case. */
+  default @Nullable String queryVerifiedInstead(Hook.Content received) {
+    return null;
   }
 
   /** Whether the request carries a signature of the provider whose time is out of tolerance. */

@@ -80,14 +80,15 @@ public final class ProxyRouter implements HttpRoutePlanner, DnsResolver {
   public HttpRoute determineRoute(HttpHost host, HttpContext context) throws HttpException {
     HttpHost target = RoutingSupport.normalize(host, DefaultSchemePortResolver.INSTANCE);
     boolean tls = target.getSchemeName().equalsIgnoreCase("https");
-    if (!proxy.appliesTo(target.getHostName(), target.getPort())) {
+    String name = HostNames.toAscii(target.getHostName());
+    if (!proxy.appliesTo(name, target.getPort())) {
       return new HttpRoute(target, null, tls);
     }
     var hop = new HttpHost("http", PROXY_ALIAS, proxy.port());
     logIn(hop, context);
     InetAddress address;
     try {
-      address = tunnels.of(target.getHostName(), target.getPort());
+      address = tunnels.of(name, target.getPort());
     } catch (UnknownHostException e) {
       throw new HttpException("no route", e);
     }
@@ -128,7 +129,9 @@ public final class ProxyRouter implements HttpRoutePlanner, DnsResolver {
 
   @Override
   public InetAddress[] resolve(String host) throws UnknownHostException {
-    return host.equals(PROXY_ALIAS) ? unchecked.all(proxy.host()) : checked.all(host);
+    return host.equals(PROXY_ALIAS)
+        ? unchecked.all(proxy.host())
+        : checked.all(HostNames.toAscii(host));
   }
 
   @Override

@@ -43,7 +43,6 @@ public final class ForwardedHeaderSelector {
           "forwarded",
           "proxy",
           "true-client-ip",
-          "user-agent",
           "via",
           "x-client-ip",
           "x-cluster-client-ip",
@@ -88,15 +87,18 @@ public final class ForwardedHeaderSelector {
   /** Returns the forwarded headers by lower-case name, with repeated values joined. */
   public static Map<String, String> joined(Headers headers) {
     Map<String, String> joined = new LinkedHashMap<>();
-    forEach(
-        headers,
-        (name, value) ->
-            joined.merge(
-                name.toLowerCase(Locale.ROOT),
-                value,
-                // A list of media types is none that a consumer can parse.
-                (a, b) -> name.equalsIgnoreCase("content-type") ? a : a + ", " + b));
+    forEach(headers, joiningInto(joined));
     return joined;
+  }
+
+  /** Returns what adds a header to the map as {@link #joined} does. */
+  public static BiConsumer<String, String> joiningInto(Map<String, String> joined) {
+    return (name, value) ->
+        joined.merge(
+            name.toLowerCase(Locale.ROOT),
+            value,
+            // A list of media types is none that a consumer can parse.
+            (a, b) -> name.equalsIgnoreCase("content-type") ? a : a + ", " + b);
   }
 
   /** Whether a header of this name reaches sinks, unless {@code Connection} names it. */

@@ -36,15 +36,6 @@ class SourceDescriptionTest {
   private static final SourceDescription DESCRIPTION = SourceDescription.INSTANCE;
 
   @Test
-  void theFormRenewsSignaturesThatExpireOrCoverTheUrl() {
-    assertThat(DESCRIPTION.types())
-        .filteredOn(SourceType::renewedByDefault)
-        .extracting(SourceType::name)
-        .contains("stripe", "hubspot", "square", "trello", "twilio")
-        .doesNotContain("github", "gitlab", "http-signature", "linear", "none");
-  }
-
-  @Test
   void describesEverySourceSettingWithItsType() {
     Map<String, String> bound = shapesOf(SourceProperties.class);
     bound.remove("sinks");

@@ -10,6 +10,7 @@ import dev.highwater.source.sample.SampleEvents;
 import dev.highwater.source.schema.SourceType;
 import dev.highwater.source.signature.ProviderSignatureSchemes;
 import dev.highwater.source.signature.SignatureVector;
+import dev.highwater.source.signature.scheme.SchemeRenewer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,8 +35,7 @@ final class ProviderPage {
 
   /** How the application behind the example's sink knows that a hook is genuine. */
   private enum Proof {
-    RENEWED,
-    FORWARDED,
+    PROVIDER_SIGNATURE,
     SINK_SIGNATURE
   }
 
@@ -78,11 +78,8 @@ final class ProviderPage {
     blocks.add("```yaml\n" + settings() + "```");
     paragraph(
         switch (proof()) {
-          case RENEWED ->
-              "With `renew-signature`, the sink signs each attempt as %s would. Your application can therefore verify it with the same secret, even if the hook had to wait."
-                  .formatted(sender);
-          case FORWARDED ->
-              "The sink forwards %s signature, which stays valid, so your application can verify it with the same secret."
+          case PROVIDER_SIGNATURE ->
+              "Your application can verify %s signature with the same secret, even if the hook had to wait."
                   .formatted(possessive());
           case SINK_SIGNATURE ->
               "The sink signs each attempt with its own secret, which your application [verifies](../sinks/http-signing.md) with a Standard Webhooks library.";
@@ -118,10 +115,8 @@ final class ProviderPage {
     source.addAll(
         List.of(
             "sinks:", "  - name: app", "    type: http", "    url: http://localhost:3000/hooks"));
-    switch (proof()) {
-      case RENEWED -> source.add("    renew-signature: true");
-      case SINK_SIGNATURE -> source.add("    secrets: [\"${" + SINK_SECRET + "}\"]");
-      case FORWARDED -> {}
+    if (proof() == Proof.SINK_SIGNATURE) {
+      source.add("    secrets: [\"${" + SINK_SECRET + "}\"]");
     }
     return "highwater:\n  sources:\n    "
         + name
@@ -141,13 +136,11 @@ final class ProviderPage {
 
   private Proof proof() {
     ProviderSignatureSchemes signing = provider.signing();
-    if (splits() || !signing.isRenewable()) {
-      return Proof.SINK_SIGNATURE;
-    }
-    if (signing.needsRenewal()) {
-      return Proof.RENEWED;
-    }
-    return signing.hasTimestamp() ? Proof.SINK_SIGNATURE : Proof.FORWARDED;
+    boolean isRenewable =
+        signing.isRenewable()
+            && signing.variants().stream()
+                .allMatch(variant -> SchemeRenewer.supports(variant.scheme()));
+    return isRenewable && !splits() ? Proof.PROVIDER_SIGNATURE : Proof.SINK_SIGNATURE;
   }
 
   private boolean splits() {
@@ -250,8 +243,7 @@ final class ProviderPage {
             ? "With `split: true`, each of them [becomes a hook of its own](../guides/split.md)."
             : "To [make each a hook of its own](../guides/split.md), give the source `split: true`.",
         switch (proof()) {
-          case RENEWED -> "Then replace the sink's `renew-signature` with `secrets` of its own.";
-          case FORWARDED ->
+          case PROVIDER_SIGNATURE ->
               "A part lacks %s signature, so then give the sink `secrets` of its own."
                   .formatted(possessive());
           case SINK_SIGNATURE -> "";

@@ -19,19 +19,25 @@ public final class ProviderSignatures {
 
   /** Returns the source's signature, with the first reason why this sink cannot renew it. */
   public static ProviderSignature of(Source source, SinkDefinition sink, Transform transform) {
-    var signature = ProviderSignature.of(source.verifier().renewer());
-    return signature.obstacle() != null
-        ? signature
-        : new ProviderSignature(
-            signature.renewer(), conflict(source, sink, transform, signature.renewer().headers()));
+    var signature = ProviderSignature.of(source.verifier().renewer(), source.secretLocations());
+    String partial = source.split().isOn() ? "the source's split" : bodySetting(sink.common());
+    return new ProviderSignature(
+            signature.renewer(),
+            signature.secrets(),
+            signature.obstacle(),
+            partial == null ? null : replacesBody(partial))
+        .withObstacle(conflict(source, transform, signature.renewer().headers()));
+  }
+
+  private static String replacesBody(String setting) {
+    return "%s sends a body that the provider did not sign; remove it, or %s"
+        .formatted(setting, ProviderSignature.USE_OWN_SIGNATURE);
   }
 
   private static @Nullable String conflict(
-      Source source, SinkDefinition sink, Transform transform, Set<String> signatureHeaders) {
-    String bodySetting = source.split().isOn() ? "the source's split" : bodySetting(sink.common());
-    if (bodySetting != null) {
-      return "%s sends a body that the provider did not sign; remove it, or %s"
-          .formatted(bodySetting, ProviderSignature.USE_OWN_SIGNATURE);
+      Source source, Transform transform, Set<String> signatureHeaders) {
+    if (transform.body() != null) {
+      return replacesBody("transform.body");
     }
     for (String header : signatureHeaders) {
       if (source.secretLocations().headers().contains(header)) {
@@ -50,9 +56,6 @@ public final class ProviderSignatures {
   }
 
   private static @Nullable String bodySetting(CommonSinkSettings settings) {
-    if (settings.transform().body() != null) {
-      return "transform.body";
-    }
     if (settings.inlineMax() != null) {
       return "inline-max";
     }
@@ -60,18 +63,18 @@ public final class ProviderSignatures {
   }
 
   /**
-   * What an HTTP sink takes from its source's verifier. If that changes, the sink must be replaced,
-   * or it would go on signing with a withdrawn secret. Sinks that never sign with the source's
-   * secrets survive a rotation, and so keep their breaker and connections.
+   * What a sink takes from its source's verifier. If that changes, the sink must be replaced, or it
+   * would go on signing with a withdrawn secret. Sinks that never sign with the source's secrets
+   * survive a rotation, and so keep their breaker and connections.
    */
   static List<Object> traits(Source source, SinkDefinition sink) {
-    if (!sink.type().equals("http")) {
+    if (!sink.type().equals("http") && !sink.type().equals("pull")) {
       return List.of();
     }
     SignatureRenewer renewer = source.verifier().renewer();
     boolean maySign =
         sink.has("renew-signature")
-            || (sink.has("secrets") && renewer.headers().contains("svix-signature"));
+            || ProviderSignature.of(renewer, source.secretLocations()).isPerishable();
     return List.of(
         Objects.toString(renewer.obstacle(), ""),
         renewer.expiryInputs(),

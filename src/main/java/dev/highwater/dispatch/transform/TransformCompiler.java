@@ -60,7 +60,8 @@ public final class TransformCompiler {
     if (ForwardedHeaderSelector.isReserved(name)) {
       throw new IllegalArgumentException(key + " is set by Highwater");
     }
-    if (!ForwardedHeaderSelector.isForwarded(name)) {
+    if (!ForwardedHeaderSelector.isForwarded(name)
+        || ForwardedHeaderSelector.normalize(name).equals("user-agent")) {
       throw new IllegalArgumentException(
           key + " must not depend on the hook; give it a fixed value in headers");
     }

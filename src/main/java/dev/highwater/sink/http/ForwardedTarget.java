@@ -5,10 +5,11 @@ import dev.highwater.hook.HookPath;
 import dev.highwater.hook.RawQuery;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Combines a sink's URL with a hook's sub-path and query, both as they were sent. */
 public final class ForwardedTarget {
@@ -16,13 +17,12 @@ public final class ForwardedTarget {
 
   /** Returns the path and query to request. */
   static String of(URI url, Set<ForwardedPart> parts, Hook.Content hook) {
-    int mark = hook.target().indexOf('?');
     return of(
         url,
         parts.contains(ForwardedPart.PATH)
             ? HookPath.of(hook.source(), hook.target()).subPath()
             : "",
-        parts.contains(ForwardedPart.QUERY) && mark >= 0 ? hook.target().substring(mark + 1) : "");
+        parts.contains(ForwardedPart.QUERY) ? RawQuery.of(hook.target()) : "");
   }
 
   /** Returns the path and query to request. A part that is not forwarded is empty. */
@@ -37,25 +37,38 @@ public final class ForwardedTarget {
     return query.isEmpty() ? path : path + "?" + query;
   }
 
-  /**
-   * A sender must not override the sink's own parameters, even at a consumer that ignores case or
-   * splits at semicolons.
-   */
+  /** Many frameworks take the request's method from {@code _method}, which no signature covers. */
+  public static String withoutMethodOverride(String query) {
+    return without(Set.of("_method"), query);
+  }
+
+  /** A sender must not override the sink's own parameters. */
   static String merge(String own, String sent) {
     if (own.isEmpty()) {
       return sent;
     }
-    Set<String> reserved = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    reserved.addAll(names(own));
-    reserved.remove("");
-    String others =
-        Arrays.stream(sent.split("&", -1))
-            .filter(parameter -> names(parameter).stream().noneMatch(reserved::contains))
-            .collect(Collectors.joining("&"));
+    String others = without(names(own).collect(Collectors.toSet()), sent);
     return others.isEmpty() ? own : own + "&" + others;
   }
 
-  private static Set<String> names(String query) {
-    return RawQuery.names(query.replace(';', '&'));
+  /** Rails, PHP and Express read {@code key[]} and {@code key[a]} as {@code key}. */
+  private static String without(Set<String> reserved, String query) {
+    return Arrays.stream(query.split("&", -1))
+        .filter(
+            parameter ->
+                names(parameter)
+                    .noneMatch(
+                        name ->
+                            reserved.contains(name) || reserved.contains(name.split("\\[", 2)[0])))
+        .collect(Collectors.joining("&"));
+  }
+
+  /** A consumer may ignore case or split at semicolons, and PHP reads a dot or space as "_". */
+  private static Stream<String> names(String query) {
+    return RawQuery.names(query.replace(';', '&').replace('+', ' ')).stream()
+        .map(
+            name ->
+                name.stripLeading().toLowerCase(Locale.ROOT).replace('.', '_').replace(' ', '_'))
+        .filter(name -> !name.isEmpty());
   }
 }

@@ -8,6 +8,7 @@ import dev.highwater.sink.ClaimCheckReference;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryHeaders;
 import dev.highwater.sink.ForwardedHeaderSelector;
+import dev.highwater.sink.ProviderSignature;
 import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
 import java.net.URI;
@@ -25,6 +26,7 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.message.BasicHttpRequest;
 import org.apache.hc.core5.net.URIAuthority;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the request for an attempt, in two steps: {@link #build} gives it in the form that
@@ -34,31 +36,41 @@ import org.apache.hc.core5.net.URIAuthority;
 final class HttpRequestBuilder {
   private static final String HOST = "host";
   private static final String CONTENT_LENGTH = "content-length";
+  private static final String USER_AGENT = "user-agent";
 
-  /** The host, the length, the credential and those of {@link DeliveryHeaders}. */
-  private static final int USUAL_OWN_HEADERS = 10;
+  /** The user agent, the host, the length, the credential and those of {@link DeliveryHeaders}. */
+  private static final int USUAL_OWN_HEADERS = 11;
 
   private final URI url;
   private final String authority;
   private final String origin;
-  private final Set<ForwardedPart> forwarded;
+  private final @Nullable Set<ForwardedPart> forwarded;
+  private final ProviderSignature signature;
+
+  /** For a hook that has none; null if the sink's headers set one. */
+  private final @Nullable String userAgent;
 
   /** The parsed URL. Never changed. */
   private final HttpRequest template;
 
-  /** The user agent and the configured headers. */
+  /** The configured headers. */
   private final List<Header> fixedHeaders;
 
   private final Set<String> configuredNames;
   private final InstantSource clock;
 
-  HttpRequestBuilder(HttpSinkSettings settings, URI url, InstantSource clock, String userAgent) {
-    this.url = url;
+  HttpRequestBuilder(
+      HttpSinkSettings settings,
+      ProviderSignature signature,
+      InstantSource clock,
+      String userAgent) {
+    this.url = settings.target();
+    this.signature = signature;
     this.forwarded = settings.forward();
     this.template = new BasicHttpRequest("POST", url);
-    template.setHeader("user-agent", userAgent);
     Map<String, String> configured = configuredHeaders(settings);
     configured.forEach(template::setHeader);
+    this.userAgent = template.containsHeader(USER_AGENT) ? null : userAgent;
     String scheme = template.getScheme();
     UrlHost fixed = settings.fixedHost();
     if (fixed != null) {
@@ -111,6 +123,9 @@ final class HttpRequestBuilder {
         add.accept(header.getName(), header.getValue());
       }
     }
+    if (userAgent != null && !hasName(headers, USER_AGENT)) {
+      add.accept(USER_AGENT, userAgent);
+    }
     add.accept(HOST, authority);
     add.accept(CONTENT_LENGTH, Integer.toString(body.length));
     DeliveryHeaders.forEach(attempt, now, add);
@@ -118,12 +133,35 @@ final class HttpRequestBuilder {
       add.accept("authorization", credential.header());
     }
     return new OutgoingRequest(
-        forwarded.contains(ForwardedPart.METHOD) ? hook.method() : "POST",
+        isListed(ForwardedPart.METHOD) ? hook.method() : "POST",
         origin,
-        forwarded.isEmpty() ? template.getPath() : ForwardedTarget.of(url, forwarded, hook),
+        targetOf(attempt),
         Headers.of(headers.toArray(String[]::new)),
         now,
-        forwarded.contains(ForwardedPart.QUERY));
+        isListed(ForwardedPart.QUERY));
+  }
+
+  private boolean isListed(ForwardedPart part) {
+    return forwarded != null && forwarded.contains(part);
+  }
+
+  private String targetOf(DeliveryAttempt attempt) {
+    if (forwarded != null) {
+      return ForwardedTarget.of(url, forwarded, attempt.hook().content());
+    }
+    String query = signature.queryOf(attempt);
+    return query.isEmpty()
+        ? template.getPath()
+        : ForwardedTarget.of(url, "", ForwardedTarget.withoutMethodOverride(query));
+  }
+
+  private static boolean hasName(List<String> pairs, String name) {
+    for (int i = 0; i < pairs.size(); i += 2) {
+      if (pairs.get(i).equalsIgnoreCase(name)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Converts a request for the transport, which adds {@code Host} and the length itself. */

@@ -8,6 +8,7 @@ import dev.highwater.redaction.CredentialMasker;
 import dev.highwater.sink.AttemptTimeout;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.sink.MessageClass;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
@@ -72,7 +73,10 @@ final class HttpSink implements Sink {
     Duration left = Duration.ofNanos(deadline.nanos() - System.nanoTime());
     Supplier<RequestSigner.Signed> sign =
         () -> signer.sign(attempt, writer.build(attempt, body, credential), body);
-    RequestSigner.Signed signed = signer.readsBody() ? attempt.passOver(body, sign) : sign.get();
+    boolean waits =
+        body.length > MessageClass.MAX_SMALL_BYTES
+            && signer.readsBody(attempt, writer.build(attempt, body, credential));
+    RequestSigner.Signed signed = waits ? attempt.passOver(body, sign) : sign.get();
     Response response;
     try {
       response =

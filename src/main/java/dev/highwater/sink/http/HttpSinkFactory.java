@@ -4,6 +4,7 @@ import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.config.SettingWarnings;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.net.HostNames;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.ProviderApiClient;
 import dev.highwater.sink.Sink;
@@ -151,12 +152,6 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
           "Sink %s: %s %s. Until that is corrected, it is sent under a wrong name"
               .formatted(spec.label(), mistake.key(), mistake.problem()));
     }
-    if (RenewalSettingsCheck.isAdvisable(settings, spec.providerSignature())) {
-      SettingWarnings.warn(
-          LOG,
-          "Sink %s of source %s passes on a signature that expires, so an application that checks it refuses late retries. Set renew-signature: true on the sink, or false if nothing checks it"
-              .formatted(spec.name(), spec.source()));
-    }
     var signer = new RequestSigner(settings, spec.providerSignature());
     var success = new SuccessRule(spec.source(), settings.success());
     URI url = settings.target();
@@ -173,7 +168,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     return new HttpSink(
         spec.source(),
         settings,
-        new HttpRequestBuilder(settings, url, clock, userAgent),
+        new HttpRequestBuilder(settings, spec.providerSignature(), clock, userAgent),
         signer,
         success,
         authorization(settings, policy),
@@ -189,7 +184,8 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     }
     HttpHost to = HttpUrlParser.host(settings.target());
     SinkSettingsBinder.require(
-        HttpUrlParser.isTls(settings.target()) || !proxy.appliesTo(to.getHostName(), to.getPort()),
+        HttpUrlParser.isTls(settings.target())
+            || !proxy.appliesTo(HostNames.toAscii(to.getHostName()), to.getPort()),
         "headers.Host cannot pass a forward proxy over plain http; use an https:// url, or add its host to "
             + OutboundProxy.SETTING
             + ".no-proxy");

@@ -9,6 +9,7 @@ import dev.highwater.config.Setting.Kind;
 import dev.highwater.config.SettingValueParser;
 import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.SharedSetting;
+import dev.highwater.sink.SignatureRenewal;
 import dev.highwater.sink.SinkMapReader;
 import dev.highwater.sink.UrlHost;
 import dev.highwater.sink.http.auth.OAuth2TokenClient;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of an http sink. At most one of {@code bearerToken}, {@code basic}, {@code oauth2}
  * and an {@code authorization} header may be set.
  *
- * @param renewSignature if null, the signature is renewed only as far as {@link SvixHeaders} needs
- *     it
+ * @param renewSignature see {@link SignatureRenewal}
+ * @param forward null for the default, which is a query with fewer parameters than {@code query}
  */
 @Setting(title = "HTTP", help = "Posts each hook to your service.")
 public record HttpSinkSettings(
@@ -51,11 +52,10 @@ public record HttpSinkSettings(
     @Setting(
             title = "Renew signature",
             help =
-                "Signs each attempt again with the source's secret, for the current time and"
-                    + " this URL, so that your application's own check of the provider's signature"
-                    + " passes.",
+                "By default, the provider's signature is renewed when your application would"
+                    + " refuse it. `false` never renews it, and `true` does for every attempt.",
             since = FeatureLevel.CONSUMER_SETTINGS,
-            main = true)
+            group = "Authentication")
         @Nullable Boolean renewSignature,
     @Setting(
             title = "Signing secret",
@@ -94,10 +94,10 @@ public record HttpSinkSettings(
     @Setting(
             title = "Forward",
             help =
-                "Passes these on from the original request. `path` appends the sub-path to the"
-                    + " URL.",
+                "What to pass on from the original request: by default its query, and with `[]`"
+                    + " nothing. `path` appends the sub-path to the URL.",
             group = "Request")
-        Set<ForwardedPart> forward,
+        @Nullable Set<ForwardedPart> forward,
     @Setting(
             title = "Permanent status",
             help =
@@ -196,10 +196,6 @@ public record HttpSinkSettings(
 
   @Nullable UrlHost fixedHost() {
     return UrlHost.fixedIn(headers);
-  }
-
-  boolean renewsSignature() {
-    return Boolean.TRUE.equals(renewSignature);
   }
 
   boolean isHttp2() {

@@ -2,9 +2,11 @@ package dev.highwater.sink.http;
 
 import static dev.highwater.redaction.RequestSecrets.HIDDEN;
 
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.OutgoingRequest;
 import dev.highwater.sink.DeliveryAttempt;
+import dev.highwater.sink.ProviderSignature;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
 import java.time.Instant;
@@ -29,29 +31,42 @@ public final class MaskedRequests {
     return HttpRequestBuilder.bodyOf(attempt);
   }
 
+  /** For a caller that knows only the headers in which the source expects a signature. */
+  public OutgoingRequest of(
+      Map<String, String> sinkSettings,
+      DeliveryAttempt attempt,
+      Set<String> signatures,
+      Instant at) {
+    var secrets = new dev.highwater.redaction.SecretLocations(Set.of(), Set.of(), signatures, true);
+    return of(sinkSettings, attempt, ProviderSignature.of(() -> null, secrets), at);
+  }
+
   /**
    * Returns the request. Its target is hidden, as the API hides the path and query of a sink's URL.
    *
-   * @param providerSignatures the headers in which the source expects a signature
+   * @param signature that of the sink's source
    * @throws IllegalArgumentException if the settings are invalid
    */
   public OutgoingRequest of(
       Map<String, String> sinkSettings,
       DeliveryAttempt attempt,
-      Set<String> providerSignatures,
+      ProviderSignature signature,
       Instant at) {
-    HttpSinkSettings settings = SinkSettingsBinder.bind(HttpSinkSettings.class, sinkSettings);
+    HttpSinkSettings settings =
+        SettingFlaws.tolerating(
+            () -> SinkSettingsBinder.bind(HttpSinkSettings.class, sinkSettings));
     OutgoingRequest request =
-        new HttpRequestBuilder(settings, settings.target(), InstantSource.fixed(at), userAgent)
+        new HttpRequestBuilder(settings, signature, InstantSource.fixed(at), userAgent)
             .build(attempt, bodyOf(attempt), AuthorizationHeaderSupplier.Credential.NONE);
     Headers built = request.headers();
+    boolean renews = new RequestSigner(settings, signature).renews(attempt, request);
     for (var header : HttpRequestBuilder.configuredHeaders(settings).entrySet()) {
       if (!SinkCredentials.isPublic(header.getKey(), header.getValue())) {
         request = request.with(header.getKey(), HIDDEN);
       }
     }
-    for (String name : providerSignatures) {
-      if (settings.renewsSignature() && built.first(name) != null) {
+    for (String name : signature.secrets().signatureHeaders()) {
+      if (renews && built.first(name) != null) {
         request = request.with(name, HIDDEN);
       }
     }

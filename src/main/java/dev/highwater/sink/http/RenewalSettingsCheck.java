@@ -5,35 +5,13 @@ import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.ProviderSignature;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Refuses {@code renew-signature} where the consumer could never verify the result, and finds the
- * sinks that probably need it.
- */
+/** Finds the settings of an HTTP sink with which no consumer could verify a renewed signature. */
 final class RenewalSettingsCheck {
 
   private RenewalSettingsCheck() {}
 
-  /** Throws an {@link IllegalArgumentException} that says what to do instead. */
-  static void check(HttpSinkSettings settings, ProviderSignature signature) {
-    String obstacle = settings.renewsSignature() ? obstacle(settings, signature) : null;
-    if (obstacle != null) {
-      throw new IllegalArgumentException("renew-signature cannot be used because " + obstacle);
-    }
-  }
-
-  /** Whether late attempts carry only an expired signature, and the sink has not chosen that. */
-  static boolean isAdvisable(HttpSinkSettings settings, ProviderSignature signature) {
-    return settings.renewSignature() == null
-        && settings.secrets().isEmpty()
-        && signature.renewer().expires()
-        && obstacle(settings, signature) == null;
-  }
-
   /** Why the sink cannot renew the signature and what to do instead, or null. */
   static @Nullable String obstacle(HttpSinkSettings settings, ProviderSignature signature) {
-    if (signature.obstacle() != null) {
-      return signature.obstacle();
-    }
     for (String header : signature.renewer().headers()) {
       String conflict = conflict(settings, header);
       if (conflict != null) {

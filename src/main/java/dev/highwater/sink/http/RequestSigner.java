@@ -9,15 +9,15 @@ import dev.highwater.hook.VerificationStatus;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.ProviderSignature;
+import dev.highwater.sink.SignatureRenewal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a request's signatures: the provider's, if the sink renews it, and the sink's own. Both may
- * share a Standard Webhooks header, which is a list. By default a sink does neither, and the
- * provider's signature is forwarded like any other header. Immutable.
+ * Adds a request's signatures: the provider's, if it is due for renewal, and the sink's own. Both
+ * may share a Standard Webhooks header, which is a list. Immutable.
  */
 final class RequestSigner {
 
@@ -27,71 +27,61 @@ final class RequestSigner {
 
   private final List<SigningSecret> secrets;
   private final SignatureRenewer renewer;
-  private final boolean renews;
-  private final boolean mayRenewForSvix;
+  private final SignatureRenewal renewal;
+  private final boolean keepsProviderSignature;
   private final boolean signsSvixHeaders;
-  private final boolean canRenew;
 
   /**
    * A signed request.
    *
-   * @param isRenewed whether the provider's signature is a new one
+   * @param lacksRenewal whether the provider's signature was due, but the hook may not be signed
    */
-  record Signed(OutgoingRequest request, boolean isRenewed) {}
+  record Signed(OutgoingRequest request, boolean lacksRenewal) {}
 
   RequestSigner(HttpSinkSettings settings, ProviderSignature signature) {
-    RenewalSettingsCheck.check(settings, signature);
     this.secrets = settings.signingSecrets();
     this.renewer = signature.renewer();
-    this.renews = settings.renewsSignature();
-    this.mayRenewForSvix = settings.renewSignature() == null;
+    this.renewal =
+        new SignatureRenewal(
+            settings.renewSignature(),
+            signature.withObstacle(RenewalSettingsCheck.obstacle(settings, signature)));
+    this.keepsProviderSignature = Boolean.FALSE.equals(settings.renewSignature());
     this.signsSvixHeaders =
         !secrets.isEmpty()
             && settings.headers().keySet().stream()
                 .noneMatch(name -> ForwardedHeaderSelector.normalize(name).startsWith("svix-"));
-    this.canRenew = RenewalSettingsCheck.obstacle(settings, signature) == null;
   }
 
-  /** Whether the sink is set to sign, which takes a pass over the body. */
-  boolean readsBody() {
-    return renews || !secrets.isEmpty();
+  /** Whether signing this request takes a pass over the body. */
+  boolean readsBody(DeliveryAttempt attempt, OutgoingRequest request) {
+    return !secrets.isEmpty() || renews(attempt, request);
+  }
+
+  boolean renews(DeliveryAttempt attempt, OutgoingRequest request) {
+    return renewal.isDue(attempt, request);
   }
 
   /** Signs a request that already has {@code webhook-id} and {@code webhook-timestamp}. */
   Signed sign(DeliveryAttempt attempt, OutgoingRequest request, byte[] body) {
-    if (!readsBody()) {
-      return new Signed(request, false);
-    }
-    boolean hasSvix = signsSvixHeaders && SvixHeaders.areIn(request.headers());
-    // Both signatures share svix-timestamp, so the sink's can be current only if the provider's is.
-    boolean needsSvixTime = hasSvix && mayRenewForSvix && SvixHeaders.isStale(request);
-    boolean renewsForSvix = needsSvixTime && renewer.headers().contains(SvixHeaders.SIGNATURE);
-    OutgoingRequest renewed = renews || renewsForSvix ? renew(attempt, request) : null;
+    boolean isDue = renews(attempt, request);
+    OutgoingRequest renewed = isDue ? renewal.renew(attempt, request) : null;
     OutgoingRequest signed = renewed == null ? request : renewed;
-    if (hasSvix) {
+    if (signsSvixHeaders && SvixHeaders.areIn(request.headers())) {
       signed = withOwnSvixSignature(attempt, signed, body);
     }
     if (!secrets.isEmpty()) {
       signed = withOwnSignature(signed, ID, TIMESTAMP, SIGNATURE, body);
     }
-    return new Signed(signed, renewed != null);
+    return new Signed(signed, isDue && renewed == null);
   }
 
-  private @Nullable OutgoingRequest renew(DeliveryAttempt attempt, OutgoingRequest request) {
-    // A flagged hook may have failed a check that cannot be repeated, such as of its certificate.
-    return attempt.sendsReceivedBody()
-            && !HookPart.isPart(attempt.received().headers())
-            && attempt.received().verification() != VerificationStatus.FAILED
-        ? renewer.renew(attempt.received(), request)
-        : null;
-  }
-
+  /** Both signatures share the time, so the provider's goes if it is stale and was not renewed. */
   private OutgoingRequest withOwnSvixSignature(
       DeliveryAttempt attempt, OutgoingRequest request, byte[] body) {
     boolean isProviderSigned = request.headers().first(SvixHeaders.SIGNATURE) != null;
     // Where Highwater never verified the provider's signature, the consumer may depend on it.
     boolean isSpent =
-        (renews || mayRenewForSvix)
+        !keepsProviderSignature
             && attempt.received().verification() == VerificationStatus.VERIFIED
             && renewer.headers().contains(SvixHeaders.SIGNATURE)
             && SvixHeaders.isStale(request);
@@ -118,23 +108,16 @@ final class RequestSigner {
 
   /** Says why a consumer that checks the provider's signature would refuse the request, or null. */
   @Nullable String hint(DeliveryAttempt attempt, Signed signed) {
-    if (signed.isRenewed()) {
-      return null;
-    }
-    if (HookPart.isPart(attempt.received().headers())) {
-      return null;
-    }
-    if (renews) {
+    if (signed.lacksRenewal()) {
       return attempt.received().verification() == VerificationStatus.FAILED
-          ? "renew-signature did not sign this hook, because it failed verification"
-          : "renew-signature did not sign this hook, because no current secret of the source verifies all that it would sign, or its external-url or tolerance has changed";
+          ? "the provider's signature was not renewed, because the hook failed verification"
+          : "the provider's signature was not renewed, because no current secret of the source verifies all that it would cover, or its external-url or tolerance has changed";
     }
-    if (!renewer.hasExpired(signed.request(), attempt.hook().content().body())) {
-      return null;
-    }
-    return canRenew
-        ? "the provider's signature has expired; if the consumer checks it, set renew-signature: true on the sink"
-        : "the provider's signature has expired and renew-signature cannot renew it here; "
-            + ProviderSignature.USE_OWN_SIGNATURE;
+    return !keepsProviderSignature
+            && !HookPart.isPart(attempt.received().headers())
+            && renewer.hasExpired(signed.request(), attempt.hook().content().body())
+        ? "the provider's signature has expired and cannot be renewed here; "
+            + ProviderSignature.USE_OWN_SIGNATURE
+        : null;
   }
 }

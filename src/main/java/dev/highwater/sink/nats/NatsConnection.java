@@ -2,6 +2,7 @@ package dev.highwater.sink.nats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.net.BouncyCastle;
 import dev.highwater.sink.BrokerUrl;
 import dev.highwater.sink.ConnectedBroker;
 import dev.highwater.sink.egress.EgressDialer;
@@ -167,6 +168,8 @@ final class NatsConnection {
       options.token(endpoint.token().toCharArray());
     }
     if (endpoint.credentials() != null) {
+      // The client signs the login with Bouncy Castle.
+      BouncyCastle.useJavaOnly();
       options.authHandler(Nats.staticCredentials(endpoint.credentials().getBytes(UTF_8)));
     }
     return options.build();

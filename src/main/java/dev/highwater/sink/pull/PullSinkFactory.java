@@ -17,11 +17,11 @@ public record PullSinkFactory(InstantSource clock) implements SinkFactory {
 
   @Override
   public Sink create(SinkFactoryInput spec) {
-    PullSinkSettings.bind(spec.settings());
+    PullSinkSettings settings = PullSinkSettings.bind(spec.settings());
     require(
         spec.common().breaker().equals(CommonSinkSettings.DEFAULT.breaker()),
         "breaker has no effect on a pull sink, which uses no attempts while its consumer is down;"
             + " remove it");
-    return new PullSink(clock);
+    return new PullSink(clock, settings, spec.providerSignature());
   }
 }

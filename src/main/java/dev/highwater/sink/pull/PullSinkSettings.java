@@ -53,7 +53,14 @@ public record PullSinkSettings(
             min = "1",
             max = "10000",
             group = "Leases and token rotation")
-        Integer maxInFlight)
+        Integer maxInFlight,
+    @Setting(
+            title = "Renew signature",
+            help =
+                "By default, the provider's signature is renewed when your application would"
+                    + " refuse it. `false` never renews it, and `true` does for every lease.",
+            group = "Authentication")
+        @Nullable Boolean renewSignature)
     implements DeclaredSettings.Checked {
 
   public static final String TYPE = "pull";

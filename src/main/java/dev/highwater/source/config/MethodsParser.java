@@ -157,6 +157,7 @@ final class MethodsParser {
     // A log sink delivers nowhere, and a pulled item always has the query.
     if (sink.type().equals("log")
         || sink.type().equals("pull")
+        || (sink.type().equals("http") && !sink.has("forward"))
         || sink.settings().entrySet().stream().anyMatch(MethodsParser::forwardsQuery)
         || readsQuery(sink.common().transform().body(), Expression.Kind.BODY)
         || sink.common().transform().headers().values().stream()

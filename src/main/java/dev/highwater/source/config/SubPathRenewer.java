@@ -44,8 +44,23 @@ record SubPathRenewer(SignatureRenewer base, Function<String, @Nullable RequestV
   }
 
   @Override
-  public boolean expires() {
-    return base.expires();
+  public boolean isPerishable() {
+    return base.isPerishable();
+  }
+
+  @Override
+  public boolean isCurrent(Hook.Content received, OutgoingRequest request) {
+    return base.isCurrent(received, request);
+  }
+
+  @Override
+  public boolean signsUrl() {
+    return base.signsUrl();
+  }
+
+  @Override
+  public @Nullable String queryVerifiedInstead(Hook.Content received) {
+    return base.queryVerifiedInstead(received);
   }
 
   @Override

@@ -22,7 +22,6 @@ import java.util.Objects;
  * @param main settings that are folded away for other types
  * @param unused settings that it rejects or ignores
  * @param renewable whether its sinks can have {@code renew-signature}
- * @param renewedByDefault whether the form switches that on for a new sink
  */
 public record SourceType(
     String name,
@@ -34,8 +33,7 @@ public record SourceType(
     List<String> required,
     List<String> main,
     List<String> unused,
-    boolean renewable,
-    boolean renewedByDefault) {
+    boolean renewable) {
 
   /**
    * Combines a provider's definition with its entry in {@code providers.yml}.
@@ -69,8 +67,7 @@ public record SourceType(
         List.copyOf(required),
         needsToken ? List.of("verify-token") : List.of(),
         List.copyOf(unused),
-        provider == null || provider.signing().isRenewable(),
-        provider != null && provider.signing().needsRenewal());
+        provider == null || provider.signing().isRenewable());
   }
 
   private static void classifySettings(

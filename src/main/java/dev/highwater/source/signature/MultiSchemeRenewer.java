@@ -8,9 +8,13 @@ import dev.highwater.source.signature.scheme.SchemeRenewer;
 import dev.highwater.source.signature.scheme.SignatureLocation;
 import dev.highwater.source.signature.scheme.TimestampRule;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,11 +27,15 @@ import org.jspecify.annotations.Nullable;
 final class MultiSchemeRenewer implements SignatureRenewer {
 
   private final List<Candidate> candidates;
+  private final Map<Candidate, SchemeRenewer> renewers = new IdentityHashMap<>();
   private final SigningInputs inputs;
 
   MultiSchemeRenewer(List<Candidate> candidates, SigningInputs inputs) {
     this.candidates = candidates;
     this.inputs = inputs;
+    for (Candidate candidate : candidates) {
+      renewers.put(candidate, candidate.verifier().renewer(candidate.variant().libraries()));
+    }
   }
 
   @Override
@@ -71,8 +79,54 @@ final class MultiSchemeRenewer implements SignatureRenewer {
   }
 
   @Override
-  public boolean expires() {
-    return candidates.stream().anyMatch(candidate -> lifetimeOf(candidate).isPositive());
+  public boolean isPerishable() {
+    return renewable().anyMatch(SchemeRenewer::isPerishable);
+  }
+
+  /** Half of a signature's lifetime must be left, for the transfer and the consumer's clock. */
+  @Override
+  public boolean isCurrent(Hook.Content received, OutgoingRequest request) {
+    UnverifiedRequest stored = UnverifiedRequest.of(received);
+    UnverifiedRequest sent = UnverifiedRequest.of(request, received.body());
+    for (Candidate candidate : candidates) {
+      SchemeRenewer renewer = renewerOf(candidate);
+      if (renewer.obstacle() == null
+          && candidate.variant().appliesTo(stored)
+          && (candidate.verifier().hasExpired(sent, shortestLifetimeOf(candidate).dividedBy(2))
+              || !renewer.fits(stored, request))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The consumer may have the tolerance of the provider, of its library or of the source. */
+  private static Duration shortestLifetimeOf(Candidate candidate) {
+    TimestampRule ofSource = candidate.verifier().scheme().timestamp();
+    return ofSource == null
+        ? Duration.ZERO
+        : Collections.min(
+            List.of(
+                lifetimeOf(candidate),
+                candidate.variant().libraries().maxAge(),
+                ofSource.tolerance()));
+  }
+
+  @Override
+  public boolean signsUrl() {
+    return candidates.stream()
+        .anyMatch(candidate -> candidate.variant().scheme().signed().needsUrl());
+  }
+
+  @Override
+  public @Nullable String queryVerifiedInstead(Hook.Content received) {
+    UnverifiedRequest stored = UnverifiedRequest.of(received);
+    for (Candidate candidate : candidates) {
+      if (candidate.variant().appliesTo(stored)) {
+        return renewerOf(candidate).queryVerifiedInstead(stored);
+      }
+    }
+    return null;
   }
 
   @Override
@@ -103,12 +157,10 @@ final class MultiSchemeRenewer implements SignatureRenewer {
   }
 
   private Stream<SchemeRenewer> renewable() {
-    return candidates.stream()
-        .map(MultiSchemeRenewer::renewerOf)
-        .filter(renewer -> renewer.obstacle() == null);
+    return candidates.stream().map(this::renewerOf).filter(renewer -> renewer.obstacle() == null);
   }
 
-  private static SchemeRenewer renewerOf(Candidate candidate) {
-    return candidate.verifier().renewer();
+  private SchemeRenewer renewerOf(Candidate candidate) {
+    return Objects.requireNonNull(renewers.get(candidate));
   }
 }

@@ -47,9 +47,10 @@ public record ProviderSignatureSchemes(
    * A scheme with its dedupe key. Pairing them keeps a forger from adding another scheme's unsigned
    * id header.
    */
-  public record Variant(SignatureScheme scheme, DedupeKeySpec key, SchemeCondition when) {
+  public record Variant(
+      SignatureScheme scheme, DedupeKeySpec key, SchemeCondition when, LibraryLimits libraries) {
     public Variant(SignatureScheme scheme, DedupeKeySpec key) {
-      this(scheme, key, new SchemeCondition.Always());
+      this(scheme, key, new SchemeCondition.Always(), LibraryLimits.USUAL);
     }
 
     boolean appliesTo(UnverifiedRequest request) {
@@ -93,14 +94,6 @@ public record ProviderSignatureSchemes(
   public boolean isRenewable() {
     return standardScheme instanceof StandardScheme.HttpSignature
         || variants.stream().anyMatch(variant -> SchemeRenewer.supports(variant.scheme()));
-  }
-
-  /** Whether signatures expire or cover the URL, and each of the schemes can be renewed. */
-  public boolean needsRenewal() {
-    return variants.stream()
-            .map(Variant::scheme)
-            .anyMatch(scheme -> scheme.timestamp() != null || scheme.signed().needsUrl())
-        && variants.stream().allMatch(variant -> SchemeRenewer.supports(variant.scheme()));
   }
 
   /** The body fields that are signed by a scheme which leaves the rest of the body unsigned. */

@@ -32,6 +32,7 @@ public final class SignatureSchemeBuilder {
   private @Nullable TimestampRule timestamp;
   private @Nullable SignedJsonItemSplitter items;
   private SchemeCondition when = new SchemeCondition.Always();
+  private LibraryLimits libraries = LibraryLimits.USUAL;
 
   private SignatureSchemeBuilder(SignatureLocation location) {
     this.location = location;
@@ -177,10 +178,18 @@ public final class SignatureSchemeBuilder {
     return this;
   }
 
+  /** Says that the provider's libraries read one signature only, and refuse it after this time. */
+  public SignatureSchemeBuilder librariesTakeOneSignature(Duration maxAge) {
+    libraries = new LibraryLimits(maxAge, false);
+    return this;
+  }
+
   /** Finishes the scheme with the dedupe key of its requests. */
   public ProviderSignatureSchemes.Variant dedupeBy(DedupeKeySpec key) {
-
     return new ProviderSignatureSchemes.Variant(
-        new SignatureScheme(location, notation, checks, signed, timestamp, items), key, when);
+        new SignatureScheme(location, notation, checks, signed, timestamp, items),
+        key,
+        when,
+        libraries);
   }
 }

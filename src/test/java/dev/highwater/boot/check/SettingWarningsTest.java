@@ -38,23 +38,8 @@ class SettingWarningsTest {
   }
 
   @Test
-  void aSinkThatPassesOnAnExpiringSignatureIsReported() throws IOException {
-    assertThat(warnings(STRIPE, "", "s"))
-        .singleElement()
-        .asString()
-        .contains("app", "default/shop", "renew-signature: true");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "renew-signature: true",
-        "renew-signature: false",
-        "secrets: [whsec_C2FVsBQIhrscChlQIMV+b5sSYspob7oD]",
-        "transform: {body: body.data}"
-      })
-  void aSinkThatHasDecidedAboutTheSignatureIsNot(String sink) throws IOException {
-    assertThat(warnings(STRIPE, sink, "s")).isEmpty();
+  void aSinkOfASignatureThatExpiresNeedsNoSetting() throws IOException {
+    assertThat(warnings(STRIPE, "", "s")).isEmpty();
   }
 
   private List<String> warnings(String source, String sink, String secret) throws IOException {

@@ -9,6 +9,7 @@ import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.ProviderSignature;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
@@ -16,7 +17,6 @@ import dev.highwater.sink.egress.EgressPolicy;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -138,7 +138,8 @@ class ErrorResponseTest {
             })) {
       var settings = Map.of("url", peer.url(), "headers." + name, value);
       var attempt = TestAttempts.of(1, new byte[1], Headers.none());
-      var rebuilt = new MaskedRequests("test").of(settings, attempt, Set.of(), Instant.EPOCH);
+      var rebuilt =
+          new MaskedRequests("test").of(settings, attempt, ProviderSignature.NONE, Instant.EPOCH);
 
       assertThat(new String(deliver(1, settings).body(), UTF_8)).isEqualTo("text/plain: " + shown);
       assertThat(rebuilt.headers().first(name))

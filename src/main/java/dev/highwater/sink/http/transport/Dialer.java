@@ -1,5 +1,6 @@
 package dev.highwater.sink.http.transport;
 
+import dev.highwater.net.HostNames;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.ConnectionErrors;
 import dev.highwater.sink.SharedConnections;
@@ -89,7 +90,7 @@ final class Dialer implements AutoCloseable {
   }
 
   private List<? extends Path> paths() throws IOException {
-    String host = to.host().getHostName();
+    String host = HostNames.toAscii(to.host().getHostName());
     int port = to.host().getPort();
     return switch (resolver.route(host, port, to.egress(), proxy)) {
       case EgressRoute.Direct direct ->

@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Looks up a stored document's settings in every spelling that the binder accepts, without
@@ -23,23 +25,38 @@ public final class DocumentSettings {
       Pattern.compile("(?<=[\\w)\\]}])(?<!\\sin)\\s*+\\.\\??\\s*+\\w++");
 
   private static final Pattern INDEX = Pattern.compile("[0-9]*");
+  private static final Pattern SINK = Pattern.compile("(?i)sinks\\W+([0-9]+)");
 
   private final Map<String, List<String>> valuesByPath = new HashMap<>();
+  private final Map<String, Object> flat;
 
-  private DocumentSettings() {}
+  private DocumentSettings(Map<String, Object> flat) {
+    this.flat = flat;
+    flat.forEach(
+        (key, value) ->
+            valuesByPath
+                .computeIfAbsent(pathOf(key), _ -> new ArrayList<>())
+                .add(value.toString()));
+  }
 
   /** A corrupt document has no settings. */
   public static DocumentSettings of(byte[] document) {
-    var settings = new DocumentSettings();
-    SourceDocument.parseOrEmpty(document)
-        .flat()
-        .forEach(
-            (key, value) ->
-                settings
-                    .valuesByPath
-                    .computeIfAbsent(pathOf(key), _ -> new ArrayList<>())
-                    .add(value.toString()));
-    return settings;
+    return new DocumentSettings(SourceDocument.parseOrEmpty(document).flat());
+  }
+
+  /** The settings of each sink of this type on its own, under the same paths. */
+  public Stream<DocumentSettings> sinksOfType(String type) {
+    Map<String, Map<String, Object>> sinks = new HashMap<>();
+    flat.forEach(
+        (key, value) -> {
+          Matcher sink = SINK.matcher(key);
+          if (sink.lookingAt()) {
+            sinks.computeIfAbsent(sink.group(1), _ -> new HashMap<>()).put(key, value);
+          }
+        });
+    return sinks.values().stream()
+        .map(DocumentSettings::new)
+        .filter(sink -> sink.has("sinks.type", type));
   }
 
   /** Whether the setting, or any below it, is present. */

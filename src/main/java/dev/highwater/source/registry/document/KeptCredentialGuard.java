@@ -209,6 +209,11 @@ record KeptCredentialGuard(String key, Object submitted, Object before, Object m
   }
 
   private boolean forwards(Object sink, String part) {
+    if (flat(key, sink).keySet().stream()
+        .map(DocumentSettings::pathOf)
+        .noneMatch(sinkPath("forward")::equals)) {
+      return part.equals("query");
+    }
     return values(sink, "forward").stream()
         .anyMatch(text -> NOT_A_LETTER.matcher(uniform(text)).replaceAll("").contains(part));
   }

@@ -1,5 +1,6 @@
 package dev.highwater.source.signature.curve;
 
+import dev.highwater.net.BouncyCastle;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -1,5 +1,6 @@
 package dev.highwater.source.signature.curve;
 
+import dev.highwater.net.BouncyCastle;
 import java.security.interfaces.EdECPublicKey;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package dev.highwater.source.signature.message;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.OutgoingRequest;
 import dev.highwater.hook.SignatureRenewer;
+import dev.highwater.source.signature.LibraryLimits;
 import dev.highwater.source.signature.RejectedSignatureException;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
@@ -41,6 +42,7 @@ record MessageSignatureRenewer(
 
   private static final String INPUT = "signature-input";
   private static final String SIGNATURE = "signature";
+  private static final String METHOD = "@method";
 
   @Override
   public @Nullable String obstacle() {
@@ -68,7 +70,10 @@ record MessageSignatureRenewer(
     for (Candidate candidate : candidates.apply(UnverifiedRequest.of(received))) {
       SharedSenderKey key =
           keys.stream().filter(own -> own.verifies(candidate.signed())).findFirst().orElse(null);
-      if (key == null || !coversOnlyVerifiedParts(candidate.input(), received, request)) {
+      if (key == null
+          || !coversOnlyVerifiedParts(candidate.input(), received, request)
+          || (request.origin().isEmpty()
+              && namesIn(candidate.input()).anyMatch(name -> isOfUrl(name)))) {
         continue;
       }
       InnerList input = dated(candidate.input(), request.at() / 1000);
@@ -88,12 +93,22 @@ record MessageSignatureRenewer(
   private static boolean coversOnlyVerifiedParts(
       InnerList input, Hook.Content received, OutgoingRequest request) {
     return (received.body().length == 0 || MessageSignaturePolicy.coversDigest(input))
-        && input.get().stream()
-            .map(item -> String.valueOf(item.get()))
+        && namesIn(input)
             .allMatch(name -> name.startsWith("@") || request.isSignable(name, received.headers()));
   }
 
-  private static TargetUri targetOf(OutgoingRequest request) {
+  private static Stream<String> namesIn(InnerList input) {
+    return input.get().stream().map(item -> String.valueOf(item.get()));
+  }
+
+  private static boolean isOfUrl(String component) {
+    return component.equals("host") || (component.startsWith("@") && !component.equals(METHOD));
+  }
+
+  private TargetUri targetOf(OutgoingRequest request) {
+    if (request.origin().isEmpty()) {
+      return externalUrl;
+    }
     TargetUri origin = TargetUri.of(URI.create(request.origin()));
     String[] parts = request.target().split("\\?", 2);
     return new TargetUri(
@@ -115,8 +130,45 @@ record MessageSignatureRenewer(
   }
 
   @Override
-  public boolean expires() {
+  public boolean isPerishable() {
     return true;
+  }
+
+  @Override
+  public boolean signsUrl() {
+    return policy.components().stream().anyMatch(MessageSignatureRenewer::isOfUrl);
+  }
+
+  @Override
+  public boolean isCurrent(Hook.Content received, OutgoingRequest request) {
+    try {
+      return StructuredFields.dictionary(request.headers(), INPUT).values().stream()
+          .allMatch(
+              member -> member instanceof InnerList input && isCurrent(input, received, request));
+    } catch (RejectedSignatureException e) {
+      return false;
+    }
+  }
+
+  /** Half of the signature's lifetime must be left. A nonce is good for one attempt only. */
+  private boolean isCurrent(InnerList input, Hook.Content received, OutgoingRequest request) {
+    Parameters parameters = input.getParams();
+    if (parameters.containsKey("nonce")
+        || !(parameters.get("created") instanceof IntegerItem created)) {
+      return false;
+    }
+    long lifetime =
+        Math.min(policy.tolerance().toSeconds(), LibraryLimits.USUAL.maxAge().toSeconds());
+    if (parameters.get("expires") instanceof IntegerItem expires) {
+      lifetime = Math.min(lifetime, expires.getAsLong() - created.getAsLong());
+    }
+    return Math.abs(request.at() / 1000 - created.getAsLong()) <= lifetime / 2
+        && namesIn(input)
+            .allMatch(
+                name ->
+                    name.equals(METHOD)
+                        ? request.method().equals(received.method())
+                        : !isOfUrl(name) && request.hasAsReceived(name, received.headers()));
   }
 
   @Override

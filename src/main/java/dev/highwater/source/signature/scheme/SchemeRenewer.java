@@ -2,6 +2,7 @@ package dev.highwater.source.signature.scheme;
 
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.OutgoingRequest;
+import dev.highwater.source.signature.LibraryLimits;
 import dev.highwater.source.signature.QueryParameters;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.scheme.SignedContentTemplate.Part;
@@ -10,8 +11,10 @@ import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -19,8 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs a delivery in one scheme, with exactly those keys that verify the stored request. So it
- * never vouches for more than the provider did. Thread-safe.
+ * Signs a delivery in one scheme, but only if one of the source's keys verifies the stored request.
+ * Where the scheme has room for several signatures, each key adds one, so that the consumer may
+ * have any of them. Thread-safe.
  */
 public final class SchemeRenewer {
 
@@ -28,6 +32,9 @@ public final class SchemeRenewer {
   private final List<SigningKey> keys;
   private final @Nullable URI externalUrl;
   private final BiFunction<List<SigningKey>, UnverifiedRequest, List<SigningKey>> verifying;
+  private final @Nullable String obstacle;
+  private final Set<String> headers;
+  private final boolean signsWithEachKey;
 
   /**
    * Creates a renewer.
@@ -38,12 +45,31 @@ public final class SchemeRenewer {
   SchemeRenewer(
       SignatureScheme scheme,
       List<SigningKey> keys,
+      LibraryLimits libraries,
       @Nullable URI externalUrl,
       BiFunction<List<SigningKey>, UnverifiedRequest, List<SigningKey>> verifying) {
     this.scheme = scheme;
     this.keys = keys;
     this.externalUrl = externalUrl;
     this.verifying = verifying;
+    String ofScheme = obstacleOf(scheme);
+    this.obstacle =
+        ofScheme == null && keys.isEmpty()
+            ? "the source's secrets are tokens or public keys, which cannot sign"
+            : ofScheme;
+    this.headers = findHeaders();
+    // One secret has a key for each check.
+    boolean hasSeveralSecrets =
+        keys.size() > keys.stream().map(SigningKey::check).distinct().count();
+    this.signsWithEachKey =
+        hasSeveralSecrets
+            && libraries.takesSeveral()
+            && (isList() || scheme.location().headerNames().size() > 1);
+  }
+
+  private boolean isList() {
+    return scheme.notation() instanceof SignatureSyntax.Entries
+        || scheme.notation() instanceof SignatureSyntax.Values;
   }
 
   /** Whether the scheme can be renewed, given a shared secret. */
@@ -53,10 +79,7 @@ public final class SchemeRenewer {
 
   /** Why nothing can be signed, or null. */
   public @Nullable String obstacle() {
-    String obstacle = obstacleOf(scheme);
-    return obstacle == null && keys.isEmpty()
-        ? "the source's secrets are tokens or public keys, which cannot sign"
-        : obstacle;
+    return obstacle;
   }
 
   private static @Nullable String obstacleOf(SignatureScheme scheme) {
@@ -92,6 +115,10 @@ public final class SchemeRenewer {
 
   /** The lower-case names of the headers that a renewal writes or depends on. */
   public Set<String> headers() {
+    return headers;
+  }
+
+  private Set<String> findHeaders() {
     List<String> names = new ArrayList<>(scheme.location().headerNames());
     names.addAll(scheme.signed().headers());
     String timestampHeader = timestampHeader();
@@ -121,6 +148,26 @@ public final class SchemeRenewer {
     return !changesTimestamp && !changesSignature;
   }
 
+  /** Whether anything but a changed header can make the provider's signature insufficient. */
+  public boolean isPerishable() {
+    return scheme.timestamp() != null
+        || scheme.signed().needsUrl()
+        || signsMethod()
+        || signsWithEachKey;
+  }
+
+  /** Whether the provider's signature fits this request and each key, apart from its age. */
+  public boolean fits(UnverifiedRequest stored, OutgoingRequest request) {
+    return !scheme.signed().needsUrl()
+        && (!signsMethod() || request.method().equals(stored.method()))
+        && headers.stream().allMatch(name -> request.hasAsReceived(name, stored.headers()))
+        && (!signsWithEachKey || verifying.apply(keys, stored).size() == keys.size());
+  }
+
+  private boolean signsMethod() {
+    return scheme.signed().parts().contains(new Part.Method());
+  }
+
   /** Returns the request signed for its own time and URL, or null if no key may sign it. */
   public @Nullable OutgoingRequest renew(UnverifiedRequest stored, OutgoingRequest outgoing) {
     OutgoingRequest request = withSignedWebhookHeaders(outgoing, stored);
@@ -138,11 +185,10 @@ public final class SchemeRenewer {
       return null;
     }
     OutgoingRequest renewed = null;
-    for (String header : scheme.location().headerNames()) {
-      List<SigningKey> signers = keysThatVerify(header, stored);
+    for (var signers : signersByHeader(stored).entrySet()) {
+      String header = signers.getKey();
       String original = Objects.requireNonNullElse(stored.headers().first(header), "");
-      String value =
-          signers.isEmpty() ? null : SignatureWriter.write(scheme, signers, signed, time, original);
+      String value = SignatureWriter.write(scheme, signers.getValue(), signed, time, original);
       if (value != null) {
         renewed =
             (renewed == null ? unsigned : renewed)
@@ -150,6 +196,32 @@ public final class SchemeRenewer {
       }
     }
     return renewed;
+  }
+
+  /** Is empty unless a key verifies the request. Those that do keep their header and order. */
+  private Map<String, List<SigningKey>> signersByHeader(UnverifiedRequest stored) {
+    Map<String, List<SigningKey>> signers = new LinkedHashMap<>();
+    List<SigningKey> others = new ArrayList<>(keys);
+    for (String header : scheme.location().headerNames()) {
+      List<SigningKey> verified = keysThatVerify(header, stored);
+      if (!verified.isEmpty()) {
+        signers.put(header, new ArrayList<>(verified));
+        others.removeAll(verified);
+      }
+    }
+    if (signers.isEmpty() || !signsWithEachKey) {
+      return signers;
+    }
+    if (isList()) {
+      signers.values().iterator().next().addAll(others);
+      return signers;
+    }
+    for (String header : scheme.location().headerNames()) {
+      if (!others.isEmpty() && stored.headers().first(header) == null) {
+        signers.put(header, List.of(others.removeFirst()));
+      }
+    }
+    return signers;
   }
 
   /** Sinks forward no {@code webhook-*} header, but those that the provider signed are genuine. */
@@ -170,19 +242,22 @@ public final class SchemeRenewer {
   private boolean hasOnlyVerifiedParts(UnverifiedRequest stored, OutgoingRequest request) {
     return scheme.signed().headers().stream()
             .allMatch(name -> request.isSignable(name, stored.headers()))
-        && !(request.forwardsQuery() && hasUnverifiedQuery(stored));
+        && !(request.forwardsQuery() && queryVerifiedInstead(stored) != null);
   }
 
   /**
    * Most schemes verify the query of {@code external-url}, if it has one, and not the request's.
+   * Returns that query if the request has another, and otherwise null.
    */
-  private boolean hasUnverifiedQuery(UnverifiedRequest stored) {
+  public @Nullable String queryVerifiedInstead(UnverifiedRequest stored) {
     String verified = externalUrl == null ? null : externalUrl.getRawQuery();
     int mark = stored.target().indexOf('?');
     return verified != null
-        && mark >= 0
-        && scheme.signed().prefersOwnQuery()
-        && !stored.target().substring(mark + 1).equals(verified);
+            && mark >= 0
+            && scheme.signed().prefersOwnQuery()
+            && !stored.target().substring(mark + 1).equals(verified)
+        ? verified
+        : null;
   }
 
   /** The digest is all that ties such a signature to the body, so it is sent with any sink. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.rules.BodyPath;
+import dev.highwater.source.signature.LibraryLimits;
 import dev.highwater.source.signature.QueryParameters;
 import dev.highwater.source.signature.SampleEvent;
 import dev.highwater.source.signature.UnverifiedRequest;
@@ -123,14 +124,14 @@ public final class SchemeVerifier {
   }
 
   /** Returns what signs the requests that this verifier accepts again. */
-  public SchemeRenewer renewer() {
+  public SchemeRenewer renewer(LibraryLimits libraries) {
     List<SigningKey> shared = new ArrayList<>();
     for (VerificationKeys keySet : keys) {
       if (keySet.check().algorithm().signsWithSharedSecret()) {
         keySet.keys().forEach(key -> shared.add(new SigningKey(keySet.check(), key)));
       }
     }
-    return new SchemeRenewer(scheme, shared, urls.getFirst(), this::keysThatVerify);
+    return new SchemeRenewer(scheme, shared, libraries, urls.getFirst(), this::keysThatVerify);
   }
 
   /** In the provider's order, because some libraries check only the first or last signature. */
