@@ -49,18 +49,20 @@ final class HttpOutcomeMapper {
   }
 
   DeliveryOutcome timedOutWithoutToken() {
-    return failed(ConnectionErrors.timedOut(settings.timeout()) + ", waiting for an access token");
+    return DeliveryOutcome.Transient.unsent(
+        ConnectionErrors.timedOut(settings.timeout()) + ", waiting for an access token");
   }
 
   DeliveryOutcome of(TokenUnavailableException e) {
-    return new DeliveryOutcome.Transient("no access token: " + e.getMessage(), e.retryAfter());
+    return new DeliveryOutcome.Transient("no access token: " + e.getMessage(), e.retryAfter())
+        .unsentIf(true);
   }
 
   DeliveryOutcome of(IOException e) {
     String detail = HttpFailureDescriber.describe(e, settings.timeout(), settings.connectTimeout());
     return HttpFailureDescriber.isRefusal(e)
         ? DeliveryOutcome.Transient.refusal(detail)
-        : failed(detail);
+        : failed(detail).unsentIf(HttpFailureDescriber.failedToConnect(e));
   }
 
   private static DeliveryOutcome failed(String detail) {

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class MultiSchemeRenewer implements SignatureRenewer {
 
   private final List<Candidate> candidates;
-  private final Map<Candidate, SchemeRenewer> renewers = new IdentityHashMap<>();
+  private final IdentityHashMap<Candidate, SchemeRenewer> renewers = new IdentityHashMap<>();
   private final SigningInputs inputs;
 
   MultiSchemeRenewer(List<Candidate> candidates, SigningInputs inputs) {

@@ -50,6 +50,13 @@ public final class HttpFailureDescriber {
     };
   }
 
+  /** Whether no request was sent, for lack of a connection. */
+  public static boolean failedToConnect(IOException e) {
+    return e instanceof ProxyException
+        || e instanceof ConnectTimeoutException
+        || ConnectionErrors.failedToConnect(e);
+  }
+
   /** Whether the server is up, and seems to refuse only this request. */
   public static boolean isRefusal(IOException e) {
     return e instanceof Http2Transport.LargeHeadException;
