@@ -240,7 +240,7 @@ public final class EventField {
       case DedupeKeySpec.None _, DedupeKeySpec.EachItem _ -> NONE;
       case DedupeKeySpec.Header(var name) -> header(name);
       case DedupeKeySpec.Field(var path) -> inBody.apply(path);
-      case DedupeKeySpec.BodyHash() -> BODY_HASH;
+      case DedupeKeySpec.BodyHash _ -> BODY_HASH;
       case DedupeKeySpec.WithBody(var id) -> of(id, inBody);
       case DedupeKeySpec.FirstOf(var keys) ->
           keys.stream().distinct().map(each -> of(each, inBody)).reduce(NONE, EventField::or);
