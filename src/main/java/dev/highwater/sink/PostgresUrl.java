@@ -3,6 +3,8 @@ package dev.highwater.sink;
 import static dev.highwater.sink.SinkSettingsBinder.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.highwater.sink.egress.EgressPolicy;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,6 +38,9 @@ public record PostgresUrl(
     @Nullable String schema,
     @Nullable String options,
     String applicationName) {
+
+  /** The addresses at which a URL without {@code sslmode} means {@code verify-full}. */
+  public static final Predicate<InetAddress> PUBLIC = EgressPolicy.PUBLIC_ONLY::allows;
 
   private static final int DEFAULT_PORT = 5432;
   private static final int MAX_HOSTS = 16;

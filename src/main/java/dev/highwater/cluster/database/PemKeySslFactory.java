@@ -1,6 +1,7 @@
 package dev.highwater.cluster.database;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
@@ -64,6 +65,11 @@ public final class PemKeySslFactory extends WrappedFactory {
     factory = context.getSocketFactory();
   }
 
+  /** Where the driver looks without {@code sslrootcert}. */
+  static Path defaultRootFile() {
+    return Path.of(System.getProperty("user.home"), ".postgresql", "root.crt");
+  }
+
   /** Trusts what the driver would. Null stands for the JVM's trust store. */
   private static TrustManager @Nullable [] trustManagers(Properties driver)
       throws GeneralSecurityException, IOException, SQLException {
@@ -73,9 +79,7 @@ public final class PemKeySslFactory extends WrappedFactory {
     if (!SslMode.of(driver).verifyCertificate()) {
       return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
     }
-    String file =
-        driver.getProperty(
-            "sslrootcert", System.getProperty("user.home") + "/.postgresql/root.crt");
+    String file = driver.getProperty("sslrootcert", defaultRootFile().toString());
     KeyStore roots = KeyStore.getInstance("PKCS12");
     roots.load(null, null);
     for (X509Certificate root : ClientCertificateFiles.certificatesIn(file)) {

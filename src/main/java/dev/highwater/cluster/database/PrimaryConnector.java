@@ -2,10 +2,13 @@ package dev.highwater.cluster.database;
 
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.net.PostgresTimeZone;
+import dev.highwater.sink.PostgresUrl;
 import java.lang.reflect.InvocationTargetException;
+import java.net.InetAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.security.cert.CertificateException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,11 +19,14 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
+import org.postgresql.jdbc.SslMode;
+import org.postgresql.ssl.DefaultJavaSSLFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +54,11 @@ final class PrimaryConnector {
               + "|no authentication method is found|login rejected|SSL required|empty password"
               + "|hostname .* could not be verified|Could not open SSL root certificate");
 
+  private static final Pattern TLS_FAILURE =
+      Pattern.compile("SSL error|does not support SSL|could not be verified");
+
   private final DatabaseUrl url;
+  private final Predicate<InetAddress> isPublic;
   private final Properties properties = new Properties();
 
   /** Null until the first connection. */
@@ -69,6 +79,11 @@ final class PrimaryConnector {
    * @throws IllegalArgumentException if they are invalid
    */
   PrimaryConnector(ClusterProperties settings) {
+    this(settings, PostgresUrl.PUBLIC);
+  }
+
+  PrimaryConnector(ClusterProperties settings, Predicate<InetAddress> isPublic) {
+    this.isPublic = isPublic;
     url = DatabaseUrl.parse(settings.resolvedUrl());
     // Longer than the server's timeouts, whose errors keep the connection and the outcome known.
     String seconds = Long.toString(settings.statementTimeout().toSeconds() + 1);
@@ -224,10 +239,7 @@ final class PrimaryConnector {
    */
   private Connection connectTo(String host) throws SQLException {
     PostgresTimeZone.useUtc();
-    Connection connection =
-        Objects.requireNonNull(
-            new Driver()
-                .connect("jdbc:postgresql://" + host + "/", PemKeySslFactory.applyTo(properties)));
+    Connection connection = logIn(host);
     try {
       if (new Transaction(connection)
           .exists("SELECT WHERE current_setting('transaction_read_only') = 'on'")) {
@@ -237,6 +249,45 @@ final class PrimaryConnector {
     } catch (SQLException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  private Connection logIn(String host) throws SQLException {
+    var driver = (Properties) properties.clone();
+    boolean verifiesByDefault =
+        !driver.containsKey("sslmode") && !driver.containsKey("ssl") && hasPublicAddress(host);
+    if (verifiesByDefault) {
+      driver.setProperty("sslmode", "verify-full");
+    }
+    // The driver's own factory knows no authorities but those in sslrootcert or its default file.
+    if (SslMode.of(driver) == SslMode.VERIFY_FULL
+        && !driver.containsKey("sslrootcert")
+        && !Files.exists(PemKeySslFactory.defaultRootFile())) {
+      driver.putIfAbsent("sslfactory", DefaultJavaSSLFactory.class.getName());
+    }
+    try {
+      return Objects.requireNonNull(
+          new Driver()
+              .connect("jdbc:postgresql://" + host + "/", PemKeySslFactory.applyTo(driver)));
+    } catch (SQLException e) {
+      if (verifiesByDefault && TLS_FAILURE.matcher(String.valueOf(e.getMessage())).find()) {
+        throw new SQLException(
+            reason(e)
+                + "; a public address without sslmode gets verify-full, so add sslrootcert=FILE to"
+                + " highwater.cluster.url for a private authority, or state an sslmode",
+            e.getSQLState(),
+            e.getCause());
+      }
+      throw e;
+    }
+  }
+
+  private boolean hasPublicAddress(String host) throws SQLException {
+    try {
+      return Stream.of(InetAddress.getAllByName(host.substring(0, host.lastIndexOf(':'))))
+          .anyMatch(isPublic);
+    } catch (UnknownHostException e) {
+      throw new SQLException("unknown host", DatabaseException.CANNOT_CONNECT, e);
     }
   }
 

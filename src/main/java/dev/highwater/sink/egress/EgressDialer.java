@@ -137,6 +137,11 @@ public final class EgressDialer {
         saysLittle.or(ConnectionErrors::lacksRoute));
   }
 
+  /** See {@link EgressResolver#lookUpAll}. */
+  public Map<String, List<InetAddress>> lookUpAll(List<String> hosts, Duration timeout) {
+    return resolver.lookUpAll(hosts, timeout);
+  }
+
   /** Makes the names that have this address begin behind it. */
   public void passOver(InetSocketAddress server) {
     rotations.forEach(

@@ -39,6 +39,21 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
     return endpoint.hosts().connect(this::connect, PostgresDialer::isStandby);
   }
 
+  /** Goes only as far as the TLS handshake. */
+  void shakeHands(UrlHost host) throws Exception {
+    dialer.connect(
+        host.name(),
+        host.port(),
+        endpoint.egress(),
+        plain -> {
+          try (plain) {
+            plain.setSoTimeout((int) EgressDialer.CONNECT_TIMEOUT.toMillis());
+            return encrypt(plain, host);
+          }
+        },
+        _ -> false);
+  }
+
   private static boolean isStandby(Exception failure) {
     return failure instanceof SQLException sql
         && PostgresErrors.READ_ONLY.equals(sql.getSQLState());
@@ -80,7 +95,8 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
   }
 
   private Socket encrypt(Socket plain, UrlHost host) throws IOException, GeneralSecurityException {
-    if (endpoint.tls() == Tls.NONE) {
+    Tls tls = endpoint.verifiedAt().test(plain.getInetAddress()) ? Tls.VERIFY_FULL : endpoint.tls();
+    if (tls == Tls.NONE) {
       return plain;
     }
     plain.getOutputStream().write(TLS_REQUEST);
@@ -89,14 +105,14 @@ record PostgresDialer(EgressDialer dialer, PostgresEndpoint endpoint) {
     if (reply < 0) {
       throw new EOFException();
     }
-    if (reply == 'N' && endpoint.tls() == Tls.IF_OFFERED) {
+    if (reply == 'N' && tls == Tls.IF_OFFERED) {
       return plain;
     }
     if (reply != 'S') {
       throw new ProtocolException(
           reply == 'N' ? "the server does not offer TLS" : "not a valid reply");
     }
-    return switch (endpoint.tls()) {
+    return switch (tls) {
       case VERIFY_FULL -> dialer.startTls(plain, host.name(), host.port());
       case VERIFY_CA -> dialer.startTlsWithAnyName(plain, host.name(), host.port());
       case NONE, IF_OFFERED, UNVERIFIED ->

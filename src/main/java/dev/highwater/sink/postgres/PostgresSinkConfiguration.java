@@ -1,6 +1,5 @@
 package dev.highwater.sink.postgres;
 
-import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import org.springframework.context.annotation.Bean;
@@ -11,7 +10,7 @@ import org.springframework.context.annotation.Configuration;
 class PostgresSinkConfiguration {
 
   @Bean
-  SinkFactory postgresSinkFactory(EgressPolicySelector egress, TlsBundles bundles) {
+  PostgresSinkFactory postgresSinkFactory(EgressPolicySelector egress, TlsBundles bundles) {
     return new PostgresSinkFactory(egress, bundles);
   }
 }

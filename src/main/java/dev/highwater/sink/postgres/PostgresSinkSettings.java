@@ -12,8 +12,10 @@ import dev.highwater.sink.PostgresUrl.Tls;
 import dev.highwater.sink.SharedSetting;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicy;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a postgres sink. Since {@code table} is required, its level gates the type. */
@@ -55,7 +57,17 @@ record PostgresSinkSettings(
         "url has sslmode=verify-ca, which needs an ssl-bundle with the server's own authority");
   }
 
-  PostgresEndpoint endpoint(EgressPolicy egress, TlsBundles.@Nullable Bundle bundle) {
+  boolean statesTls() {
+    return sslBundle != null || PostgresUrl.parse(url).tls() != null;
+  }
+
+  /**
+   * @param verifiedByDefault the addresses that get {@code verify-full} unless {@link #statesTls}
+   */
+  PostgresEndpoint endpoint(
+      EgressPolicy egress,
+      TlsBundles.@Nullable Bundle bundle,
+      Predicate<InetAddress> verifiedByDefault) {
     PostgresUrl parsed = PostgresUrl.parse(url);
     String user = either(username, parsed.user());
     return new PostgresEndpoint(
@@ -66,6 +78,7 @@ record PostgresSinkSettings(
         parsed.applicationName(),
         parsed.options(),
         tls(parsed.tls(), bundle != null),
+        statesTls() ? PostgresEndpoint.NOWHERE : verifiedByDefault,
         bundle,
         egress,
         TableName.parse(table, parsed.schema()));

@@ -104,6 +104,24 @@ class CertificateLoginTest {
     assertThat(logIn(connector(host, tls, certificate, key))).contains(result);
   }
 
+  /** Loopback stands for a public address, so that nothing leaves this machine. */
+  @ParameterizedTest
+  @CsvSource({
+    "true, localhost, '', add sslrootcert=FILE",
+    "true, localhost, sslrootcert=~/ca.pem, logged in",
+    "true, 127.0.0.1, sslrootcert=~/ca.pem, could not be verified",
+    "true, 127.0.0.1, sslmode=prefer, logged in",
+    "false, 127.0.0.1, '', logged in",
+    "false, localhost, sslmode=verify-full, PKIX path"
+  })
+  void aPublicAddressIsVerifiedUnlessTheUrlStatesAMode(
+      boolean isPublic, String host, String tls, String result) {
+    var connector =
+        new PrimaryConnector(settings(host, tls, "rsa.crt", "pkcs8.key"), _ -> isPublic);
+
+    assertThat(logIn(connector)).contains(result);
+  }
+
   @Test
   void theNextLoginUsesARenewedCertificate() throws Exception {
     write("own.pem", Files.readString(directory.resolve("old.pem")));
@@ -116,12 +134,16 @@ class CertificateLoginTest {
 
   private static PrimaryConnector connector(
       String host, String tls, String certificate, String key) {
+    return new PrimaryConnector(settings(host, tls, certificate, key));
+  }
+
+  private static ClusterProperties settings(
+      String host, String tls, String certificate, String key) {
     String url =
         "postgres://%s:%d/%s?%s&sslcert=~/%s&sslkey=~/%s"
             .formatted(host, server.address().getPort(), tables.name(), tls, certificate, key)
             .replace("~", directory.toString());
-    return new PrimaryConnector(
-        new ClusterProperties(url, "certified", "", "a", Duration.ofSeconds(30)));
+    return new ClusterProperties(url, "certified", "", "a", Duration.ofSeconds(30));
   }
 
   private static String logIn(PrimaryConnector connector) {

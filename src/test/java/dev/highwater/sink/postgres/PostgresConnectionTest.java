@@ -4,12 +4,16 @@ import static dev.highwater.sink.postgres.PostgresSinks.attempt;
 import static dev.highwater.sink.postgres.PostgresSinks.settings;
 import static dev.highwater.sink.postgres.PostgresSinks.sink;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TcpProxy;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestPostgres;
+import dev.highwater.config.SettingFlaws;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.FakeServer;
+import dev.highwater.sink.PostgresUrl;
 import dev.highwater.sink.ProductionLogLevels;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.TestAttempts;
@@ -26,7 +30,9 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.FutureTask;
@@ -119,6 +125,75 @@ class PostgresConnectionTest {
             : Map.of("url", url, "table", "inbox", "ssl-bundle", bundle);
 
     assertThat(deliverOne(EgressPolicy.ANY, settings)).contains(detail);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost, '', true, row committed",
+    "localhost, '', false, the certificate is not trusted",
+    "127.0.0.1, '', true, the certificate is not for this host",
+    "127.0.0.1, sslmode=prefer, false, row committed",
+    "127.0.0.1, sslmode=require, false, row committed"
+  })
+  void aPublicAddressIsVerifiedUnlessTheUrlStatesAMode(
+      String host, String query, boolean trustsServer, String detail) throws Exception {
+    PostgresSinkFactory factory = allPublic(true, trustsServer);
+    List<String> errors = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+
+    factory.probe(new SourceRef("default", "a"), inbox(host, query), errors::add, warnings::add);
+
+    assertThat(TestAttempts.deliverOne(factory, inbox(host, query))).contains(detail);
+    assertThat(warnings).isEmpty();
+    assertThat(errors)
+        .hasSize(detail.equals(COMMITTED) ? 0 : 1)
+        .allSatisfy(error -> assertThat(error).contains(detail, "ssl-bundle"));
+  }
+
+  @Test
+  void aPublicAddressDoesNotFallBackToPlainText() throws Exception {
+    try (var fake =
+        new FakeServer(
+            socket -> {
+              socket.getInputStream().readNBytes(8);
+              socket.getOutputStream().write('N');
+            })) {
+      var settings = Map.of("url", "postgres://u@127.0.0.1:" + fake.port() + "/d", "table", "t");
+
+      assertThat(TestAttempts.deliverOne(allPublic(true, true), settings))
+          .isEqualTo("the server does not offer TLS");
+    }
+  }
+
+  @Test
+  void aPublicSinkWithoutAModeCannotBeSavedButAStoredOneDelivers() throws Exception {
+    PostgresSinkFactory factory = allPublic(false, false);
+    Map<String, String> settings = inbox("127.0.0.1", "");
+    List<String> flaws = new ArrayList<>();
+
+    assertThatThrownBy(() -> TestAttempts.deliverOne(factory, settings))
+        .hasMessageContaining("add sslmode=verify-full");
+    assertThat(
+            SettingFlaws.<String, InterruptedException>collect(
+                (_, problem) -> flaws.add(problem),
+                () -> TestAttempts.deliverOne(factory, settings)))
+        .contains(COMMITTED);
+    assertThat(flaws).singleElement().asString().contains("needs an sslmode");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8.8.8.8, true",
+    "2606:4700::1111, true",
+    "127.0.0.1, false",
+    "::1, false",
+    "10.0.0.5, false",
+    "192.168.1.5, false",
+    "100.64.0.5, false",
+    "fd00::5, false"
+  })
+  void onlyAddressesOnTheInternetArePublic(String address, boolean isPublic) {
+    assertThat(PostgresUrl.PUBLIC.test(InetAddress.ofLiteral(address))).isEqualTo(isPublic);
   }
 
   @Test
@@ -282,8 +357,27 @@ class PostgresConnectionTest {
             _ -> egress,
             new TlsBundles(BUNDLES, (_, _) -> true),
             TestTls.dialer(false),
-            Duration.ofMinutes(1));
+            Duration.ofMinutes(1),
+            PostgresEndpoint.NOWHERE);
     return TestAttempts.deliverOne(factory, settings);
+  }
+
+  /** Takes loopback for a public address, so that nothing leaves this machine. */
+  private static PostgresSinkFactory allPublic(boolean isConfigured, boolean trustsServer) {
+    return new PostgresSinkFactory(
+        _ -> isConfigured ? EgressPolicy.ANY : _ -> true,
+        new TlsBundles(BUNDLES, (_, _) -> true),
+        TestTls.dialer(trustsServer),
+        Duration.ofMinutes(1),
+        _ -> true);
+  }
+
+  private static Map<String, String> inbox(String host, String query) {
+    return Map.of(
+        "url",
+        "postgres://app:secret@%s:%d/%s?%s".formatted(host, port(server), database.name(), query),
+        "table",
+        "inbox");
   }
 
   private static int port(TestPostgres postgres) {

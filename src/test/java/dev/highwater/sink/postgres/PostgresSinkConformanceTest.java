@@ -6,6 +6,7 @@ import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestPostgres;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.sink.BrokerProxy;
+import dev.highwater.sink.PostgresUrl;
 import dev.highwater.sink.ProductionLogLevels;
 import dev.highwater.sink.SinkConformance;
 import dev.highwater.sink.SinkFactory;
@@ -40,7 +41,11 @@ class PostgresSinkConformanceTest extends SinkConformance {
   @Override
   protected SinkFactory factory(Duration idle) {
     return new PostgresSinkFactory(
-        _ -> EgressPolicy.ANY, TestTls.BUNDLES, EgressDialer.systemDefault("postgres"), idle);
+        _ -> EgressPolicy.ANY,
+        TestTls.BUNDLES,
+        EgressDialer.systemDefault("postgres"),
+        idle,
+        PostgresUrl.PUBLIC);
   }
 
   @Override

@@ -39,7 +39,7 @@ class PostgresSinkSettingsTest {
           """)
   void readsUrlsAsPlatformsShowThem(String url, String expected) {
     PostgresSinkSettings settings = bind(Map.of("url", " " + url + "\n", "table", "t"));
-    PostgresEndpoint to = settings.endpoint(EgressPolicy.ANY, null);
+    PostgresEndpoint to = settings.endpoint(EgressPolicy.ANY, null, PostgresEndpoint.NOWHERE);
 
     String hosts =
         to.hosts().all().stream()
@@ -99,7 +99,7 @@ class PostgresSinkSettingsTest {
     var settings =
         Map.of("url", "postgres://a:b@h/d", "table", "t", "username", "", "password", "c");
 
-    assertThat(bind(settings).endpoint(EgressPolicy.ANY, null))
+    assertThat(bind(settings).endpoint(EgressPolicy.ANY, null, PostgresEndpoint.NOWHERE))
         .extracting(PostgresEndpoint::user, PostgresEndpoint::password)
         .containsExactly("a", "c");
   }

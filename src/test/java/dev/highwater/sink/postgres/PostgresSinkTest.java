@@ -565,7 +565,8 @@ class PostgresSinkTest {
   private List<DeliveryOutcome> inOneBatch(List<DeliveryAttempt> attempts) throws Exception {
     var bound = SinkSettingsBinder.bind(PostgresSinkSettings.class, settings(database, table));
     var connector = new PostgresConnector(TestTls.dialer(false));
-    BatchWriter writer = connector.connect(bound.endpoint(EgressPolicy.ANY, null));
+    BatchWriter writer =
+        connector.connect(bound.endpoint(EgressPolicy.ANY, null, PostgresEndpoint.NOWHERE));
     try (Connection blocker = database.connect();
         Statement statement = blocker.createStatement()) {
       blocker.setAutoCommit(false);
