@@ -2,6 +2,7 @@ package dev.highwater.boot;
 
 import dev.highwater.boot.check.KnownSettings;
 import dev.highwater.config.DurationUnitCheck;
+import dev.highwater.config.MonthUnitCheck;
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SimilarEntriesBindHandler;
 import dev.highwater.config.ValueParsingBindHandler;
@@ -40,7 +41,9 @@ public class BindingConfiguration {
     var placeholders = new PlaceholderExpander(environment);
     return new SimilarEntriesBindHandler(
         new ValueParsingBindHandler(
-            new HighwaterOnlyHandler(new DurationUnitCheck(others, placeholders), others),
+            new MonthUnitCheck(
+                new HighwaterOnlyHandler(new DurationUnitCheck(others, placeholders), others),
+                placeholders),
             placeholders),
         placeholders,
         DEFINING_SETTINGS);

@@ -21,7 +21,7 @@ import org.springframework.util.StringUtils;
 /**
  * Expands the placeholders in a setting. Unlike Spring, it inserts the value of an environment
  * variable or a config tree file literally, because a generated secret can look like a placeholder.
- * Immutable.
+ * It drops only the end of the line, which files of variables often leave. Immutable.
  */
 public final class PlaceholderExpander implements PlaceholdersResolver {
   private static final String OPEN = "${";
@@ -67,13 +67,14 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
 
   /** The value of a property from any source. */
   public @Nullable Object resolve(ConfigurationProperty property) {
-    if (!(property.getValue() instanceof String text) || !text.contains(OPEN)) {
+    if (!(property.getValue() instanceof String written)) {
       return property.getValue();
     }
     String key = property.getName().toString();
     ConfigurationPropertySource source = property.getSource();
     boolean variable =
         source != null && source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+    String text = variable ? SecretResolver.withoutLineEnd(written) : written;
     return variable && SecretNames.holdsSecret(key) && !isReference(text)
         ? text
         : resolve(key, text);
@@ -168,7 +169,7 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
         // A config tree's values are not Strings.
         return value instanceof String text && text.contains(OPEN) && !isVariableValue(text)
             ? unescape(text)
-            : value.toString().replace(OPEN, LITERAL_OPEN);
+            : SecretResolver.withoutLineEnd(value.toString()).replace(OPEN, LITERAL_OPEN);
       }
     }
     return null;

@@ -48,7 +48,7 @@ public final class SecretNames {
    * Whether a full key in canonical form is that of a secret, or of an entry that often is one.
    * This is stricter than {@link #suggestsSecret}, because it changes how the value is read.
    */
-  static boolean holdsSecret(String key) {
+  public static boolean holdsSecret(String key) {
     return SECRET_KEY.matcher(key).find();
   }
 }

@@ -22,6 +22,8 @@ public final class SecretResolver {
   /** A lone variable reference, whose name is safe to report. */
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Z][A-Z0-9_]*)}");
 
+  private static final Pattern ENDED_LINE = Pattern.compile("([^\\r\\n]*+)[\\r\\n]++");
+
   private SecretResolver() {}
 
   public static boolean namesFile(String configured) {
@@ -38,13 +40,13 @@ public final class SecretResolver {
   }
 
   /**
-   * Returns the literal, or the file's text without its final newline. Either may be empty.
+   * Returns the literal, or the file's text, without the end of its line. Either may be empty.
    *
    * @throws UnreadableSecretException if the file is unreadable or an unrendered template
    */
   public static String resolve(String setting, String configured) {
     if (!namesFile(configured)) {
-      return configured;
+      return withoutLineEnd(configured);
     }
     String secret = readFile(setting, configured.substring(FILE.length()));
     requireResolved(setting, secret);
@@ -80,11 +82,19 @@ public final class SecretResolver {
           setting, "the file it names is larger than " + MAX_FILE_BYTES + " bytes");
     }
     try {
-      return withoutNewline(SecretFileDecoder.decode(bytes));
+      return withoutNewline(withoutLineEnd(SecretFileDecoder.decode(bytes)));
     } catch (CharacterCodingException e) {
       throw new UnreadableSecretException(
           setting, "the file it names " + SecretFileDecoder.NOT_TEXT);
     }
+  }
+
+  /**
+   * Drops any CR and LF after a single line. A text of several lines, such as a key, stays whole.
+   */
+  static String withoutLineEnd(String text) {
+    Matcher line = ENDED_LINE.matcher(text);
+    return line.matches() ? line.group(1) : text;
   }
 
   private static String withoutNewline(String text) {

@@ -154,8 +154,8 @@ public final class SettingValueParser {
   }
 
   /**
-   * Whether the text is such as {@code 1M}, which {@link #duration} reads as minutes because the
-   * settings of release 1.0.0 did. Anything else should refuse it.
+   * Whether the text is such as {@code 1M}, which {@link #duration} reads as minutes for the sake
+   * of stored sources. Anything else should refuse it.
    */
   public static boolean isMinutesOrMonths(String text) {
     return text.matches("\\h*+[+-]?[\\d_.]++\\h*+M\\h*+");

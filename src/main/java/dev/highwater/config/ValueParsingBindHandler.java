@@ -1,7 +1,6 @@
 package dev.highwater.config;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,7 +41,6 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
   public @Nullable Object onSuccess(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
     ConfigurationProperty property = property(name, context);
-    warnIfAmbiguous(property, result);
     Object value = result;
     String own = property != null && result instanceof String ? ownMapValue(name, property) : null;
     if (own != null) {
@@ -50,7 +48,7 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
           placeholders == null ? own : String.valueOf(placeholders.resolve(name.toString(), own));
     } else if (property != null
         && property.getValue() instanceof String raw
-        && raw.contains("${")) {
+        && (raw.contains("${") || (placeholders != null && raw.matches("(?s).*[\\r\\n]")))) {
       if (result instanceof String) {
         value = text(property);
       } else if (result instanceof List<?> list
@@ -71,20 +69,9 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
       throws Exception {
     ConfigurationProperty property = property(name, context);
     Object value = property == null ? null : read(property, target.getBoxedType().toClass());
-    warnIfAmbiguous(property, value);
     return value == null
         ? super.onFailure(name, target, context, error)
         : super.onSuccess(name, target, context, value);
-  }
-
-  /** Not refused, because release 1.0.0 started with it. */
-  private void warnIfAmbiguous(@Nullable ConfigurationProperty property, @Nullable Object value) {
-    if (property != null
-        && value instanceof Duration
-        && SettingValueParser.isMinutesOrMonths(text(property))) {
-      SettingWarnings.warn(
-          log, property.getName() + " is read as minutes. " + SettingValueParser.MINUTES_OR_MONTHS);
-    }
   }
 
   private static @Nullable ConfigurationProperty property(

@@ -8,6 +8,9 @@ import dev.highwater.cluster.status.MissingMemberDetector;
 import dev.highwater.config.SettingWarnings;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
+import dev.highwater.sink.CertificateProbe;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreProperties;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -49,6 +53,13 @@ public final class CheckSettingsCommand {
     List<String> missingMembers = new ArrayList<>();
     Set<String> warnings = new LinkedHashSet<>();
     var program = new SpringApplication(application);
+    List<IsolatedSettings> loaded = new ArrayList<>();
+    program.addListeners(
+        event -> {
+          if (event instanceof ApplicationEnvironmentPreparedEvent prepared && loaded.isEmpty()) {
+            loaded.add(new IsolatedSettings(prepared.getEnvironment()));
+          }
+        });
     program.addInitializers(
         // A start logs these, at a level that a check hides.
         context -> warnings.addAll(MangledSettingDetector.of(context.getEnvironment())),
@@ -84,6 +95,11 @@ public final class CheckSettingsCommand {
                             "highwater.shutdown.grace",
                             "0s"))));
     try (ConfigurableApplicationContext context = start(program, arguments, warnings)) {
+      List<String> untrusted = checkCertificates(context, warnings);
+      if (!untrusted.isEmpty()) {
+        untrusted.forEach(System.err::println);
+        return CheckResult.FAILED;
+      }
       int sources = context.getBean(SourceDirectory.class).all().size();
       int sinks = context.getBean(Dispatcher.class).stats().sinks().size();
       System.out.println("The settings are good. Sources: " + sources + ", sinks: " + sinks + ".");
@@ -103,9 +119,40 @@ public final class CheckSettingsCommand {
         details.put("missingMembers", missingMembers);
       }
       return new CheckResult(true, details);
+    } catch (RuntimeException e) {
+      loaded.forEach(CheckSettingsCommand::listErrors);
+      throw e;
     } finally {
       FileSystemUtils.deleteRecursively(store.toFile());
     }
+  }
+
+  /** A start stops at its first error, and whoever prepares an upgrade wants to see them all. */
+  private static void listErrors(IsolatedSettings settings) {
+    List<String> errors = new SettingsFileCheck(settings).errorsAtStart();
+    if (errors.size() > 1) {
+      System.err.println("The settings have these errors:");
+      errors.forEach(error -> System.err.println("- " + error));
+    }
+  }
+
+  private static List<String> checkCertificates(
+      ConfigurableApplicationContext context, Set<String> warnings) {
+    var probe = context.getBean(CertificateProbe.class);
+    List<String> errors = new ArrayList<>();
+    for (Source source : context.getBean(SourceDirectory.class).all()) {
+      for (SinkDefinition sink : source.sinks()) {
+        if (sink.type().equals(probe.type())) {
+          String name = "Sink " + source.ref() + "/" + sink.name() + ": ";
+          probe.probe(
+              source.ref(),
+              sink.settings(),
+              error -> errors.add(name + error),
+              warning -> warnings.add(name + warning));
+        }
+      }
+    }
+    return errors;
   }
 
   private static ConfigurableApplicationContext start(

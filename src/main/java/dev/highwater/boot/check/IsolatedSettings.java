@@ -28,7 +28,8 @@ import org.springframework.core.io.DefaultResourceLoader;
 
 /**
  * One settings file with its imports and the built-in defaults, and nothing else of this machine.
- * Variables serve only placeholders. The loaded values can be replaced. Not thread-safe.
+ * Variables serve only placeholders and the choice of profiles. The loaded values can be replaced.
+ * Not thread-safe.
  */
 final class IsolatedSettings {
   private final ConfigurableEnvironment environment = new AbstractEnvironment() {};
@@ -41,7 +42,7 @@ final class IsolatedSettings {
   /**
    * Loads the file as a start would, and throws as a start would.
    *
-   * @param profiles those to activate; null for the ones that the file activates
+   * @param profiles those to activate; null for the ones that a start would activate
    */
   IsolatedSettings(
       Path file, @Nullable List<String> profiles, UnaryOperator<@Nullable String> variables) {
@@ -51,6 +52,7 @@ final class IsolatedSettings {
     loading.put(
         "spring.config.location",
         "classpath:/," + SettingsFileLocation.of(file.toString()) + (hasExtension ? "" : "[.yml]"));
+    loading.putAll(chosenProfiles(variables));
     if (profiles != null) {
       loading.put("spring.profiles.active", String.join(",", profiles));
     }
@@ -78,7 +80,35 @@ final class IsolatedSettings {
       load();
     }
     sources.remove("check");
-    for (PropertySource<?> source : sources) {
+    copyDocuments();
+  }
+
+  /** A copy of a node's own settings, with its variables and arguments. */
+  IsolatedSettings(ConfigurableEnvironment node) {
+    node.getPropertySources().stream()
+        .filter(
+            source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
+        .forEach(environment.getPropertySources()::addLast);
+    environment.setActiveProfiles(node.getActiveProfiles());
+    ConfigurationPropertySources.attach(environment);
+    copyDocuments();
+  }
+
+  /** The settings by which variables such as {@code SPRING_PROFILES_ACTIVE} choose profiles. */
+  static Map<String, String> chosenProfiles(UnaryOperator<@Nullable String> variables) {
+    Map<String, String> chosen = new HashMap<>();
+    for (String kind : List.of("active", "include", "default")) {
+      String key = "spring.profiles." + kind;
+      String value = variables.apply(UnknownSettingsCheck.asVariable(key));
+      if (value != null) {
+        chosen.put(key, value);
+      }
+    }
+    return chosen;
+  }
+
+  private void copyDocuments() {
+    for (PropertySource<?> source : environment.getPropertySources()) {
       Object whole =
           source instanceof UnlistedSourcesPropertySource some ? some.getSource() : source;
       if (whole instanceof OriginTrackedMapPropertySource map

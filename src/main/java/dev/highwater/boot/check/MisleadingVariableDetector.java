@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +16,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/**
- * Finds variables that name a setting but are never read, and empty ones that turn off a file's
- * protection. Release 1.0.0 started with these, so they are not refused.
- */
+/** Finds variables that name a setting, but in a spelling that is never read. */
 record MisleadingVariableDetector(
     ConfigurableEnvironment environment, List<OriginTrackedMapPropertySource> files) {
-  /** Nothing, or a variable without a default. */
-  private static final Pattern NO_VALUE = Pattern.compile("\\s*(\\$\\{\\w+:?})?\\s*");
-
   static List<String> of(ConfigurableEnvironment environment, SettingNameTree known) {
     var detector =
         new MisleadingVariableDetector(
@@ -43,7 +36,7 @@ record MisleadingVariableDetector(
     for (PropertySource<?> source : environment.getPropertySources()) {
       if (source instanceof SystemEnvironmentPropertySource variables) {
         for (String name : new TreeSet<>(List.of(variables.getPropertyNames()))) {
-          String fault = detector.faultOf(name, String.valueOf(variables.getProperty(name)), known);
+          String fault = detector.faultOf(name, known);
           if (fault != null) {
             warnings.add("Environment variable " + name + fault);
           }
@@ -53,7 +46,7 @@ record MisleadingVariableDetector(
     return warnings;
   }
 
-  private @Nullable String faultOf(String variable, String value, SettingNameTree known) {
+  private @Nullable String faultOf(String variable, SettingNameTree known) {
     List<String> parts = UnknownSettingsCheck.partsOf(variable);
     List<Step> steps = parts == null ? null : known.stepsOf(parts);
     if (parts == null || steps == null) {
@@ -66,12 +59,7 @@ record MisleadingVariableDetector(
         && !UnknownSettingsCheck.references(environment).contains(variable)) {
       return " has no effect in this spelling; write " + asVariable(setting);
     }
-    String uniform = uniform(setting.replaceAll("\\.(\\d+)(?=\\.|$)", "[$1]"));
-    boolean turnsOff =
-        value.isBlank()
-            && WeakenedSettingDetector.WATCHED.matcher(uniform).matches()
-            && isSetInFile(uniform);
-    return turnsOff ? " is empty, which turns off what a file sets for it" : null;
+    return null;
   }
 
   /**
@@ -95,20 +83,6 @@ record MisleadingVariableDetector(
                         Stream.of(name.split("\\."))
                             .limit(length)
                             .anyMatch(step -> step.contains("-"))));
-  }
-
-  private boolean isSetInFile(String uniform) {
-    return files.stream()
-        .anyMatch(
-            file ->
-                Stream.of(file.getPropertyNames())
-                    .filter(
-                        name ->
-                            uniform(name).equals(uniform)
-                                || uniform(name).startsWith(uniform + "["))
-                    .anyMatch(
-                        name ->
-                            !NO_VALUE.matcher(String.valueOf(file.getProperty(name))).matches()));
   }
 
   private Stream<String> namesInFiles() {

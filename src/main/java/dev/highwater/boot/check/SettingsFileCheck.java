@@ -19,6 +19,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkTypes;
 import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +49,6 @@ final class SettingsFileCheck {
   private static final Pattern SINK_TYPE = Pattern.compile("highwater\\..*\\.sinks\\[\\d+]\\.type");
   private static final Pattern SINK_SETTING = Pattern.compile("(.*?\\.sinks\\[\\d+]\\.)(.+)");
 
-  private final Path file;
   private final IsolatedSettings settings;
   private final Map<String, String> written;
   private final SettingsErrorMasker masker;
@@ -62,40 +62,62 @@ final class SettingsFileCheck {
   private final Set<String> errors = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  SettingsFileCheck(Path file, IsolatedSettings settings) {
-    this.file = file;
+  SettingsFileCheck(IsolatedSettings settings) {
     this.settings = settings;
     this.written = settings.values();
     this.masker = SettingsErrorMasker.of(settings.environment());
   }
 
-  Report run() {
+  /** The errors of settings that have all their variables and files. */
+  List<String> errorsAtStart() {
+    errors.addAll(IneffectiveSettingsCheck.unreadOptions(settings.environment()));
+    validateAll(
+        UnknownSettingsCheck.unknown(
+            settings.environment(), KnownSettings.load(getClass().getClassLoader())));
+    return maskedErrors();
+  }
+
+  /** Checks the loaded file, with stand-ins for the variables and files that are not at hand. */
+  Report run(Path file) {
     ClassLoader loader = getClass().getClassLoader();
     checkForeignNames(new SpringSettingNames(loader));
-    errors.addAll(UnknownSettingsCheck.unknown(settings.environment(), KnownSettings.load(loader)));
+    List<String> unknown = new ArrayList<>(errors);
+    unknown.addAll(
+        UnknownSettingsCheck.unknown(settings.environment(), KnownSettings.load(loader)));
     warnings.addAll(MangledSettingDetector.of(settings.environment()));
     warnings.addAll(settings.missingImports());
-    createStandIns();
-    int sources = 0;
-    int sinks = 0;
-    // A misspelt name would be reported again, as a missing setting.
-    if (errors.isEmpty()) {
-      try (var validator = new OfflineSettingsValidator(settings.environment())) {
-        validator.steps().forEach(this::validate);
-        sources = validator.sources().size();
-        sinks = validator.sources().stream().mapToInt(source -> source.sinks().size()).sum();
-      }
-    }
+    createStandIns(file);
+    List<Source> valid = validateAll(unknown);
+    int sources = valid.size();
+    int sinks = valid.stream().mapToInt(source -> source.sinks().size()).sum();
     // The demo profile brings a source that is not the file's.
     boolean hasOwn = written.keySet().stream().anyMatch(key -> uniform(key).contains(".sources"));
     return new Report(
         hasOwn ? Math.max(sources, count(SOURCE_TYPE)) : 0,
         Math.max(sinks, count(SINK_TYPE)),
-        errors.stream().limit(MAX_ERRORS).map(masker::explain).toList(),
+        maskedErrors(),
         warnings.stream().limit(MAX_ERRORS).map(masker::mask).toList(),
         standIns.stream()
             .flatMap(one -> one.references().stream().map(text -> shown(one.key(), text)))
             .toList());
+  }
+
+  /** Returns the sources that are valid. */
+  private List<Source> validateAll(List<String> unknownNames) {
+    errors.addAll(unknownNames);
+    errors.addAll(IneffectiveSettingsCheck.errors(settings.environment()));
+    // A misspelt name would be reported again, as a missing setting.
+    if (!unknownNames.isEmpty()) {
+      return List.of();
+    }
+    try (var validator = new OfflineSettingsValidator(settings.environment())) {
+      validator.steps().forEach(this::validate);
+      return validator.sources();
+    }
+  }
+
+  private List<String> maskedErrors() {
+    return errors.stream().limit(MAX_ERRORS).map(masker::explain).toList();
   }
 
   /** A secret may have been typed in place of its file's path. */
@@ -132,7 +154,7 @@ final class SettingsFileCheck {
         });
   }
 
-  private void createStandIns() {
+  private void createStandIns(Path file) {
     var placeholders = new PlaceholderExpander(settings.environment());
     written.forEach(
         (key, value) -> {

@@ -14,7 +14,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs {@code check FILE}: once, or once for each profile that has a document in the file. */
+/**
+ * Runs {@code check FILE} with the profiles that the variables choose. If they choose none, a start
+ * may still be given any, so it runs once for each profile that has a document in the file.
+ */
 final class SettingsFileChecker implements SettingsChecker {
   private static final int MAX_PROFILES = 20;
 
@@ -49,11 +52,12 @@ final class SettingsFileChecker implements SettingsChecker {
     }
     List<Report> reports = new ArrayList<>();
     try {
-      List<ProfileCondition> conditions = ProfileCondition.allIn(file);
+      boolean isChosen = !IsolatedSettings.chosenProfiles(variables).isEmpty();
+      List<ProfileCondition> conditions = isChosen ? List.of() : ProfileCondition.allIn(file);
       if (conditions.size() > MAX_PROFILES) {
         return failed(file + " has more than " + MAX_PROFILES + " profiles");
       }
-      OwnProfiles own = ownProfiles(file);
+      OwnProfiles own = isChosen ? null : ownProfiles(file);
       // Their settings may be in files of their own.
       boolean checksOwn = own != null && !own.inEffect().isEmpty();
       for (ProfileCondition condition : conditions) {
@@ -70,7 +74,7 @@ final class SettingsFileChecker implements SettingsChecker {
         }
       }
       if (checksOwn || reports.isEmpty()) {
-        reports.add(run(file, own == null ? List.of() : own.inEffect()));
+        reports.add(run(file, isChosen ? null : own == null ? List.of() : own.inEffect()));
       }
     } catch (IOException | RuntimeException e) {
       return failed(SettingsErrorMasker.of(Map.of()).explain(StartFailureReporter.explain(e)));
@@ -108,8 +112,8 @@ final class SettingsFileChecker implements SettingsChecker {
         joined.unresolved());
   }
 
-  private Report run(Path file, List<String> profiles) {
-    return new SettingsFileCheck(file, new IsolatedSettings(file, profiles, variables)).run();
+  private Report run(Path file, @Nullable List<String> profiles) {
+    return new SettingsFileCheck(new IsolatedSettings(file, profiles, variables)).run(file);
   }
 
   /** The profiles that the file activates; null if it cannot tell, as with an unset variable. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,9 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Fails startup on an unknown name under {@code highwater}, so that a misspelt limit is not
- * silently ignored. Runs before any bean is created.
+ * Fails startup on an unknown name under {@code highwater}, or on a setting {@linkplain
+ * IneffectiveSettingsCheck without effect}, so that a limit is not silently ignored. Runs before
+ * any bean is created.
  *
  * <p>Ignores three kinds of {@code HIGHWATER_} variables: {@link #OTHER_VARIABLES}, Kubernetes
  * service links ({@code HIGHWATER_SERVICE_HOST}), and those that a setting refers to in a
@@ -80,7 +82,9 @@ public final class UnknownSettingsCheck
   /** Throws for an unknown name, and warns of values that look mangled. */
   public static void check(ConfigurableEnvironment environment) {
     SettingNameTree known = knownSettings();
-    refuse(unknown(environment, known), environment, known);
+    List<String> errors = unknown(environment, known);
+    errors.addAll(IneffectiveSettingsCheck.unreadOptions(environment));
+    refuse(errors, environment, known);
   }
 
   /**
@@ -102,11 +106,13 @@ public final class UnknownSettingsCheck
 
   private static void refuse(
       List<String> unknown, ConfigurableEnvironment environment, SettingNameTree known) {
-    if (!unknown.isEmpty()) {
+    List<String> errors =
+        unknown.isEmpty() ? IneffectiveSettingsCheck.errors(environment) : unknown;
+    if (!errors.isEmpty()) {
       throw new UnknownSettingException(
-          unknown.size() == 1
-              ? unknown.getFirst()
-              : unknown.getFirst() + " (and " + (unknown.size() - 1) + " more like it)");
+          errors.size() == 1
+              ? errors.getFirst()
+              : errors.getFirst() + " (and " + (errors.size() - 1) + " more like it)");
     }
     MangledSettingDetector.of(environment).forEach(log::warn);
     MisleadingVariableDetector.of(environment, known).forEach(log::warn);
@@ -305,24 +311,30 @@ public final class UnknownSettingsCheck
 
   /** The variables that settings refer to. */
   static Set<String> references(ConfigurableEnvironment environment) {
-    Set<String> names = new TreeSet<>();
-    environment.getPropertySources().stream()
+    return textsWithPlaceholders(environment)
+        .flatMap(text -> REFERENCE.matcher(text).results())
+        .map(found -> found.group(1))
+        .collect(Collectors.toSet());
+  }
+
+  /** The values, as written, of the settings that have a placeholder. */
+  static Stream<String> textsWithPlaceholders(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
         .map(
             source ->
                 source instanceof UnlistedSourcesPropertySource file ? file.getSource() : source)
         .filter(EnumerablePropertySource.class::isInstance)
-        .map(EnumerablePropertySource.class::cast)
-        .forEach(
-            source -> {
-              boolean areVariables = source instanceof SystemEnvironmentPropertySource;
-              for (String name : source.getPropertyNames()) {
-                if ((!areVariables || name.startsWith(VARIABLE_PREFIX))
-                    && source.getProperty(name) instanceof CharSequence value
-                    && value.toString().contains(VARIABLE_PREFIX)) {
-                  REFERENCE.matcher(value).results().forEach(found -> names.add(found.group(1)));
-                }
-              }
-            });
-    return names;
+        .map(source -> (EnumerablePropertySource<?>) source)
+        .flatMap(
+            source ->
+                Stream.of(source.getPropertyNames())
+                    .filter(
+                        name ->
+                            !(source instanceof SystemEnvironmentPropertySource)
+                                || name.startsWith(VARIABLE_PREFIX))
+                    .map(source::getProperty))
+        .filter(CharSequence.class::isInstance)
+        .map(String::valueOf)
+        .filter(text -> text.contains("${"));
   }
 }

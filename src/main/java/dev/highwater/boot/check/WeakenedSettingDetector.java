@@ -15,25 +15,18 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Finds settings in files that do less than they seem to, because their variable is empty, their
- * text is split at commas or it lacks quotes. Release 1.0.0 started with these, so they are not
- * refused.
+ * Finds settings in files that do less than they seem to, because their text is split at commas or
+ * lacks quotes. Either may be meant, so they are not refused.
  */
 final class WeakenedSettingDetector {
   private static final String SINK_SECRETS = ".*\\.sinks\\[\\d+]\\.secrets";
   private static final String ROLES = "access\\.oidc\\.(admins|operators|viewers)";
 
-  /** For each of these, an empty text is the same as none. */
-  static final Pattern WATCHED =
-      Pattern.compile(
-          "highwater\\.(.*\\.(allowfrom|jwt\\.email)|encryption\\.keys|(backup|archive)\\.to"
-              + "|access\\.oidc\\.audience|%s|%s)".formatted(SINK_SECRETS, ROLES));
+  private static final Pattern WATCHED =
+      Pattern.compile("highwater\\.(%s|%s)".formatted(SINK_SECRETS, ROLES));
 
   private static final Pattern BODY =
       Pattern.compile("highwater\\..*\\.(response|transform)\\.body");
-
-  /** A default, even an empty one, shows that the variable is optional. */
-  private static final Pattern REQUIRED_VARIABLE = Pattern.compile("\\s*\\$\\{[^:{}]+}\\s*");
 
   private WeakenedSettingDetector() {}
 
@@ -67,9 +60,6 @@ final class WeakenedSettingDetector {
       text = String.valueOf(new PlaceholderExpander(environment).resolve(name, written));
     } catch (PlaceholderException reportedWhenBound) {
       return null;
-    }
-    if (text.isBlank() && REQUIRED_VARIABLE.matcher(written).matches()) {
-      return " has no effect, because its variable is empty";
     }
     // Roles are often listed with commas, but a group's distinguished name has them too.
     boolean isOneValue =

@@ -1,20 +1,15 @@
 package dev.highwater.source.config;
 
 import dev.highwater.config.SecretResolver;
-import dev.highwater.config.SettingWarnings;
 import dev.highwater.config.UnreadableSecretException;
 import dev.highwater.source.SourceConfigurationException;
 import java.util.function.BinaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Resolves a secret from a literal or a {@code file:} reference. Error messages never include the
  * value.
  */
 final class SecretReader {
-  private static final Logger log = LoggerFactory.getLogger(SecretReader.class);
-
   /** For API callers, who must not read this machine's files. */
   static final SecretReader FOR_API = new SecretReader(false, SecretResolver::resolve);
 
@@ -61,23 +56,6 @@ final class SecretReader {
               ? "the file it names is empty"
               : "is empty; a secret must have a value");
     }
-    if (readsFiles) {
-      warnOfStrayCharacters(key, secret);
-    }
     return secret;
-  }
-
-  /**
-   * Files of variables often add these. They stay, since a sender's secret may have them too. A key
-   * of several lines rightly ends in a line break.
-   */
-  private static void warnOfStrayCharacters(String key, String secret) {
-    if (secret.matches("[^\\r\\n]+[\\r\\n]+")) {
-      SettingWarnings.warn(
-          log, key + " ends in a line break; remove it unless it is part of the secret");
-    } else if (secret.matches("([\"']).*\\1")) {
-      SettingWarnings.warn(
-          log, key + " is enclosed in quotes; remove them unless they are part of the secret");
-    }
   }
 }

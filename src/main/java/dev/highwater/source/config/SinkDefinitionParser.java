@@ -2,7 +2,9 @@ package dev.highwater.source.config;
 
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.ExactBinder;
+import dev.highwater.config.InvalidSettingException;
 import dev.highwater.config.InvalidSettingException.UnknownKeyException;
+import dev.highwater.config.MonthUnitCheck;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a source's {@code sinks} list and resolves its secrets. Type-specific keys pass
@@ -83,6 +86,7 @@ final class SinkDefinitionParser {
       var identity = ExactBinder.take(SinkDefinition.Identity.class, settings);
       String name = name(key + ".name", identity.name());
       String type = name(key + ".type", SettingValueParser.keyword(identity.type()));
+      settings.forEach((setting, value) -> checkTime(key, type, setting, value));
       settings.replaceAll(
           (setting, value) ->
               isReadAsSecret(type, setting, value)
@@ -100,11 +104,27 @@ final class SinkDefinitionParser {
     }
   }
 
-  private boolean isReadAsSecret(String type, String key, String value) {
-    SettingDescription setting = SinkTypes.setting(type, key);
-    if (setting == null) {
-      setting = SettingDescription.find(DeclaredSettings.describe(CommonSinkSettings.class), key);
+  /** Checked here, because the settings of a running sink are bound again. */
+  private static void checkTime(String sink, String type, String key, String value) {
+    SettingDescription setting = describe(type, key);
+    if (setting != null && setting.kind() == Setting.Kind.DURATION) {
+      try {
+        MonthUnitCheck.check(sink + "." + key, value);
+      } catch (InvalidSettingException e) {
+        throw new SourceConfigurationException(e.key(), e.problem(), e);
+      }
     }
+  }
+
+  private static @Nullable SettingDescription describe(String type, String key) {
+    SettingDescription own = SinkTypes.setting(type, key);
+    return own != null
+        ? own
+        : SettingDescription.find(DeclaredSettings.describe(CommonSinkSettings.class), key);
+  }
+
+  private boolean isReadAsSecret(String type, String key, String value) {
+    SettingDescription setting = describe(type, key);
     if (setting != null && SettingDescription.uniform(key).equals("basic.username")) {
       // It may be an API key. No user name has a colon, so none is mistaken for a file.
       return SecretResolver.namesFile(value);

@@ -1,6 +1,8 @@
 package dev.highwater.source.config;
 
 import dev.highwater.config.DurationUnitCheck;
+import dev.highwater.config.InvalidSettingException;
+import dev.highwater.config.MonthUnitCheck;
 import dev.highwater.config.PlaceholderException;
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.ValueParsingBindHandler;
@@ -71,11 +73,17 @@ final class StrictBinder {
     BindHandler strict = new NoUnboundElementsBindHandler(known, new UnboundElementsSourceFilter());
     try {
       return binder
-          .bind(name, target, new ValueParsingBindHandler(strict, placeholders))
+          .bind(
+              name,
+              target,
+              new ValueParsingBindHandler(new MonthUnitCheck(strict, resolver), placeholders))
           .orElse(null);
     } catch (BindException e) {
       if (e.getCause() instanceof SourceConfigurationException alreadyOneLine) {
         throw alreadyOneLine;
+      }
+      if (e.getCause() instanceof InvalidSettingException invalid) {
+        throw new SourceConfigurationException(invalid.key(), invalid.problem());
       }
       if (e.getCause() instanceof PlaceholderException placeholder) {
         throw new SourceConfigurationException(placeholder.key(), placeholder.problem());

@@ -1,14 +1,16 @@
 package dev.highwater.boot.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.Highwater;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,7 +58,7 @@ class CheckSettingsCommandTest {
   }
 
   @Test
-  void aSettingThatHasNoEffectPassesWithAWarning(@TempDir Path directory) throws IOException {
+  void everyRefusedSettingIsListed(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("sources.yml");
     Files.writeString(
         file,
@@ -65,35 +67,48 @@ class CheckSettingsCommandTest {
           type: none
           allow-from: ${OFFICE}
           sinks: [{name: out, type: http, url: "http://127.0.0.1:9"}]
+        highwater.sources.b:
+          type: none
+          sinks: [{name: out, type: http, url: "http://127.0.0.1:9", delay: 1M}]
+        highwater.sources.c:
+          type: none
+          dedupe: {header: id, window: 1M}
+          sinks: [{name: out, type: http, url: "http://127.0.0.1:9"}]
+        highwater.retention.delivered: 1M
+        highwater.cluster.url: postgres://127.0.0.1:9/db
         """);
-    String[] arguments = {"--spring.config.additional-location=" + file, "--OFFICE="};
+    String[] arguments = {
+      "--spring.config.additional-location=" + file, "--OFFICE=", "--higwater.x=canary"
+    };
+    PrintStream standard = System.err;
+    var errors = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(errors, true, UTF_8));
+    try {
+      assertThatThrownBy(() -> CheckSettingsCommand.startTrialNode(Highwater.class, arguments))
+          .hasMessageStartingWith("--higwater.x is not a setting");
+    } finally {
+      System.setErr(standard);
+    }
 
-    CheckResult result = CheckSettingsCommand.startTrialNode(Highwater.class, arguments);
-
-    assertThat(result.ok()).isTrue();
-    assertThat(result.details())
-        .containsEntry(
-            "warnings",
-            List.of("highwater.sources.a.allow-from has no effect, because its variable is empty"));
+    assertThat(errors.toString(UTF_8))
+        .contains(
+            "- highwater.sources.a.allow-from",
+            "- highwater.sources.b.sinks[0].delay",
+            "- highwater.sources.c.dedupe.window",
+            "- highwater.retention.delivered",
+            "- highwater.cluster.url")
+        .doesNotContain("canary");
   }
 
   @Test
-  void theWarningsOfAStartAreReported() {
-    String source = "--highwater.sources.a.";
-    String[] arguments = {
-      source + "type=stripe",
-      source + "secrets[0]=canary\n",
-      source + "sinks[0].name=out",
-      source + "sinks[0].type=http",
-      source + "sinks[0].url=http://127.0.0.1:9"
-    };
+  void theWarningsOfAStartAreReported(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("own.yml"), "highwater.backup.keep: 2.5");
+    String[] arguments = {"--spring.config.additional-location=" + file};
 
     CheckResult result = CheckSettingsCommand.startTrialNode(Highwater.class, arguments);
 
     assertThat(result.ok()).isTrue();
-    assertThat(String.valueOf(result.details().get("warnings")))
-        .contains("ends in a line break", "renew-signature")
-        .doesNotContain("canary");
+    assertThat(String.valueOf(result.details().get("warnings"))).contains("2.5 is read as 2");
   }
 
   private static void check(Map<String, Object> settings) {

@@ -270,18 +270,15 @@ class SettingsAsTypedTest {
   }
 
   @Test
-  void warnsOfAListThatItsVariableEmptiesOrSplits() throws IOException {
+  void warnsOfAListThatItsVariableSplits() throws IOException {
     String settings =
         """
-        highwater.encryption.keys: ${EMPTY}
-        highwater.backup.to: '${UNSET:}'
         highwater.access.oidc: {admins: 'CN=Admins,DC=corp', viewers: 'a,b'}
         highwater.sources:
           open:
             type: none
-            allow-from: ${EMPTY}
             sinks:
-              - {name: a, type: http, url: 'http://a', secrets: '${EMPTY}'}
+              - {name: a, type: http, url: 'http://a'}
               - {name: b, type: http, url: 'http://a', secrets: '${TWO}'}
           meant:
             type: none
@@ -289,18 +286,12 @@ class SettingsAsTypedTest {
             sinks: [{name: a, type: http, url: 'http://a', secrets: ['${TWO}']}]
         """;
 
-    var environment =
-        load(Map.of("EMPTY", "", "TWO", "canary-one,canary-two"), file("yml", settings));
+    var environment = load(Map.of("TWO", "canary-one,canary-two"), file("yml", settings));
 
     assertThat(MangledSettingDetector.of(environment))
-        .hasSize(5)
+        .hasSize(2)
         .asString()
-        .contains(
-            "encryption.keys has no effect, because its variable is empty",
-            "oidc.admins has a comma",
-            "open.allow-from has no effect",
-            "open.sinks[0].secrets has no effect",
-            "open.sinks[1].secrets has a comma")
+        .contains("oidc.admins has a comma", "open.sinks[1].secrets has a comma")
         .doesNotContain("canary", "sources.meant");
   }
 
@@ -482,8 +473,6 @@ class SettingsAsTypedTest {
     "HIGHWATER_SOURCES_MYSHOP_ALLOW_FROM, 10.0.0.0/8, write HIGHWATER_SOURCES_MYSHOP_ALLOWFROM",
     "HIGHWATER_DISPATCH_MAX_DEADLETTER_AGE, 30d, write HIGHWATER_DISPATCH_MAXDEADLETTERAGE",
     "HIGHWATER_ACCESS_OIDC_AUTHORIZATION_PARAMETERS_PROMPT, login, AUTHORIZATIONPARAMETERS_PROMPT",
-    "HIGHWATER_SOURCES_MYSHOP_ALLOWFROM, '', turns off",
-    "HIGHWATER_BACKUP_TO, '', turns off",
     "HIGHWATER_ARCHIVE_TO, '',"
   })
   void aVariableThatMisleadsGetsAWarning(String name, String value, @Nullable String warning)

@@ -222,6 +222,28 @@ class SettingsFileCheckerTest {
         .anyMatch(warning -> warning.matches("with prod as the only profile, .*max-body.*"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"prod, false", "'base,prod', true", "base, true"})
+  void theProfilesThatAVariableChoosesAreJudgedAsAStartLoadsThem(String active, boolean isValid)
+      throws IOException {
+    String text =
+        """
+        spring.profiles.active: base
+        ---
+        spring.config.activate.on-profile: base
+        %s
+        ---
+        spring.config.activate.on-profile: prod
+        highwater.sources.shop.max-body: 1MB
+        """
+            .formatted(VALID);
+
+    var report = check(text, Map.of("SPRING_PROFILES_ACTIVE", active));
+
+    assertThat(report.errors()).hasSize(isValid ? 0 : 1);
+    assertThat(report.warnings()).isEmpty();
+  }
+
   @Test
   void theFilesOwnProfileIsCheckedAlthoughItHasNoDocument() throws IOException {
     Files.writeString(directory.resolve("own-prod.yml"), "highwater.sources.shop.max-body: 900MB");
@@ -381,7 +403,7 @@ class SettingsFileCheckerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"backup.every: 6M, is read as minutes", "backup.keep: 2.5, 2.5 is read as 2"})
+  @CsvSource("backup.keep: 2.5, 2.5 is read as 2")
   void aValueThatMayBeMisreadGetsAWarningAsAtAStart(String setting, String warning)
       throws IOException {
     Report report =
