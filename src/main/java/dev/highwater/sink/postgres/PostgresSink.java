@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Inserts a row for each delivery, which is delivered once the row's transaction has committed.
@@ -51,22 +52,27 @@ final class PostgresSink implements Sink {
             LazyDecodedBody.of(attempt.received()), () -> InboxRow.of(spec, attempt, event));
     Duration allowed = AttemptTimeout.forSize(timeout, row.size());
     long deadline = System.nanoTime() + allowed.toNanos();
+    var unanswered = new AtomicInteger();
     try {
-      DeliveryOutcome outcome = write(row, MessageClass.ofSize(row.size()), deadline);
-      return outcome.equals(BatchWriter.TOO_SLOW)
-          ? write(row, MessageClass.ISOLATED, deadline)
-          : outcome;
+      DeliveryOutcome outcome = write(row, MessageClass.ofSize(row.size()), deadline, unanswered);
+      if (outcome.equals(BatchWriter.TOO_SLOW)) {
+        outcome = write(row, MessageClass.ISOLATED, deadline, unanswered);
+      }
+      return outcome.unsentIf(unanswered.get() == 0);
     } catch (TimeoutException e) {
-      return new DeliveryOutcome.Transient(ConnectionErrors.timedOut(allowed), null);
+      return new DeliveryOutcome.Transient(ConnectionErrors.timedOut(allowed), null)
+          .unsentIf(unanswered.get() == 0);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) {
         throw error;
       }
-      return PostgresErrors.connectionFailure(e.getCause());
+      return PostgresErrors.connectionFailure(e.getCause()).unsentIf(unanswered.get() == 0);
     }
   }
 
-  private DeliveryOutcome write(InboxRow row, MessageClass rows, long deadline)
+  /** Counts in {@code unanswered} each time that the row may have been committed unnoticed. */
+  private DeliveryOutcome write(
+      InboxRow row, MessageClass rows, long deadline, AtomicInteger unanswered)
       throws InterruptedException, TimeoutException, ExecutionException {
     // A connection often ends unnoticed while it is idle, which should not cost an attempt.
     for (boolean mayReconnect = true; ; mayReconnect = false) {
@@ -76,9 +82,11 @@ final class PostgresSink implements Sink {
         try {
           return result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
+          unanswered.incrementAndGet();
           loan.discard();
           throw e;
         } catch (ExecutionException e) {
+          unanswered.incrementAndGet();
           loan.discard();
           if (!mayReconnect) {
             throw e;
