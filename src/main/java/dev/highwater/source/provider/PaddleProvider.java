@@ -27,6 +27,8 @@ final class PaddleProvider implements ProviderDefinition {
                     "h1", SignatureAlgorithm.HMAC_SHA256, SignatureEncoding.HEX, SecretFormat.RAW)
                 .signs("{timestamp}:{body}")
                 .secondsInEntry("ts", Duration.ofMinutes(5))
+                // Go's refuses a second h1, and that for Node.js any after five seconds.
+                .librariesTakeOneSignature(Duration.ofSeconds(5))
                 .dedupeBy(inBody("event_id")))
         .eventId(body("event_id"))
         .eventType(body("event_type"))

@@ -27,6 +27,7 @@ final class WorkOsProvider implements ProviderDefinition {
                     "v1", SignatureAlgorithm.HMAC_SHA256, SignatureEncoding.HEX, SecretFormat.RAW)
                 .signs("{timestamp}.{body}")
                 .millisInEntry("t", Duration.ofMinutes(3))
+                .librariesTakeOneSignature(Duration.ofMinutes(3))
                 .dedupeBy(inBody("id")))
         .eventId(body("id"))
         .eventType(body("event"))
