@@ -1,7 +1,19 @@
 package dev.highwater.boot;
 
+import dev.highwater.hook.TrafficCounts;
 import dev.highwater.notification.FlawedSourceDetector;
+import dev.highwater.notification.OfferedSecretDetector;
+import dev.highwater.quarantine.OfferedSecretMonitor;
+import dev.highwater.quarantine.QuarantineOperations;
+import dev.highwater.queue.admission.QuarantineQuota;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.registry.CombinedSourceDirectory;
+import dev.highwater.stats.StatsRange;
+import dev.highwater.stats.StatsService;
+import dev.highwater.store.codec.StatsCodec.Series;
+import dev.highwater.task.BackgroundTask;
+import java.time.Duration;
+import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -11,5 +23,39 @@ class SourceTroubleConfiguration {
   @Bean
   FlawedSourceDetector flawedSourceDetector(CombinedSourceDirectory sources) {
     return new FlawedSourceDetector(sources::flaws);
+  }
+
+  @Bean
+  OfferedSecretMonitor offeredSecretMonitor(
+      SourceDirectory sources,
+      QuarantineOperations quarantine,
+      QuarantineQuota quota,
+      StatsService stats) {
+    return new OfferedSecretMonitor(
+        sources,
+        quarantine,
+        quota,
+        source ->
+            stats
+                    .query(StatsRange.MONTH, List.of(Series.of(source, "")))
+                    .totals()
+                    .get(TrafficCounts.Kind.ACCEPTED)
+                > 0);
+  }
+
+  @Bean
+  BackgroundTask offeredSecretTask(OfferedSecretMonitor offers) {
+    return BackgroundTask.polling(
+        "offered-secrets",
+        Duration.ofSeconds(1),
+        () -> {
+          offers.scan();
+          return false;
+        });
+  }
+
+  @Bean
+  OfferedSecretDetector offeredSecretDetector(OfferedSecretMonitor offers) {
+    return new OfferedSecretDetector(offers::waiting);
   }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The response to a provider's URL validation handshake. Nothing is stored. */
+/** The response to a provider's URL validation handshake. */
 record HandshakeResponse(HandshakeOutcome.Response result) implements IngestResponse {
   /** For a HEAD request, with which some providers check that a URL exists. */
   static final IngestResponse PROBE =
@@ -19,6 +19,7 @@ record HandshakeResponse(HandshakeOutcome.Response result) implements IngestResp
     return switch (outcome) {
       case HandshakeOutcome.NotHandshake() -> null;
       case HandshakeOutcome.Response answered -> new HandshakeResponse(answered);
+      case HandshakeOutcome.Offered offered -> new HandshakeResponse(offered.response());
       case HandshakeOutcome.Refused() -> ProblemResponse.of(IngestErrorCode.HANDSHAKE_REFUSED);
       case HandshakeOutcome.Unavailable(var after) -> ProblemResponse.providerUnavailable(after);
       case HandshakeOutcome.Malformed() -> ProblemResponse.of(IngestErrorCode.INVALID_HANDSHAKE);

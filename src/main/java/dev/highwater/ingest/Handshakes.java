@@ -3,6 +3,7 @@ package dev.highwater.ingest;
 import dev.highwater.hook.Headers;
 import dev.highwater.ingest.IngestProgress.Result;
 import dev.highwater.source.Source;
+import dev.highwater.source.handshake.SecretOffers;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import jakarta.servlet.http.HttpServletRequest;
@@ -43,6 +44,10 @@ final class Handshakes {
 
   static @Nullable IngestResponse respondToVerified(
       Source source, RequestVerifier.Verdict verdict) {
+    SecretOffers offers = source.handshake().offers();
+    if (offers != null) {
+      offers.observe(verdict);
+    }
     return verdict instanceof RequestVerifier.Verified(var verified)
         ? HandshakeResponse.to(source.handshake().respondToSigned(verified))
         : null;

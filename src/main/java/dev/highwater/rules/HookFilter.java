@@ -1,7 +1,9 @@
 package dev.highwater.rules;
 
 import dev.highwater.body.BodyPathResult;
+import dev.highwater.body.FormPaths;
 import dev.highwater.body.LazyDecodedBody;
+import dev.highwater.body.PathSteps;
 import dev.highwater.body.batch.Batch;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
@@ -153,6 +155,37 @@ public record HookFilter(List<Rule> rules) {
   public boolean namesEventField(String field) {
     return rules.stream()
         .anyMatch(rule -> rule instanceof WhenRule(var when) && when.namesEventField(field));
+  }
+
+  /** See {@link Expression#readsEventId}. */
+  public boolean readsEventId() {
+    return rules.stream()
+        .anyMatch(rule -> rule instanceof WhenRule(var when) && when.readsEventId());
+  }
+
+  /** The paths of what it reads in the items of an outermost list, each as for the first item. */
+  public Stream<PathSteps> pathsInItemsOf(PathSteps list) {
+    return rules.stream()
+        .flatMap(
+            rule ->
+                switch (rule) {
+                  case HeaderRule _ -> Stream.empty();
+                  case BodyRule body -> inItemsOf(list, body.path());
+                  case WhenRule when -> when.expression().pathsInItemsOf(list);
+                });
+  }
+
+  /** If the body itself is the list, a path needs no index to enter it. */
+  private static Stream<PathSteps> inItemsOf(PathSteps list, BodyPath path) {
+    PathSteps steps =
+        PathSteps.of(
+            FormPaths.withIndexSteps(path.steps()).stream()
+                .map(step -> step.matches("-?\\d+") ? PathSteps.FIRST : step)
+                .toList());
+    if (steps.startsWith(list.firstItem())) {
+      return Stream.of(steps);
+    }
+    return list.isEmpty() ? Stream.of(PathSteps.FIRST_ITEM.then(steps)) : Stream.empty();
   }
 
   /** The sum of {@link Expression#averageSteps}. */

@@ -388,6 +388,15 @@ public final class EventRule {
     return secretFields.isEmpty() && type.readsBody(path);
   }
 
+  /** Whether the type is, or is made from, the value at a path that leads into a batch. */
+  public boolean readsTypeAt(PathSteps path) {
+    String dotted = String.join(".", path);
+    String indexed = dotted.replaceAll("(^|\\.)0\\b", "[0]");
+    // If the body itself is the list, the type's path needs no index.
+    return Stream.of(dotted, indexed, "$" + indexed, dotted.replaceFirst("^0\\.", ""))
+        .anyMatch(type::readsBody);
+  }
+
   public boolean hasIds() {
     return fingerprint != 0;
   }

@@ -29,10 +29,12 @@ public record Provider(
     EventField eventType,
     List<BodyPath> eventLists,
     List<BodyPath> contextLists,
+    @Nullable PathSteps innerList,
     Handshake handshake,
     SuccessResponse success,
     DataSize maxBody,
     boolean alwaysRejectsForgeries,
+    boolean neverRetries,
     Documentation documentation) {
   static final DataSize DEFAULT_MAX_BODY = DataSize.ofMegabytes(8);
 
@@ -59,6 +61,11 @@ public record Provider(
     return signing.type();
   }
 
+  /** Whether it hands over its secret only once it has the URL of a source. */
+  public boolean offersSecret() {
+    return handshake instanceof Handshake.Offer;
+  }
+
   /** Returns a copy with another dedupe key for the requests that match none of its schemes. */
   public Provider withDedupeKey(DedupeKeySpec key) {
     return new Provider(
@@ -69,10 +76,12 @@ public record Provider(
         eventType,
         eventLists,
         contextLists,
+        innerList,
         handshake,
         success,
         maxBody,
         alwaysRejectsForgeries,
+        neverRetries,
         documentation);
   }
 
@@ -124,6 +133,8 @@ public record Provider(
     private @Nullable StandardScheme standardScheme;
     private DedupeKeySpec fallbackKey = new DedupeKeySpec.None();
     private boolean alwaysRejectsForgeries;
+    private boolean neverRetries;
+    private @Nullable PathSteps innerList;
     private EventField eventId = EventField.NONE;
     private EventField eventType = EventField.NONE;
     private List<BodyPath> eventLists = List.of();
@@ -173,6 +184,12 @@ public record Provider(
       return this;
     }
 
+    /** Declares that a hook which gets 503 is lost, so that a cluster accepts it in an outage. */
+    public Builder neverRetries() {
+      neverRetries = true;
+      return this;
+    }
+
     /** Sets the dedupe window, which must outlast the provider's retries. Default: 3 days. */
     public Builder dedupeWindow(Duration dedupeWindow) {
       this.dedupeWindow = dedupeWindow;
@@ -206,6 +223,12 @@ public record Provider(
      */
     public Builder contextLists(String... paths) {
       this.contextLists = Stream.of(paths).map(BodyPath::parse).toList();
+      return this;
+    }
+
+    /** Names a list within each element, of which {@code split: true} leaves one item per part. */
+    public Builder innerList(String name) {
+      this.innerList = PathSteps.of(name);
       return this;
     }
 
@@ -278,10 +301,12 @@ public record Provider(
           eventType,
           eventLists,
           contextLists,
+          innerList,
           handshake,
           success,
           maxBody,
           alwaysRejectsForgeries,
+          neverRetries,
           new Documentation(
               documentation,
               credential,

@@ -18,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lists the paths at which a request may have its list; the first that has one counts
  * @param configuredPath the path as the user wrote it; null if the lists are the provider's
+ * @param innerList see {@link Provider.Builder#innerList}
  */
-public record SplitRule(List<PathSteps> lists, @Nullable String configuredPath) {
+public record SplitRule(
+    List<PathSteps> lists, @Nullable String configuredPath, @Nullable PathSteps innerList) {
   public static final SplitRule NONE = new SplitRule(List.of(), null);
+
+  public SplitRule(List<PathSteps> lists, @Nullable String configuredPath) {
+    this(lists, configuredPath, null);
+  }
 
   public boolean isOn() {
     return !lists.isEmpty();

@@ -11,6 +11,7 @@ import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.Headers;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,9 @@ public final class ListSplitter {
   /** The same holds for a body in a charset such as UTF-16, which is decoded as a whole. */
   private static final int MAX_DECODED_BYTES = 8 << 20;
 
+  /** What the copies of an element may have in common. No budget covers them yet. */
+  private static final int MAX_REPEATED_LENGTH = 1024;
+
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
 
   /** The outcome of a split. */
@@ -67,6 +71,11 @@ public final class ListSplitter {
   private final List<byte[]> elements = new ArrayList<>();
   private @Nullable String envelope;
   private @Nullable UnsplitReason failure;
+
+  /** The offsets of the list's first character after its bracket, and of its closing bracket. */
+  private int itemsFrom;
+
+  private int itemsTo;
 
   private ListSplitter(SplitText text, Charset charset, PathSteps path) {
     this.text = text;
@@ -109,6 +118,32 @@ public final class ListSplitter {
       }
     }
     return new Whole(UnsplitReason.NO_LIST);
+  }
+
+  /**
+   * Returns a copy of the element for each item of a list in it, with only that item. The element
+   * stays as it is if the copies would repeat another list's events, or much text.
+   */
+  public static List<byte[]> withOneItemEach(byte[] element, Charset charset, PathSteps inner) {
+    var text = new SplitText.Bytes(new byte[0], element, 0, element.length, new byte[0]);
+    var splitter = new ListSplitter(text, charset, inner);
+    if (!ASCII_SAFE.matcher(charset.name()).matches()
+        || !(splitter.read(false) instanceof Elements(_, var items, _, var rest))
+        || items.size() == 1
+        || rest.length() > MAX_REPEATED_LENGTH
+        || hasListWithItems(new SplitText.Chars(rest, UTF_8))) {
+      return List.of(element);
+    }
+    int after = element.length - splitter.itemsTo;
+    return items.stream()
+        .map(
+            item ->
+                ByteBuffer.allocate(splitter.itemsFrom + item.length + after)
+                    .put(element, 0, splitter.itemsFrom)
+                    .put(item)
+                    .put(element, splitter.itemsTo, after)
+                    .array())
+        .toList();
   }
 
   private static @Nullable SplitText textOf(BytesWithCharset json, String before, String after) {
@@ -197,6 +232,8 @@ public final class ListSplitter {
     if (depth == path.size() && json.isExpectedStartArrayToken()) {
       int open = startOf(json);
       readElements(json, JsonToken.END_ARRAY);
+      itemsFrom = open + 1;
+      itemsTo = startOf(json);
       if (failure == null && open + text.length() - startOf(json) > MAX_ENVELOPE_LENGTH) {
         failure = UnsplitReason.ENVELOPE_TOO_LARGE;
       } else if (failure == null) {

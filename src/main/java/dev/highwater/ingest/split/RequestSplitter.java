@@ -35,6 +35,8 @@ import dev.highwater.source.signature.VerifiedRequest;
 import dev.highwater.turns.LargeBodyTurns;
 import dev.highwater.turns.ParsingTimeSlice;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -93,6 +95,11 @@ public final class RequestSplitter {
   private final @Nullable HookId replay;
   private final List<IncomingHook> hooks = new ArrayList<>();
   private final List<List<PathCounter>> misses = new ArrayList<>();
+
+  /** The indexes of the parts that come from the same element as the part before them. */
+  private final BitSet laterCopies = new BitSet();
+
+  private @Nullable DedupeKey keyOfFirstCopy;
   private EnvelopeSource envelopes = EnvelopeSource.NONE;
   private boolean anyOwnKey;
   private int deliveries;
@@ -158,7 +165,20 @@ public final class RequestSplitter {
   }
 
   private Outcome split(ListSplitter.Elements list) {
-    if (list.elements().size() > maxParts) {
+    PathSteps inner = source.split().innerList();
+    List<byte[]> elements = new ArrayList<>();
+    for (byte[] element : list.elements()) {
+      int first = elements.size();
+      elements.addAll(
+          inner == null
+              ? List.of(element)
+              : ListSplitter.withOneItemEach(element, list.charset(), inner));
+      laterCopies.set(first + 1, elements.size());
+      if (elements.size() > EnvelopeIds.MAX_PARTS) {
+        return new Whole(UnsplitReason.TOO_MANY_PARTS);
+      }
+    }
+    if (elements.size() > maxParts) {
       throw new WorkLimitException();
     }
     Headers headers =
@@ -166,7 +186,7 @@ public final class RequestSplitter {
             .with(
                 "content-type",
                 ListSplitter.elementType(request.headers().first("content-type"), list.charset()));
-    int count = list.elements().size();
+    int count = elements.size();
     long shared = request.target().length();
     for (int i = 0; i < headers.size(); i++) {
       shared += headers.name(i).length() + headers.value(i).length();
@@ -189,7 +209,7 @@ public final class RequestSplitter {
     HookId storedId = stored == null ? null : stored.content().id();
     List<String> listPath = list.list().asList();
     var timeSlice = new ParsingTimeSlice();
-    for (byte[] element : list.elements()) {
+    for (byte[] element : elements) {
       timeSlice.pauseIfUsedUp();
       // Filters on thousands of parts can take a minute.
       LargeBodyTurns.shareLongTurn((long) IncomingHooks.OBJECT_BYTES_PER_HOOK * hooks.size());
@@ -267,7 +287,7 @@ public final class RequestSplitter {
         new UnverifiedRequest(
             request.method(), request.target(), headers, element, request.receivedAt());
     var verified = new VerifiedRequest(part, request.verification());
-    DedupeKey own = source.dedupe().ownKeyOf(verified);
+    DedupeKey own = ownKeyOf(number, verified);
     anyOwnKey |= own != null;
     var content =
         new Hook.Content(
@@ -292,6 +312,19 @@ public final class RequestSplitter {
     var input = new ExpressionInput(source, content, part.view());
     misses.add(
         source.pathMisses().missedBy(verified, input, content.dedupe() != null, sinks, null));
+  }
+
+  /** A key from the fields that an element's copies share must not make them duplicates. */
+  private @Nullable DedupeKey ownKeyOf(int number, VerifiedRequest part) {
+    DedupeKey own = source.dedupe().ownKeyOf(part);
+    if (!laterCopies.get(number - 1)) {
+      keyOfFirstCopy = own;
+    } else if (own != null
+        && keyOfFirstCopy != null
+        && Arrays.equals(own.bytes(), keyOfFirstCopy.bytes())) {
+      return own.hashedWith(part.request().view().sha256());
+    }
+    return own;
   }
 
   /**

@@ -30,6 +30,7 @@ import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.InflatingSinkFactory;
+import dev.highwater.sink.ProviderSignature;
 import dev.highwater.sink.http.MaskedRequests;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
@@ -225,7 +226,10 @@ final class SentRequestController {
     }
     OutgoingRequest request =
         http.of(
-            sink.settings(), attempt, source.secretLocations().signatureHeaders(), startOf(past));
+            sink.settings(),
+            attempt,
+            ProviderSignature.of(source.verifier().renewer(), source.secretLocations()),
+            startOf(past));
     return view(
         sink,
         request.origin() + request.target(),

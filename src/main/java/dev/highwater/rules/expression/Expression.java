@@ -115,6 +115,17 @@ public final class Expression {
                         || tree.envelopeFields().reachesItemsAt(list));
   }
 
+  /** The paths of what it reads in the items of an outermost list, each as for the first item. */
+  public Stream<PathSteps> pathsInItemsOf(PathSteps list) {
+    return Stream.concat(
+        tree.bodyFields().pathsInItemsAt(list), tree.envelopeFields().pathsInItemsAt(list));
+  }
+
+  /** Whether it reads {@code event.id}, or all of {@code event}. */
+  public boolean readsEventId() {
+    return eventFields.contains("id");
+  }
+
   /** The fields that it names directly in {@code body}. */
   public List<String> bodyFieldNames() {
     return List.copyOf(tree.bodyFields().names());

@@ -2,6 +2,7 @@ package dev.highwater.rules.expression;
 
 import dev.highwater.body.PathSteps;
 import dev.highwater.redaction.MaskedEnvelope;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,32 @@ final class FieldSelection {
     }
     FieldSelection next = path.entersListAt(0) ? ofItems() : of(path.getFirst());
     return next != null && next.reachesItemsAt(path.after(1));
+  }
+
+  /** The paths of the values that are needed in the items of a list; the item's, if all are. */
+  Stream<PathSteps> pathsInItemsAt(PathSteps list) {
+    FieldSelection at = this;
+    for (int i = 0; at != null && i < list.size(); i++) {
+      at = at.of(list.get(i));
+    }
+    FieldSelection each = at == null ? null : at.ofItems();
+    // size() needs the items, but nothing of them.
+    return each == null || (!each.needsText() && each.fields.isEmpty() && each.items == null)
+        ? Stream.empty()
+        : each.leaves().map(list.firstItem()::then);
+  }
+
+  private Stream<PathSteps> leaves() {
+    if (whole) {
+      return Stream.of(PathSteps.ROOT);
+    }
+    List<PathSteps> below = new ArrayList<>();
+    fields.forEach(
+        (name, field) -> field.leaves().map(PathSteps.of(name)::then).forEach(below::add));
+    if (items != null) {
+      items.leaves().map(PathSteps.FIRST_ITEM::then).forEach(below::add);
+    }
+    return below.isEmpty() ? Stream.of(PathSteps.ROOT) : below.stream();
   }
 
   /** The paths to the first item of each list whose items are named by an index or a loop. */

@@ -40,7 +40,9 @@ final class HandshakeFactory {
     String newest = secrets.isEmpty() ? null : secrets.getFirst();
     long perMinute = 60 * limits.hooksPerSecond();
     var settings = new HandshakeSettings(enabled, newest, token, methods, perMinute);
-    return HandshakeResponder.of(kind, settings, confirmer);
+    return kind instanceof Handshake.Offer offer
+        ? HandshakeResponder.of(offer, settings, secrets)
+        : HandshakeResponder.of(kind, settings, confirmer);
   }
 
   /** YAML reads unquoted {@code on} and {@code off} as booleans. */

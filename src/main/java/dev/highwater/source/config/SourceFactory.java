@@ -68,7 +68,7 @@ final class SourceFactory {
     boolean fetchesKeys = StandardSchemeSelector.fetchesKeys(key, signing, properties);
     List<String> secrets =
         topics.isEmpty() && !fetchesKeys
-            ? secrets(key + ".secrets", signing, properties.secrets())
+            ? secrets(key + ".secrets", provider, properties.secrets())
             : List.of();
     Set<String> methods = MethodsParser.parse(key + ".methods", properties.methods());
     RateLimits limits =
@@ -93,6 +93,9 @@ final class SourceFactory {
     List<SinkDefinition> definitions = sinks.of(key + ".sinks", properties.sinks());
     SplitRule split = SplitRuleParser.of(key + ".split", provider, properties.split());
     EventRule events = EventRuleParser.of(key, provider, properties, dedupe, verifier, split);
+    if (properties.split() == null || properties.split().isBlank()) {
+      BatchFilterCheck.check(key + ".split", provider, events, definitions);
+    }
     var source =
         new Source(
             ref,
@@ -120,7 +123,7 @@ final class SourceFactory {
                 : new RecoverySettingsParser(key + ".recovery", properties.recovery())
                     .parse(provider, properties.dedupe()),
             events,
-            storesLocallyOnOutage(key + ".on-outage", properties.onOutage()),
+            storesLocallyOnOutage(key + ".on-outage", provider, properties),
             secretsToMask(secrets, properties),
             properties.expectEvery(),
             split);
@@ -148,8 +151,11 @@ final class SourceFactory {
     }
   }
 
-  private static boolean storesLocallyOnOutage(String key, String policy) {
+  private static boolean storesLocallyOnOutage(
+      String key, Provider provider, SourceProperties properties) {
+    String policy = properties.onOutage();
     return switch (policy) {
+      case null -> provider.neverRetries() && properties.recovery() == null;
       case "refuse" -> false;
       case "local" -> true;
       default ->
@@ -202,15 +208,17 @@ final class SourceFactory {
         onFailure(key + ".on-failure", properties.onFailure());
     try {
       RequestVerifier standard =
-          StandardSchemeSelector.verifier(
-              key,
-              ref,
-              signing,
-              properties,
-              accepted,
-              externalUrl,
-              clients,
-              reader.isForConfiguration());
+          provider.offersSecret() && accepted.isEmpty()
+              ? new MissingSecretVerifier()
+              : StandardSchemeSelector.verifier(
+                  key,
+                  ref,
+                  signing,
+                  properties,
+                  accepted,
+                  externalUrl,
+                  clients,
+                  reader.isForConfiguration());
       RequestVerifier signature =
           standard != null
               ? handshake.guard(standard)
@@ -232,8 +240,8 @@ final class SourceFactory {
     }
   }
 
-  private static List<String> secrets(
-      String key, ProviderSignatureSchemes signing, List<String> configured) {
+  private static List<String> secrets(String key, Provider provider, List<String> configured) {
+    ProviderSignatureSchemes signing = provider.signing();
     if (!signing.verifies() && !configured.isEmpty()) {
       throw new SourceConfigurationException(
           key,
@@ -241,7 +249,7 @@ final class SourceFactory {
               ? "the type mtls signs nothing; remove them, or use the provider's type"
               : "the type " + signing.type() + " checks nothing; remove them or use another type");
     }
-    if (signing.verifies() && configured.isEmpty()) {
+    if (signing.verifies() && configured.isEmpty() && !provider.offersSecret()) {
       throw new SourceConfigurationException(
           key, "the type " + signing.type() + " needs 1 to 8 secrets");
     }

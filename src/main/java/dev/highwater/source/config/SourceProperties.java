@@ -154,7 +154,7 @@ public record SourceProperties(
     @Setting(
             title = "Split batches",
             help =
-                "Makes each element of a JSON list a hook of its own. Give the list's path, or `true` for a provider that sends batches.",
+                "Makes each element of a JSON list a hook of its own. Give the list's path, `true` for a provider that sends batches, or `false` to deliver them whole.",
             example = "$.alerts",
             group = "Batches",
             since = FeatureLevel.DELIVERY_REQUESTS)
@@ -194,11 +194,13 @@ public record SourceProperties(
         @Nullable Duration expectEvery,
     @Setting(
             title = "If the cluster's database is down",
-            help = "`refuse` returns 503; `local` acknowledges with one copy and uploads later.",
-            defaultValue = "refuse",
+            help =
+                "`refuse` returns 503; `local` acknowledges with one copy and uploads later. The"
+                    + " default is `local` if the provider never retries and the source has no"
+                    + " `recovery`, and otherwise `refuse`.",
             values = {"refuse", "local"},
             group = "Requests and responses")
-        String onOutage,
+        @Nullable String onOutage,
     @Setting(
             title = "Methods",
             help = "Only POST by default. With GET, each sink must forward the query.",

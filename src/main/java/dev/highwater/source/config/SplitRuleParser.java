@@ -34,7 +34,7 @@ final class SplitRuleParser {
               + " has no known list of events; give the list's path, such as $.events, or $ if"
               + " the body is the list");
     }
-    return new SplitRule(lists, null);
+    return new SplitRule(lists, null, provider.innerList());
   }
 
   private static SplitRule ofPath(String key, String text) {

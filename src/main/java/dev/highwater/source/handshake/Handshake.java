@@ -84,6 +84,9 @@ public sealed interface Handshake {
   /** Follows a rule for a POST once its body is read and, if it is {@code signed}, verified. */
   record EchoPost(EchoRule rule, boolean signed) implements Signed {}
 
+  /** A POST that hands over the signing secret; see {@link SecretOffers}. A header is sent back. */
+  record Offer(RequestValue secret) implements Handshake {}
+
   /** For a provider that uses one of two handshakes, depending on the subscription. */
   record Either(Unsigned unsigned, Signed signed) implements Handshake {}
 

@@ -26,6 +26,15 @@ public sealed interface HandshakeOutcome {
     }
   }
 
+  /** A secret to keep, and the response for when it is durable. */
+  record Offered(String secret, Response response) implements HandshakeOutcome {
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+      return "an offered secret";
+    }
+  }
+
   /** The handshake failed transiently. */
   record Unavailable(Duration retryAfter) implements HandshakeOutcome {}
 

@@ -31,7 +31,10 @@ public final class HandshakeResponder {
   /** For providers without a handshake. */
   public static final HandshakeResponder NONE =
       new HandshakeResponder(
-          new Handshake.None(), new HandshakeSettings(true, null, null, List.of("POST"), 0), null);
+          new Handshake.None(),
+          new HandshakeSettings(true, null, null, List.of("POST"), 0),
+          null,
+          null);
 
   private static final NotHandshake NOT_HANDSHAKE = new NotHandshake();
   private static final Refused REFUSED = new Refused();
@@ -43,9 +46,14 @@ public final class HandshakeResponder {
   private final HandshakeSettings settings;
   private final @Nullable ChallengeSigner signer;
   private final @Nullable SubscriptionConfirmer confirmer;
+  private final @Nullable SecretOffers offers;
 
   private HandshakeResponder(
-      Handshake kind, HandshakeSettings settings, @Nullable SubscriptionConfirmer confirmer) {
+      Handshake kind,
+      HandshakeSettings settings,
+      @Nullable SubscriptionConfirmer confirmer,
+      @Nullable SecretOffers offers) {
+    this.offers = offers;
     this.kind = kind;
     this.unsigned =
         kind instanceof Handshake.Either either
@@ -56,7 +64,7 @@ public final class HandshakeResponder {
           case Handshake.Either either -> either.signed();
           case Handshake.FormCheck check -> check.signed();
           case Handshake.Signed only -> only;
-          case Handshake.None _, Handshake.Unsigned _ -> null;
+          case Handshake.None _, Handshake.Unsigned _, Handshake.Offer _ -> null;
         };
     this.settings = settings;
     this.confirmer = confirmer;
@@ -69,13 +77,25 @@ public final class HandshakeResponder {
     if (kind instanceof Handshake.Confirm) {
       throw new IllegalArgumentException("a subscription handshake needs a confirmer");
     }
-    return new HandshakeResponder(kind, settings, null);
+    return new HandshakeResponder(kind, settings, null, null);
   }
 
   /** Creates a responder for any handshake. */
   public static HandshakeResponder of(
       Handshake kind, HandshakeSettings settings, SubscriptionConfirmer confirmer) {
-    return new HandshakeResponder(kind, settings, confirmer);
+    return new HandshakeResponder(kind, settings, confirmer, null);
+  }
+
+  /** Creates a responder that takes offers, for a source that has these secrets so far. */
+  public static HandshakeResponder of(
+      Handshake.Offer kind, HandshakeSettings settings, List<String> secrets) {
+    return new HandshakeResponder(
+        kind, settings, null, new SecretOffers(kind, settings.enabled(), secrets));
+  }
+
+  /** Null unless the handshake is an {@link Handshake.Offer}. */
+  public @Nullable SecretOffers offers() {
+    return offers;
   }
 
   /** Returns the HTTP methods of unsigned challenges; none if the handshake is off. */

@@ -2,6 +2,7 @@ package dev.highwater.source.registry;
 
 import static dev.highwater.config.FeatureLevel.COMPUTED_KEYS;
 import static dev.highwater.config.FeatureLevel.DELIVERY_REQUESTS;
+import static dev.highwater.config.FeatureLevel.SAFE_DEFAULTS;
 
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.FeatureLevel;
@@ -104,12 +105,30 @@ public record GatedSetting(
                               && !settings.has("scheme.signature.assignment")),
                   value("scheme.timestamp.unit", "rfc3339", DELIVERY_REQUESTS),
                   when(
+                      "renew-signature on a pull sink",
+                      SAFE_DEFAULTS,
+                      settings ->
+                          settings
+                              .sinksOfType("pull")
+                              .anyMatch(sink -> sink.has("sinks.renew-signature"))),
+                  when(
+                      "GET beside an http sink without forward",
+                      SAFE_DEFAULTS,
+                      settings ->
+                          settings.has("methods", "GET")
+                              && settings
+                                  .sinksOfType("http")
+                                  .anyMatch(
+                                      sink ->
+                                          !sink.has("sinks.forward")
+                                              && !sink.has("sinks.transform"))),
+                  when(
                       "Host in a sink's headers",
                       COMPUTED_KEYS,
                       settings -> settings.has("sinks.headers.host"))))
           .toList();
 
-  /** The types of release 1.0.0. Every other one is gated, so a new provider needs no entry. */
+  /** The types of release 1.0.0. Every other one is gated, at its {@link #levelOfType level}. */
   static final Set<String> INITIAL_TYPES =
       Set.of(
           """
@@ -204,12 +223,16 @@ public record GatedSetting(
     return usedIn(document).max(Comparator.comparing(GatedSetting::level)).orElse(null);
   }
 
+  private static FeatureLevel levelOfType(String type) {
+    return Set.of("asana", "notion").contains(type) ? SAFE_DEFAULTS : DELIVERY_REQUESTS;
+  }
+
   static Stream<GatedSetting> usedIn(byte[] document) {
     var settings = DocumentSettings.of(document);
     Stream<GatedSetting> types =
         settings.keywords("type").stream()
             .filter(type -> !INITIAL_TYPES.contains(type))
-            .map(type -> when("the type " + type, DELIVERY_REQUESTS, _ -> true));
+            .map(type -> when("the type " + type, levelOfType(type), _ -> true));
     return Stream.concat(types, ALL.stream()).filter(gated -> gated.isUsed().test(settings));
   }
 }

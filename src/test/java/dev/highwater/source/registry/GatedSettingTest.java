@@ -122,6 +122,20 @@ class GatedSettingTest {
         .isEqualTo(description == null ? List.of() : List.of(description));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'type':'notion'}",
+        "{'type':'Asana'}",
+        "{'sinks':[{'type':'pull','renew-signature':false}]}",
+        "{'methods':['GET'],'sinks':[{'type':'http'}]}"
+      })
+  void whatTheSafeDefaultsAddWaitsForTheirLevel(String document) {
+    assertThat(GatedSetting.newestIn(document.replace('\'', '"').getBytes(UTF_8)))
+        .extracting(GatedSetting::level)
+        .isEqualTo(FeatureLevel.SAFE_DEFAULTS);
+  }
+
   @Test
   void everyReleasedTypeStillExists() {
     assertThat(GatedSetting.INITIAL_TYPES)
