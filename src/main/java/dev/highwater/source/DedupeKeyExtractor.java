@@ -45,14 +45,24 @@ public final class DedupeKeyExtractor implements DedupeRule {
   private final boolean readsElements;
   private final List<PathSteps> eventLists;
 
+  /** The provider's key if it also identifies each event of a split request, or else null. */
+  private final @Nullable DedupeKeySpec partKey;
+
   /** Creates the rule of a provider's own keys. */
   public DedupeKeyExtractor(ProviderSignatureSchemes provider, Duration window) {
     this.keySelector = provider::keyOf;
     this.window = window;
     this.configured = new DedupeKeySpec.None();
-    this.scopedEventIds =
+    this.partKey =
         provider.variants().stream()
-            .anyMatch(variant -> isScoped(variant.key()) || isFirstOfBatch(variant.key()));
+            .map(ProviderSignatureSchemes.Variant::key)
+            .filter(DedupeKeyExtractor::identifiesParts)
+            .findFirst()
+            .orElse(null);
+    this.scopedEventIds =
+        partKey != null
+            || provider.variants().stream()
+                .anyMatch(variant -> isScoped(variant.key()) || isFirstOfBatch(variant.key()));
     this.signedPaths = List.of();
     this.onlyFirstEventIsSigned = false;
     this.takesAnyBody = provider.hasOnlyTokens();
@@ -95,6 +105,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     this.keySelector = keySelector;
     this.window = window;
     this.configured = configured;
+    this.partKey = null;
     this.scopedEventIds = isFirstOfBatch(configured);
     this.takesAnyBody = false;
     this.readsElements = readsElements;
@@ -116,6 +127,14 @@ public final class DedupeKeyExtractor implements DedupeRule {
 
   private static boolean isFirstOfBatch(DedupeKeySpec key) {
     return key instanceof DedupeKeySpec.Field(var path) && path.steps().entersList();
+  }
+
+  /** A sender that counts the attempts of each event in a list can retry it in another list. */
+  private static boolean identifiesParts(DedupeKeySpec key) {
+    return key instanceof DedupeKeySpec.Join(var parts)
+        && isFirstOfBatch(parts.getFirst())
+        && parts.getLast() instanceof DedupeKeySpec.BodyHash(var without)
+        && without != null;
   }
 
   @Override
@@ -195,6 +214,11 @@ public final class DedupeKeyExtractor implements DedupeRule {
   /** Enclosing fields and headers alone would give all parts the same key. */
   @Override
   public @Nullable DedupeKey ownKeyOf(VerifiedRequest part) {
+    if (partKey != null) {
+      return part.verification() == VerificationStatus.FAILED
+          ? null
+          : keyOf(partKey, part.request());
+    }
     LazyDecodedBody element = part.request().view().withoutEnvelope();
     return readsElements
             && !onlyFirstEventIsSigned
@@ -249,7 +273,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     if (onlyFirstEventIsSigned
         || !(key instanceof DedupeKeySpec.Field || key instanceof DedupeKeySpec.Join)
         || (key instanceof DedupeKeySpec.Join(var parts)
-            && parts.contains(new DedupeKeySpec.BodyHash()))) {
+            && parts.stream().anyMatch(DedupeKeySpec.BodyHash.class::isInstance))) {
       return id;
     }
     // No provider that signs sends NDJSON, so their keys are spared a pass over the body.
@@ -344,8 +368,15 @@ public final class DedupeKeyExtractor implements DedupeRule {
       case DedupeKeySpec.Field(var field) ->
           utf8(field.readWithClaims(request.view().orQuery().exact()));
 
-      case DedupeKeySpec.BodyHash() ->
-          request.view().orQuery().heldBytes() == 0 ? null : hashOf(request.view());
+      case DedupeKeySpec.BodyHash(var without) -> {
+        LazyDecodedBody body = request.view();
+        if (body.orQuery().heldBytes() == 0) {
+          yield null;
+        }
+        yield without == null || body.query() != null
+            ? hashOf(body)
+            : StableBodyHash.of(body, without);
+      }
       case DedupeKeySpec.WithBody(var inner) -> {
         byte[] id = read(inner, request);
         yield id == null ? null : withBody(id, request);

@@ -23,7 +23,7 @@ public interface DedupeRule {
     return keyOf(request);
   }
 
-  /** The key of a split request's part, if a configured body path finds a value in its element. */
+  /** The key of a split request's part, if its element identifies an event. */
   default @Nullable DedupeKey ownKeyOf(VerifiedRequest part) {
     return null;
   }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dedupe keys, in general and per provider. */
 @Tag("fast")
@@ -229,6 +230,63 @@ class DedupeKeyExtractorTest {
     }
   }
 
+  @Test
+  void aHubSpotRetryIsADuplicateUnlessAnyOfItsEventsDiffers() {
+    String[] signed = {"X-HubSpot-Signature-v3", "x"};
+    String body =
+        "[{\"eventId\":1,\"attemptNumber\":%d},{\"attemptNumber\":%<d,\"eventId\":1,\"to\":%d}]";
+    assertThat(providerKey("hubspot", body.formatted(0, 7), signed))
+        .isNotNull()
+        .isEqualTo(providerKey("hubspot", body.formatted(10, 7), signed))
+        .isNotEqualTo(providerKey("hubspot", body.formatted(0, 8), signed));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'event':'é','retryCount':%d,'data':{'retryCount':%d}}",
+        "{'retryCount':'%d','generatedDateTime':'%d'}",
+        "\uFEFF{ 'retryCount' : %d,'n':%d}",
+        "{'retryCount':{'n':[%d]},'n':%d}",
+        "{'n':%2$d,'retryCount':%1$d}"
+      })
+  void aDocusignRetryIsADuplicateUnlessMoreThanItsCountDiffers(String template) {
+    String[] signed = {"X-DocuSign-Signature-3", "x"};
+    String body = template.replace('\'', '"');
+    assertThat(providerKey("docusign", body.formatted(0, 7), signed))
+        .isNotNull()
+        .isEqualTo(providerKey("docusign", body.formatted(12, 7), signed))
+        .isNotEqualTo(providerKey("docusign", body.formatted(0, 8), signed));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<retryCount>%d</retryCount>", "{\"retryCount\":%d,", "[%d]"})
+  void aDocusignBodyWithoutAReadableCountIsHashedWhole(String body) {
+    assertThat(providerKey("docusign", body.formatted(0), "X-DocuSign-Signature-1", "x"))
+        .isEqualTo(key(new DedupeKeySpec.BodyHash(), body.formatted(0)));
+  }
+
+  /** The parser reads a few thousand characters at a time. */
+  @Test
+  void aCountIsLeftOutWhereverItLiesInALongBody() {
+    for (int length = 3900; length < 8300; length++) {
+      String body = "{\"pdf\":\"" + "A".repeat(length) + "\",\"retryCount\":%d,\"n\":%d}";
+      assertThat(providerKey("docusign", body.formatted(0, 7), "X-DocuSign-Signature-1", "x"))
+          .isEqualTo(providerKey("docusign", body.formatted(12, 7), "X-DocuSign-Signature-1", "x"))
+          .isNotEqualTo(
+              providerKey("docusign", body.formatted(0, 8), "X-DocuSign-Signature-1", "x"));
+    }
+  }
+
+  @Test
+  void mailgunEventsWithOneIdAndTimeAreDifferentEvents() {
+    String body =
+        "{\"signature\":{\"signature\":\"x\"},\"event-data\":{\"id\":\"m\",\"timestamp\":1,\"event\":\"%s\"}}";
+    assertThat(providerKey("mailgun", body.formatted("opened")))
+        .isNotNull()
+        .isNotEqualTo(providerKey("mailgun", body.formatted("clicked")));
+  }
+
   /** Mailgun promises that an id is unique within a day; the window is three. */
   @Test
   void aMailgunIdThatComesAgainOnAnotherDayIsAnotherEvent() {
@@ -247,7 +305,6 @@ class DedupeKeyExtractorTest {
     "meta, X-Hub-Signature-256",
     "discord, X-Signature-Ed25519",
     "sendgrid, X-Twilio-Email-Event-Webhook-Signature",
-    "docusign, X-DocuSign-Signature-3",
     "x, x-twitter-webhooks-signature"
   })
   void providersWithoutAnIdUseTheBodyHash(String type, String header) {

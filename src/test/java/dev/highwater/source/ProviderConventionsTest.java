@@ -32,6 +32,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,18 +93,25 @@ class ProviderConventionsTest {
     assertThat(source("linear", "response.status", "201").success().status()).isEqualTo(201);
   }
 
+  static Stream<Arguments> retryPeriods() {
+    Pattern period = Pattern.compile("(\\d+) (h|days)\\b");
+    List<Arguments> periods = new ArrayList<>();
+    for (String type : ProviderRegistry.types()) {
+      Matcher found = period.matcher(ProviderRegistry.get(type).documentation().retries());
+      while (found.find()) {
+        int hours = Integer.parseInt(found.group(1)) * (found.group(2).equals("h") ? 1 : 24);
+        periods.add(Arguments.of(type, Duration.ofHours(hours)));
+      }
+    }
+    // Its page lists the gaps between the retries.
+    periods.add(Arguments.of("app-store", Duration.ofHours(1 + 12 + 24 + 48 + 72)));
+    return periods.stream();
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "adyen, 30",
-    "meta, 7",
-    "stripe, 3",
-    "paypal, 3",
-    "paddle, 3",
-    "openai, 3",
-    "workos, 3"
-  })
-  void theDedupeWindowOutlastsTheRetries(String type, int days) {
-    assertThat(SourceFixture.provider(type).dedupeWindow()).isGreaterThan(Duration.ofDays(days));
+  @MethodSource("retryPeriods")
+  void theDedupeWindowOutlastsTheRetriesOnThePage(String type, Duration retries) {
+    assertThat(ProviderRegistry.get(type).dedupeWindow()).isGreaterThan(retries);
   }
 
   @ParameterizedTest
@@ -112,6 +120,8 @@ class ProviderConventionsTest {
     "gitlab, 4096, 25",
     "jira, 256, 25",
     "mailgun, 512, 32",
+    "sendgrid, 512, 32",
+    "docusign, 512, 32",
     "meta, 512, 8",
     "github, 160, 16",
     "github, 32, 8"

@@ -182,7 +182,8 @@ final class ProviderTables {
       case DedupeKeySpec.None _ -> Stream.empty();
       case DedupeKeySpec.Header(var name) -> Stream.of("header " + code(name));
       case DedupeKeySpec.Field(var field) -> Stream.of(code(field.text()));
-      case DedupeKeySpec.BodyHash _ -> Stream.of("SHA-256 of the body");
+      case DedupeKeySpec.BodyHash(var without) ->
+          Stream.of("SHA-256 of the body" + (without == null ? "" : " without " + code(without)));
       case DedupeKeySpec.WithBody(var id) ->
           alternatives(id).map(text -> text + " + SHA-256 of the body");
       case DedupeKeySpec.EachItem _ -> Stream.of("the ids of its items");

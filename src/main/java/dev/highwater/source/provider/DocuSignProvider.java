@@ -10,8 +10,10 @@ import dev.highwater.source.signature.SignatureSchemeBuilder;
 import dev.highwater.source.signature.scheme.SecretFormat;
 import dev.highwater.source.signature.scheme.SignatureAlgorithm;
 import dev.highwater.source.signature.scheme.SignatureEncoding;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.springframework.util.unit.DataSize;
 
 /** DocuSign Connect, which sends one numbered signature header per key. */
 final class DocuSignProvider implements ProviderDefinition {
@@ -27,9 +29,12 @@ final class DocuSignProvider implements ProviderDefinition {
             SignatureSchemeBuilder.headers(SIGNATURE_HEADERS)
                 .check(SignatureAlgorithm.HMAC_SHA256, SignatureEncoding.BASE64, SecretFormat.RAW)
                 .signs("{body}")
-                .dedupeBy(new DedupeKeySpec.BodyHash()))
+                .dedupeBy(new DedupeKeySpec.BodyHash("retryCount")))
         .eventType(body("event"))
+        .dedupeWindow(Duration.ofDays(16))
         .success(SuccessResponse.receipt(200))
+        // An event can include the envelope's documents.
+        .maxBody(DataSize.ofMegabytes(32))
         .expectedStatus("200 †")
         .retries("only with *Require Acknowledgement*; reports range from 7 to 15 days †")
         .manualRedelivery("republish from the failure log †")

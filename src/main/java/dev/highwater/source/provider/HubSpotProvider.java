@@ -17,8 +17,12 @@ import java.time.Duration;
 
 /** HubSpot app and workflow webhooks, with signature versions 1 to 3. */
 final class HubSpotProvider implements ProviderDefinition {
-  /** Only event lists have a key: a workflow may send the same body on every run. */
-  private static final DedupeKeySpec KEY = join(inBody("0.eventId"), new DedupeKeySpec.BodyHash());
+  /**
+   * Only event lists have a key: a workflow may send the same body on every run. Different events
+   * can share an id, and which other fields tell them apart depends on their type.
+   */
+  private static final DedupeKeySpec KEY =
+      join(inBody("0.eventId"), new DedupeKeySpec.BodyHash("attemptNumber"));
 
   @Override
   public Provider define() {

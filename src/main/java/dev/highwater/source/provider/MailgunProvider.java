@@ -25,10 +25,11 @@ final class MailgunProvider implements ProviderDefinition {
         .documentation(
             "https://documentation.mailgun.com/docs/mailgun/user-manual/webhooks/configuring-webhooks")
         .credential("HTTP webhook signing key")
-        // An id is unique only within a day, which is less than the dedupe window.
+        // An id is unique only within a day, and test events share theirs. A retry may be signed
+        // again.
         .scheme(
             signature("signature.")
-                .dedupeBy(join(inBody("event-data.id"), inBody("event-data.timestamp"))))
+                .dedupeBy(join(inBody("event-data.id"), new DedupeKeySpec.BodyHash("signature"))))
         // Routes and legacy webhooks post forms, which have no event id.
         .scheme(signature("").dedupeBy(new DedupeKeySpec.BodyHash()))
         .eventId(body("event-data.id").or(EventField.BODY_HASH))

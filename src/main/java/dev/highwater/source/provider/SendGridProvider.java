@@ -10,8 +10,9 @@ import dev.highwater.source.signature.scheme.SecretFormat;
 import dev.highwater.source.signature.scheme.SignatureAlgorithm;
 import dev.highwater.source.signature.scheme.SignatureEncoding;
 import java.time.Duration;
+import org.springframework.util.unit.DataSize;
 
-/** SendGrid's signed Event Webhook. */
+/** SendGrid's Event Webhook and Inbound Parse, with signatures. */
 final class SendGridProvider implements ProviderDefinition {
 
   @Override
@@ -28,8 +29,11 @@ final class SendGridProvider implements ProviderDefinition {
                 .dedupeBy(new DedupeKeySpec.BodyHash()))
         .eventId(body("0.sg_event_id"))
         .eventType(body("0.event"))
+        .dedupeWindow(Duration.ofDays(4))
+        // Inbound Parse posts a message of up to 30 MB.
+        .maxBody(DataSize.ofMegabytes(32))
         .expectedStatus("2xx")
-        .retries("for 24 h")
+        .retries("for 24 h; Inbound Parse for 3 days")
         .build();
   }
 }

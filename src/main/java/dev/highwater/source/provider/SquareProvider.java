@@ -9,6 +9,7 @@ import dev.highwater.source.signature.SignatureSchemeBuilder;
 import dev.highwater.source.signature.scheme.SecretFormat;
 import dev.highwater.source.signature.scheme.SignatureAlgorithm;
 import dev.highwater.source.signature.scheme.SignatureEncoding;
+import java.time.Duration;
 
 /** Square event notifications. */
 final class SquareProvider implements ProviderDefinition {
@@ -26,6 +27,7 @@ final class SquareProvider implements ProviderDefinition {
         .eventId(body("event_id"))
         .eventType(body("type"))
         .eventLists("data.object.inventory_counts.0")
+        .dedupeWindow(Duration.ofDays(4))
         .expectedStatus("2xx")
         .timeout("10 s")
         .retries("for 24 h † (older pages say 72 h)")

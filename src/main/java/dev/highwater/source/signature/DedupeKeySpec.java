@@ -3,6 +3,7 @@ package dev.highwater.source.signature;
 import dev.highwater.rules.BodyPath;
 import dev.highwater.source.signature.scheme.SignedJsonItemSplitter;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Describes which parts of a request make up its dedupe key. */
 public sealed interface DedupeKeySpec {
@@ -15,8 +16,16 @@ public sealed interface DedupeKeySpec {
   /** A body field. */
   record Field(BodyPath field) implements DedupeKeySpec {}
 
-  /** The body's SHA-256, for providers that send no event id. */
-  record BodyHash() implements DedupeKeySpec {}
+  /**
+   * The body's SHA-256, for providers that send no event id.
+   *
+   * @param without a member of the outermost JSON objects that differs in a retry, or null
+   */
+  record BodyHash(@Nullable String without) implements DedupeKeySpec {
+    public BodyHash() {
+      this(null);
+    }
+  }
 
   /**
    * An id that different events may share, joined with the hash of the body. The first release

@@ -517,7 +517,6 @@ class RequestSplitterTest {
       quoteCharacter = '`',
       textBlock =
           """
-          hubspot          | [%s]                       | {'eventId':%d,'subscriptionType':'t%<d'} | t2
           azure-event-grid | [%s]                       | {'id':'%d','eventType':'t%<d'} | t2
           adyen            | {'notificationItems':[%s]} | {'NotificationRequestItem':{'pspReference':'%d','eventCode':'t%<d','merchantAccountCode':'m','success':'true'}} | t2
           xero             | {'events':[%s],'firstEventSequence':1,'lastEventSequence':2} | {'resourceId':'%d','eventCategory':'c','eventType':'t%<d','eventDateUtc':'d'} | c.t2
@@ -551,6 +550,26 @@ class RequestSplitterTest {
     assertThat(source.events().eventsOf(second.headers(), LazyDecodedBody.of(second)).all())
         .containsExactly(new EventRule.Event("2", secondType));
     assertThat(parts).map(Hook.Content::dedupe).doesNotContainNull().doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aHubSpotEventHasTheSameKeyInAnyBatchAndAttempt() {
+    Source source =
+        source(
+            "true", "type", "hubspot", "secrets[0]", "s", "external-url", "https://example.com/");
+    String event = "{'eventId':2,'subscriptionType':'t','attemptNumber':%d,'toObjectId':%d}";
+    String first = List.of(event.formatted(0, 7), event.formatted(0, 8)).toString();
+    String retry = List.of(event.formatted(1, 8), event.formatted(10, 7)).toString();
+
+    var parts = parts(source, json(first), "X-HubSpot-Signature-v3", "x");
+
+    Hook.Content second = parts.get(1);
+    assertThat(source.events().eventsOf(second.headers(), LazyDecodedBody.of(second)).all())
+        .containsExactly(new EventRule.Event("2", "t"));
+    assertThat(parts).map(Hook.Content::dedupe).doesNotContainNull().doesNotHaveDuplicates();
+    assertThat(parts(source, json(retry), "X-HubSpot-Signature-v3", "x"))
+        .map(Hook.Content::dedupe)
+        .containsExactly(second.dedupe(), parts.getFirst().dedupe());
   }
 
   @Test
