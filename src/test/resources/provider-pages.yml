@@ -102,7 +102,7 @@ azure-event-grid:
 basic:
   secret: CREDENTIALS
   source: &by-id |
-    dedupe: {body: id}  # where the sender puts the event's id
+    dedupe: {body: event_id}  # the id of the event, never that of its payment or order
     event-type: {body: type}
   limits:
     - &challenge "A client that sends its credentials only after a `401` needs `on-failure: reject`, which is the default."
@@ -144,11 +144,6 @@ discord:
       The example is for webhook events. For interactions, add a second source with `response: {status: 202, body: ""}`. Your
       application must then call Discord's callback endpoint within 3 seconds.
     - Discord checks the URL with wrong signatures, so these get `401` whatever `on-failure` says.
-
-docusign:
-  limits:
-    - Docusign counts its attempts in the body, so its retry of a hook that was already stored is delivered again.
-    - A body that includes documents may need a higher `max-body` than the default of 8MB.
 
 dropbox:
   limits:
@@ -223,7 +218,7 @@ http-signature:
       algorithm: ed25519
       jwks-url: https://sender.example.com/keys.json
       components: ["@method", "@target-uri"]
-    dedupe: {body: id}  # where the sender puts the event's id
+    dedupe: {body: event_id}  # the id of the event, never that of its payment or order
   setup:
     - >-
       If the sender has one fixed key, put it in `secrets` and remove `jwks-url`. The
@@ -236,10 +231,7 @@ http-signature:
 hubspot:
   source: |
     split: true
-    dedupe: {join: [{body: eventId}, {body: subscriptionId}, {body: portalId}, {body: objectId}, {body: occurredAt}]}
-  batches: >-
-    HubSpot counts its attempts in the body, so the default dedupe key does not recognize a retry. The example's `dedupe` does. It
-    joins several fields because `eventId` alone may repeat.
+  batches: An event is then a duplicate even if it comes again in a different batch.
   sections: |
     ## Order
 
@@ -247,11 +239,12 @@ hubspot:
     event that is older than one already delivered, and needs `split`.
 
     ```yaml
-    order-by: body:objectId
+    order-by: 'cel:toJson([body.portalId, body.?objectTypeId.orValue(body.subscriptionType.split(".")[0]), body.objectId])'
     version: body:occurredAt
     ```
 
-    Each event has only one property, so do this only if your application fetches the whole object.
+    Each event has only one property, so do this only if your application fetches the whole object. Association events have no
+    `objectId`, and are never skipped.
   limits:
     - Workflows can send the same body for different events, so their hooks are not deduplicated.
     - >-
@@ -270,7 +263,7 @@ jwt:
       issuer: https://login.example.com/
       audience: https://hooks.example.com/webhooks/jwt
       claims: {sub: billing}
-    dedupe: {body: id}  # where the sender puts the event's id
+    dedupe: {body: event_id}  # the id of the event, never that of its payment or order
   setup:
     - >-
       The example takes the keys from the issuer's key set. [Signed tokens](../reference/signed-tokens.md) also covers fixed keys and
@@ -298,7 +291,7 @@ mailgun:
     - The key of a parent account also covers its subaccounts.
   limits:
     - "**Mailgun does not sign the body**, so whoever captures one hook can forge others for as long as its time is accepted."
-    - Mailgun's test events repeat their ids, so each of them is delivered only once.
+    - Mailgun's test events are the same each time, so a repeated test is a duplicate.
 
 meta:
   batches: Only `entry` is split, so a part can still hold several changes or messages.
@@ -361,7 +354,7 @@ mtls:
   source: |
     client-certificates:
       - {subject: "CN=partner,O=Acme,C=SE"}
-    dedupe: {body: id}  # where the sender puts the event's id
+    dedupe: {body: event_id}  # the id of the event, never that of its payment or order
   node: |
     server:
       ssl:
@@ -386,10 +379,6 @@ none:
 
 okta:
   batches: "The default event id is that of the request. To find single events, also set `event-id: {body: uuid}`."
-
-paddle:
-  setup:
-    - Paddle's library for Node.js refuses a signature after five seconds, so it needs `renew-signature` even when nothing is delayed.
 
 paypal:
   secret: PAYPAL_WEBHOOK_ID
@@ -439,14 +428,11 @@ sendgrid:
   secret: SENDGRID_VERIFICATION_KEY
   setup:
     - Enable signature verification for the webhook, which gives you the verification key. Until then, its hooks are unsigned and get `401`.
+    - The example is for the Event Webhook. For Inbound Parse, leave out `split` and `dedupe`.
   source: |
     split: true
     dedupe: {body: sg_event_id}
   batches: The example's `dedupe` recognizes an event even if it comes again in a different batch.
-  limits:
-    - >-
-      The example is for the Event Webhook. Inbound Parse sends mails of up to 30 MB and drops one that gets `413`, so give its
-      source `max-body: 32MB`.
 
 sentry:
   limits:
@@ -465,12 +451,12 @@ shopify:
     skips a hook that is older than one already delivered.
 
     ```yaml
-    order-by: body:id
+    order-by: 'cel:toJson([event.type.split("/")[0], body.id])'
     version: header:X-Shopify-Triggered-At
     ```
 
     The version comes from the header because the body of a deletion has only the `id`. With `body:updated_at`, a late update would
-    bring a deleted product back. Give each kind of resource its own sink, because the key does not tell a product from an order.
+    bring a deleted product back.
 
 standard-webhooks:
   secret: WEBHOOK_SECRET
@@ -490,6 +476,7 @@ slack:
 
 stripe:
   setup:
+    - If you also need thin events, give their destination a source of its own, without `recovery`.
     - There are complete applications for [Node.js](../recipes/stripe-node.md) and [Django](../recipes/stripe-django.md).
   sections: |
     ## Missed hooks
@@ -511,13 +498,16 @@ stripe:
     that is older than one already delivered, so do not use it for events that must each be seen, such as payments.
 
     ```yaml
-    order-by: body:data.object.id
+    order-by: >-
+      cel:toJson([body.?account, body.?context, body.?livemode,
+      has(body.related_object) ? body.related_object.url : body.data.object.object + "/" + body.data.object.id])
     version: 'cel:[body.created, body.type.endsWith(".created") ? 0 : body.type.endsWith(".deleted") ? 2 : 1]'
     ```
 
-    Stripe's `created` counts whole seconds, and a subscription is often created and updated within one. The second item of the list
-    breaks such ties: it puts an object's creation before its updates, and its deletion after them. Leave it out for objects that you
-    delete and create again under one id, such as coupons.
+    The key works for snapshot and thin events, and keeps connected accounts apart. A snapshot event's `created` counts whole seconds,
+    and a subscription is often created and updated within one. The second item of `version` breaks such ties: it puts an object's
+    creation before its updates, and its deletion after them. Leave it out for objects that you delete and create again under one id,
+    such as coupons.
   limits:
     - >-
       Two updates within one second cannot be ordered, so they are delivered as they arrived. If that matters, fetch the object from

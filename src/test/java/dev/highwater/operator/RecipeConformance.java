@@ -91,6 +91,10 @@ public abstract class RecipeConformance extends OperatorConformance {
              'livemode':false,'pending_webhooks':1,'request':{'id':null,'idempotency_key':null},
              'type':'customer.subscription.%s'}"""
                 .formatted(UUID.randomUUID(), created, status, change));
+    return sendStripe(turn, body);
+  }
+
+  private String sendStripe(int turn, String body) throws GeneralSecurityException {
     long now = Instant.now().getEpochSecond();
     String signature = "t=" + now + ",v1=" + HexFormat.of().formatHex(hmac(now + "." + body));
     return send(turn, body, "Stripe-Signature", signature);
@@ -106,6 +110,53 @@ public abstract class RecipeConformance extends OperatorConformance {
     assertThat(progressOf(sendStripe(0, "updated", second, "past_due"))).isEqualTo("delivered");
     assertThat(progressOf(sendStripe(1, "deleted", second + 1, "canceled"))).isEqualTo("delivered");
     assertThat(progressOf(sendStripe(0, "updated", second + 1, "active"))).isEqualTo("superseded");
+  }
+
+  @Test
+  protected void stripesObjectsWithOneIdAreKeptApartByAccountModeAndType() throws Exception {
+    follow("'type':'stripe'", recipe("stripe"));
+    List<List<String>> objects =
+        List.of(
+            List.of("'livemode':true,'account':'acct_1'", "product"),
+            List.of("'livemode':true,'account':'acct_2'", "product"),
+            List.of("'livemode':true,'context':'acct_3'", "product"),
+            List.of("'livemode':true", "product"),
+            List.of("'livemode':false", "product"),
+            List.of("'livemode':true", "coupon"));
+
+    // Each event is older than all before it.
+    int created = 1_700_000_000;
+    for (String progress : List.of("delivered", "superseded")) {
+      for (List<String> object : objects) {
+        String body =
+            """
+            {'id':'evt_%s','object':'event','api_version':'2023-10-16','created':%d,%s,
+             'data':{'object':{'id':'gold','object':'%s'}},'type':'%<s.updated'}"""
+                .formatted(UUID.randomUUID(), created--, object.get(0), object.get(1));
+        assertThat(progressOf(sendStripe(created, json(body)))).as(body).isEqualTo(progress);
+      }
+    }
+  }
+
+  private String sendThin(int turn, String context, String customer, String millis)
+      throws GeneralSecurityException {
+    String event =
+        """
+        {'id':'evt_%s','object':'v2.core.event','type':'v1.customer.updated','livemode':false,
+         'context':%s,'created':'2024-09-17T06:20:52.%sZ',
+         'related_object':{'id':'%s','type':'customer','url':'/v1/customers/%<s'}}"""
+            .formatted(UUID.randomUUID(), context, millis, customer);
+    return sendStripe(turn, json(event));
+  }
+
+  @Test
+  protected void stripesOlderThinEventIsSkippedOnlyForItsOwnObject() throws Exception {
+    follow("'type':'stripe'", recipe("stripe"));
+
+    assertThat(progressOf(sendThin(0, "null", "cus_1", "246"))).isEqualTo("delivered");
+    assertThat(progressOf(sendThin(1, "null", "cus_1", "245"))).isEqualTo("superseded");
+    assertThat(progressOf(sendThin(0, "null", "cus_2", "244"))).isEqualTo("delivered");
+    assertThat(progressOf(sendThin(1, "'acct_1'", "cus_1", "243"))).isEqualTo("delivered");
   }
 
   @Test
@@ -151,10 +202,12 @@ public abstract class RecipeConformance extends OperatorConformance {
         sendShopify(0, "products/delete", "2025-04-22T12:00:09.234647458Z", json("{'id':7}"));
     String update = sendShopify(1, "products/update", earlier, json(product.formatted(7)));
     String other = sendShopify(0, "products/update", earlier, json(product.formatted(8)));
+    String order = sendShopify(1, "orders/updated", earlier, json("{'id':7}"));
 
     assertThat(progressOf(deletion)).isEqualTo("delivered");
     assertThat(progressOf(update)).isEqualTo("superseded");
     assertThat(progressOf(other)).isEqualTo("delivered");
+    assertThat(progressOf(order)).isEqualTo("delivered");
   }
 
   private void sendTelegram(int number, String type, String content) {
@@ -228,32 +281,115 @@ public abstract class RecipeConformance extends OperatorConformance {
     assertThat(progressOf(sendLinear(1, "2020-01-23T12:53:18.012Z"))).isEqualTo("superseded");
   }
 
-  @Test
-  protected void hubSpotsOlderEventInOneRequestIsSkipped() throws Exception {
+  private void followHubSpot() throws IOException {
     follow(
         "'type':'hubspot','external-url':'https://hooks.example.com/crm','split':true",
         recipe("hubspot"));
-    String event =
-        """
-        {'eventId':%d,'subscriptionId':25,'portalId':33,'occurredAt':%d,'attemptNumber':0,
-         'subscriptionType':'contact.propertyChange','objectId':1246965,
-         'propertyName':'lifecyclestage','propertyValue':'subscriber'}""";
-    String body =
-        List.of(json(event.formatted(2, 1462216307945L)), json(event.formatted(1, 1462216307001L)))
-            .toString();
-    byte[] digest = MessageDigest.getInstance("SHA-256").digest((SECRET + body).getBytes(UTF_8));
+  }
 
-    send(
-        0,
+  /** Returns the id of the first event's hook. */
+  private String sendHubSpot(int turn, String... events) throws GeneralSecurityException {
+    String body = json(List.of(events).toString());
+    byte[] digest = MessageDigest.getInstance("SHA-256").digest((SECRET + body).getBytes(UTF_8));
+    return send(
+        turn,
         body,
         "X-HubSpot-Signature-Version",
         "v1",
         "X-HubSpot-Signature",
         HexFormat.of().formatHex(digest));
+  }
+
+  @Test
+  protected void hubSpotsOlderEventInOneRequestIsSkipped() throws Exception {
+    followHubSpot();
+    String event =
+        """
+        {'eventId':%d,'subscriptionId':25,'portalId':33,'occurredAt':%d,'attemptNumber':0,
+         'subscriptionType':'contact.propertyChange','objectId':1246965,
+         'propertyName':'lifecyclestage','propertyValue':'subscriber'}""";
+
+    var _ = sendHubSpot(0, event.formatted(2, 1462216307945L), event.formatted(1, 1462216307001L));
 
     await()
         .until(
             () -> OperatorCalls.ids(a, "hooks?progress=superseded&source=" + source).size() == 1);
     assertThat(delivered()).hasSize(1);
+  }
+
+  @Test
+  protected void hubSpotsObjectsWithOneIdAreKeptApartByPortalAndType() throws Exception {
+    followHubSpot();
+    String event = "{'eventId':1,'occurredAt':%d,'attemptNumber':0,'objectId':7,%s}";
+    List<String> objects =
+        List.of(
+            "'portalId':33,'subscriptionType':'contact.%s'",
+            "'portalId':34,'subscriptionType':'contact.%s'",
+            "'portalId':33,'subscriptionType':'deal.%s'",
+            "'portalId':33,'subscriptionType':'object.%s','objectTypeId':'2-1'",
+            "'portalId':33,'subscriptionType':'object.%s','objectTypeId':'2-2'");
+
+    // Each event is older than all before it.
+    long time = 1462216307945L;
+    for (String object : objects) {
+      String id = sendHubSpot(0, event.formatted(time--, object.formatted("propertyChange")));
+      assertThat(progressOf(id)).as(object).isEqualTo("delivered");
+    }
+    for (String object : objects) {
+      String id = sendHubSpot(1, event.formatted(time--, object.formatted("creation")));
+      assertThat(progressOf(id)).as(object).isEqualTo("superseded");
+    }
+  }
+
+  @Test
+  protected void eachOfHubSpotsAssociationEventsIsDeliveredOnce() throws Exception {
+    followHubSpot();
+    String event =
+        """
+        {'eventId':1,'subscriptionId':25,'portalId':33,'occurredAt':1462216307945,'attemptNumber':%d,
+         'subscriptionType':'contact.associationChange','associationType':'CONTACT_TO_COMPANY',
+         'fromObjectId':7,'toObjectId':%d,'associationRemoved':false}""";
+
+    String first = sendHubSpot(0, event.formatted(0, 8), event.formatted(0, 9));
+    String retry = sendHubSpot(1, event.formatted(1, 8));
+    var _ = sendHubSpot(0, event.formatted(1, 9), event.formatted(0, 10));
+
+    assertThat(retry).isEqualTo(first);
+    assertThat(OperatorCalls.ids(a, "hooks?source=" + source)).hasSize(3);
+    await().until(() -> delivered().size() == 3);
+  }
+
+  private static String token(String claims) {
+    Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+    return base64.encodeToString(json("{'alg':'ES256'}").getBytes(UTF_8))
+        + "."
+        + base64.encodeToString(json(claims).getBytes(UTF_8))
+        + ".c2ln";
+  }
+
+  private String sendAppStore(int turn, String purchase) {
+    String transaction = token("{'originalTransactionId':'" + purchase + "'}");
+    String payload = token("{'data':{'signedTransactionInfo':'" + transaction + "'}}");
+    return send(
+        turn, json("{'signedPayload':'" + payload + "'}"), "Authorization", "Bearer " + SECRET);
+  }
+
+  /** The source has another type, because only Apple can sign for its own. */
+  @Test
+  protected void applesNotificationsOfOnePurchaseHaveOneKey() throws Exception {
+    Map<String, Object> recipe = recipe("app-store");
+    recipe.put("debounce", Map.of("quiet", "1h"));
+    follow("'type':'bearer'", recipe);
+
+    String first = sendAppStore(0, "1001");
+    String other = sendAppStore(0, "1002");
+    String second = sendAppStore(0, "1001");
+
+    // A retry ends the burst, once dispatch has parked the hook.
+    for (String id : List.of(other, second)) {
+      await().until(() -> a.post("/api/v1/hooks/" + id + "/redeliver", null).status() == 202);
+      assertThat(progressOf(id)).isEqualTo("delivered");
+    }
+    assertThat(progressOf(first)).isEqualTo("superseded");
   }
 }

@@ -52,7 +52,7 @@ shopify: {title: Shopify, setup: "In the store's admin, open Settings → Notifi
 slack: {title: Slack, setup: "The secret is under the app's Basic Information. Create the source before you enter the Request URL, which Slack checks at once."}
 square: {title: Square}
 standard-webhooks: {title: Standard Webhooks, generic: true}
-stripe: {title: Stripe, setup: "Add the URL as an endpoint under Webhooks in the Dashboard. Stripe then shows its signing secret."}
+stripe: {title: Stripe, setup: "Add the URL as a destination under Webhooks in the Dashboard, which then shows its signing secret. Choose the payload style Snapshot if your application reads `data.object`, which thin events lack."}
 svix: {title: Svix}
 telegram: {title: Telegram, setup: "Call `setWebhook` with the URL and a `secret_token` of letters, digits, _ and -."}
 trello: {title: Trello, setup: "Create the webhook through Trello's API. Its `callbackURL` must equal the external URL."}
