@@ -25,7 +25,7 @@ export async function catchUrls({ tenant, name, signal }) {
     let made;
     const wish = await ask({
       title: 'Create a catch URL',
-      text: 'An unguessable URL for this source. Each one can be revoked separately.',
+      text: 'An unguessable URL for this source. Each one can be revoked separately. If the source has the type none, requests to its usual URL then go to the quarantine.',
       fields: [{ name: 'label', label: 'Label', placeholder: 'Customer 4711', maxlength: 100 }],
       action: 'Create',
       act: async ({ label }) => {

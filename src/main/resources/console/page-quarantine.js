@@ -71,6 +71,7 @@ const reasons = {
   malformed_signature: 'Malformed signature',
   no_match: 'Signature matches no secret',
   timestamp_out_of_tolerance: 'Timestamp is too old or in the future',
+  usual_url: 'Sent to the usual URL, not to a catch URL',
 };
 
 const reasonOf = (code) => reasons[code] ?? code;

@@ -14,6 +14,7 @@ import dev.highwater.operator.PullConformance;
 import dev.highwater.operator.QuarantineConformance;
 import dev.highwater.operator.RecipeConformance;
 import dev.highwater.operator.ReplayConformance;
+import dev.highwater.operator.SenderProofConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
 import dev.highwater.operator.TestApiClient;
@@ -342,6 +343,14 @@ class LocalSearchTest extends SearchApiConformance {
   class Quarantine extends QuarantineConformance {
 
     Quarantine() {
+      super(node(), node(), LocalSearchTest.consumer);
+    }
+  }
+
+  @Nested
+  class SenderProofs extends SenderProofConformance {
+
+    SenderProofs() {
       super(node(), node(), LocalSearchTest.consumer);
     }
   }

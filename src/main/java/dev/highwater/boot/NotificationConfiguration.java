@@ -38,6 +38,7 @@ import dev.highwater.notification.StoreTroubleDetector;
 import dev.highwater.notification.TroubleDetector;
 import dev.highwater.notification.TroubleLedger;
 import dev.highwater.notification.UnusableSourceDetector;
+import dev.highwater.notification.UsualUrlDetector;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
 import dev.highwater.queue.UndeliveredHookLog;
@@ -56,7 +57,9 @@ import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.sink.http.HttpSinkFactory;
+import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.SinkEgressCheck;
+import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.certificate.KeySetFailures;
 import dev.highwater.store.Store;
@@ -233,9 +236,21 @@ class NotificationConfiguration {
   }
 
   @Bean
-  TroubleDetector quarantineDetector(QuarantineQuota quota, SourceDirectory sources) {
+  TroubleDetector quarantineDetector(
+      QuarantineQuota quota, SourceDirectory sources, CatchUrlDirectory catchUrls) {
     return new QuarantineDetector(
-        quota, source -> sources.find(source.tenant(), source.name()) != null);
+        quota,
+        source -> sources.find(source.tenant(), source.name()) != null,
+        ref -> {
+          Source source = sources.find(ref);
+          return source != null && catchUrls.closesUsualUrl(source);
+        });
+  }
+
+  @Bean
+  TroubleDetector usualUrlDetector(
+      SourceDirectory sources, CatchUrlDirectory catchUrls, QuarantineQuota quota) {
+    return new UsualUrlDetector(sources, catchUrls, quota);
   }
 
   @Bean

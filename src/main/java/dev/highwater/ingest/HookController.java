@@ -80,7 +80,7 @@ final class HookController implements HttpRequestHandler {
       return;
     }
 
-    Result result = receive(source, identity, subPath, request);
+    Result result = receive(source, identity, routes.isClosed(path, source), subPath, request);
     switch (result.reply()) {
       case AcceptedResponse accepted -> {
         reportArrival(source, accepted, request);
@@ -95,7 +95,11 @@ final class HookController implements HttpRequestHandler {
 
   /** Maps unexpected failures to 503, never 500. */
   private Result receive(
-      Source source, @Nullable Object identity, String subPath, HttpServletRequest request) {
+      Source source,
+      @Nullable Object identity,
+      boolean isAtClosedUrl,
+      String subPath,
+      HttpServletRequest request) {
     if (!subPath.isEmpty() && !HookPath.isSafe(subPath)) {
       return new Result(ProblemResponse.unsafeSubPath());
     }
@@ -106,6 +110,7 @@ final class HookController implements HttpRequestHandler {
           () -> Objects.equals(sources.identityOf(source.ref()), identity),
           () -> ids.next(clusterClock.arrivalMillis(receivedAt)),
           receivedAt,
+          isAtClosedUrl,
           request);
     } catch (Throwable e) {
       // The exception message is omitted because it may quote the request.

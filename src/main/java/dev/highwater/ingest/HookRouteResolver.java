@@ -2,6 +2,7 @@ package dev.highwater.ingest;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.CatchUrlDirectory;
+import dev.highwater.source.Source;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,11 @@ final class HookRouteResolver {
       end = path.indexOf('/', end + 1);
     }
     return end < 0 ? path.length() : end;
+  }
+
+  /** Whether {@code path} is the usual URL of {@code source}, and catch URLs have replaced it. */
+  boolean isClosed(String path, Source source) {
+    return !path.startsWith(CATCH_PREFIX) && catchUrls.closesUsualUrl(source);
   }
 
   /** The source that {@code path} addresses, which may not exist; null if it addresses none. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A request whose headers passed the checks and whose body is unread.
  *
  * @param sourceIsCurrent false once the source has been deleted or re-created
+ * @param isAtClosedUrl whether it came to a usual URL that catch URLs have replaced
  * @param client null if unknown or not needed
  */
 record IncomingRequest(
@@ -21,6 +22,7 @@ record IncomingRequest(
     BooleanSupplier sourceIsCurrent,
     Supplier<HookId> id,
     long receivedAt,
+    boolean isAtClosedUrl,
     HttpServletRequest request,
     Headers headers,
     @Nullable InetAddress client) {

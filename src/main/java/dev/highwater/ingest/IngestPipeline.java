@@ -99,12 +99,14 @@ final class IngestPipeline {
    * @param id called just before the hook is submitted, because a cluster's clock may be corrected
    *     while the body is read
    * @param receivedAt Unix milliseconds
+   * @param isAtClosedUrl see {@link IncomingRequest}
    */
   Result receive(
       Source source,
       BooleanSupplier sourceIsCurrent,
       Supplier<HookId> id,
       long receivedAt,
+      boolean isAtClosedUrl,
       HttpServletRequest request)
       throws IOException {
     String method = request.getMethod();
@@ -131,7 +133,8 @@ final class IngestPipeline {
       return new Result(notAllowed(source));
     }
     return admitAndStore(
-        new IncomingRequest(source, sourceIsCurrent, id, receivedAt, request, headers, client));
+        new IncomingRequest(
+            source, sourceIsCurrent, id, receivedAt, isAtClosedUrl, request, headers, client));
   }
 
   private Result admitAndStore(IncomingRequest incoming) throws IOException {

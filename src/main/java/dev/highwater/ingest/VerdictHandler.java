@@ -8,6 +8,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.RepeatedTimeMark;
+import dev.highwater.hook.UsualUrlMark;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.ingest.IngestProgress.Result;
 import dev.highwater.ingest.IngestProgress.Submitted;
@@ -17,6 +18,7 @@ import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.rules.expression.ExpressionInput;
 import dev.highwater.rules.expression.WorkLimitException;
+import dev.highwater.source.CredentialRemover;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.signature.RequestVerifier;
@@ -36,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * source still exists. Whether the key marks a duplicate is decided later, by the queue's writer.
  *
  * <p>A request that fails verification is stored only if its source quarantines or flags it; both
- * have separate limits. Thread-safe; runs on the request's thread.
+ * have separate limits. One that came to a closed usual URL is always quarantined. Thread-safe;
+ * runs on the request's thread.
  */
 final class VerdictHandler {
   /** The request attribute that marks a hook as accepted despite a failed verification. */
@@ -103,6 +106,10 @@ final class VerdictHandler {
       IntakeReservation reservation) {
     observeBasicChallenge(incoming.source(), verdict, received);
     return switch (verdict) {
+      case RequestVerifier.Verified _ when incoming.isAtClosedUrl() -> {
+        var held = new RequestVerifier.Quarantined(received, VerificationFailure.USUAL_URL);
+        yield quarantine(incoming, received, held, reservation);
+      }
       case RequestVerifier.Verified(var verified) ->
           accept(incoming, verified, limiter, reservation);
       case RequestVerifier.Failed(var reason) -> refuseUnverified(incoming, received, reason);
@@ -136,7 +143,9 @@ final class VerdictHandler {
     VerifiedRequest verified = request.verified();
     DedupeKey dedupe = source.dedupe().keyOf(verified, source.split());
     Hook.Content content =
-        contentOf(request.incoming(), verified.request(), verified.verification(), dedupe);
+        CredentialRemover.removeFrom(
+            contentOf(request.incoming(), verified.request(), verified.verification(), dedupe),
+            source);
     return source.split().isOn()
         ? splitAndSubmit(request, content)
         : submitWhole(request, content, null);
@@ -270,6 +279,9 @@ final class VerdictHandler {
     observer.quarantining(source.ref(), reason, RejectionRecorder.hintOf(source, received, reason));
     // No dedupe key: unverified traffic must not suppress a real hook.
     Hook.Content content = contentOf(incoming, held.request(), VerificationStatus.FAILED, null);
+    if (reason == VerificationFailure.USUAL_URL) {
+      content = UsualUrlMark.recordIn(content);
+    }
     if (!incoming.sourceIsCurrent().getAsBoolean()) {
       return sourceDeleted(received.body().length);
     }

@@ -8,14 +8,17 @@ import java.util.function.Predicate;
 /**
  * Lists the sources that have quarantined requests. Their senders were told that they arrived, so
  * they must stay in sight after the secret is corrected and the rejections have ended.
+ *
+ * @param hasClosedUrl selects those that the {@link UsualUrlDetector} lists instead
  */
-public record QuarantineDetector(QuarantineQuota quota, Predicate<SourceRef> exists)
+public record QuarantineDetector(
+    QuarantineQuota quota, Predicate<SourceRef> exists, Predicate<SourceRef> hasClosedUrl)
     implements TroubleDetector {
 
   @Override
   public List<Trouble> detect(Moment now) {
     return quota.sources().stream()
-        .filter(source -> quota.storedRows(source) > 0)
+        .filter(source -> quota.storedRows(source) > 0 && !hasClosedUrl.test(source))
         .map(this::held)
         .toList();
   }

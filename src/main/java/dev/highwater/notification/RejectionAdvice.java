@@ -106,6 +106,9 @@ final class RejectionAdvice {
   /** The rejection log does not have these, so it goes by their usual failure, if that is known. */
   static Diagnosis ofQuarantined(SourceRef source, @Nullable UsualFailure usual) {
     String reason = usual == null ? "no_match" : usual.reason();
+    if (reason.equals("usual_url")) {
+      return UsualUrlDetector.used(source);
+    }
     String hint = usual == null ? null : usual.hint();
     return Diagnosis.of(
             "Source " + source + " is quarantining requests",

@@ -6,6 +6,7 @@ import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.UsualUrlMark;
 import dev.highwater.ingest.split.RequestSplitter;
 import dev.highwater.quarantine.QuarantineService.Requirement;
 import dev.highwater.queue.WriteQueueStatusReader;
@@ -13,6 +14,8 @@ import dev.highwater.queue.admission.BacklogLimit;
 import dev.highwater.queue.command.IncomingHooks;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.rows.SinkIds;
+import dev.highwater.source.CatchUrlDirectory;
+import dev.highwater.source.CredentialRemover;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -46,7 +49,10 @@ record ReleasePreparer(
     if (source == null) {
       return new ReleaseEligibility.Ineligible(new QuarantineReleaseOutcome.SourceGone(ref));
     }
-    RequestVerifier strict = source.verifier().strict();
+    RequestVerifier strict =
+        UsualUrlMark.isOn(entry.request().content()) && CatchUrlDirectory.isUnverified(source)
+            ? _ -> new RequestVerifier.Failed(VerificationFailure.USUAL_URL)
+            : source.verifier().strict();
     RequestVerifier verifier =
         switch (requirement) {
           case VERIFIED -> strict;
@@ -90,7 +96,7 @@ record ReleasePreparer(
           new QuarantineReleaseOutcome.Refused(
               new IntakeResult.Refused(full), backlog.explain(source.ref())));
     }
-    Hook.Content content = contentOf(entry, source, verified);
+    Hook.Content content = CredentialRemover.removeFrom(contentOf(entry, source, verified), source);
     IncomingHooks hooks;
     if (source.split().isOn()
         && new RequestSplitter(source, content, sinkIds, replay).split(verified.request())

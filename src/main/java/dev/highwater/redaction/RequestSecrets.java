@@ -7,6 +7,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import dev.highwater.hook.HookPath;
+import dev.highwater.hook.UsualUrlMark;
 import dev.highwater.hook.VerificationStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,10 +15,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one definition of what is secret in a request's target and headers. Whatever shows, forwards,
@@ -42,6 +45,12 @@ public final class RequestSecrets {
 
   /** Stands for a secret. */
   public static final String HIDDEN = "(hidden)";
+
+  /**
+   * Is stored in place of a credential and its copies. Readers take it for the credential, so they
+   * hide and strip the same as they would with the real one, in any release.
+   */
+  public static final String STAND_IN = "highwater-removed-credential";
 
   /** A body cannot be read without these. Only the parameters of its type can be secret. */
   private static final Set<String> NEVER_SECRET =
@@ -124,12 +133,14 @@ public final class RequestSecrets {
     this.names = new String[hook.headers().size()];
     Arrays.setAll(names, i -> SecretLocations.normalize(hook.headers().name(i)));
     this.isForSinks = isForSinks;
-    this.includesTokens = !isForSinks || hook.verification() != VerificationStatus.NOT_CHECKED;
+    boolean isChecked =
+        hook.verification() != VerificationStatus.NOT_CHECKED && !UsualUrlMark.isOn(hook);
+    this.includesTokens = !isForSinks || isChecked;
     source.headers().forEach(name -> headers.add(SecretLocations.normalize(name)));
     for (String name : source.parameters()) {
       parameters.add(parameterName(new String(name.getBytes(UTF_8), ISO_8859_1)));
     }
-    this.guessesNames = usedAnotherScheme(source);
+    this.guessesNames = isChecked && usedAnotherScheme(source);
     for (String name : hook.headers().all(SecretLocations.RECORDED_HEADER)) {
       headers.add(SecretLocations.normalize(name));
     }
@@ -145,7 +156,7 @@ public final class RequestSecrets {
   /** Call while {@link #parameters} has only the source's own. */
   private boolean usedAnotherScheme(SecretLocations source) {
     // A part has no signature, but always has its locations recorded.
-    if (hook.verification() == VerificationStatus.NOT_CHECKED || HookPart.isPart(hook.headers())) {
+    if (HookPart.isPart(hook.headers())) {
       return false;
     }
     // A verify token need not come with the hook, whose record then shows that it is no older one.
@@ -244,7 +255,7 @@ public final class RequestSecrets {
 
   /** Returns the hook with {@value #HIDDEN} in place of each secret. Show no internal header. */
   public Hook.Content masked() {
-    return hook.withTarget(target(true)).with(headers(true)).with(hook.eventKey());
+    return hook.withTarget(target(HIDDEN)).with(headers(HIDDEN)).with(hook.eventKey());
   }
 
   /**
@@ -252,7 +263,28 @@ public final class RequestSecrets {
    * with a catch URL's token, so that {@link HookPath} finds the sub-path: send only what follows.
    */
   public Hook.Content stripped() {
-    return hook.withTarget(target(false)).with(headers(false)).with(hook.eventKey());
+    return hook.withTarget(target(null)).with(headers(null)).with(hook.eventKey());
+  }
+
+  /** Returns the hook with {@value #STAND_IN} in place of what {@link #stripped} removes. */
+  public Hook.Content withStandIns() {
+    return hook.withTarget(target(STAND_IN)).with(headers(STAND_IN)).with(hook.eventKey());
+  }
+
+  /** Whether the hook has a header or parameter in which its source expects its secret. */
+  public boolean hasCredential() {
+    return Stream.of(names).anyMatch(headers::contains)
+        || query().stream().anyMatch(sent -> parameters.contains(parameterName(nameOf(sent))));
+  }
+
+  /** Whether the hook's target or headers repeat one of these secrets, even within Base64. */
+  public static boolean areInHead(List<String> secrets, Hook.Content hook) {
+    var sought = new SecretText(_ -> false);
+    secrets.forEach(sought::add);
+    secrets.forEach(sought::addInBase64);
+    var head = new StringBuilder(hook.target());
+    hook.headers().forEach((_, value) -> head.append('\n').append(value));
+    return sought.hasValueIn(head.toString());
   }
 
   /** Returns one of the hook's header values with only its secret parts masked. */
@@ -270,7 +302,8 @@ public final class RequestSecrets {
     return SecretText.hasCatchUrl(text);
   }
 
-  private Headers headers(boolean masks) {
+  /** Replaces each secret with the mask, or leaves it out if that is null. */
+  private Headers headers(@Nullable String mask) {
     List<String> pairs = new ArrayList<>(2 * names.length);
     for (int i = 0; i < names.length; i++) {
       String name = hook.headers().name(i);
@@ -278,21 +311,25 @@ public final class RequestSecrets {
       if (Headers.isInternal(name)) {
         // Not forwarded, but a sink's order key may be an enclosing field. A masked part must
         // still be read as one.
-        if (!masks || HookPart.isPosition(name)) {
+        if (!HIDDEN.equals(mask) || HookPart.isPosition(name)) {
           Collections.addAll(pairs, name, value);
         }
-      } else if (!isRecord(name) && !isSecret(names[i], value)) {
+      } else if (isRecord(name)) {
+        if (STAND_IN.equals(mask)) {
+          Collections.addAll(pairs, name, value);
+        }
+      } else if (!isSecret(names[i], value)) {
         pairs.add(name);
-        pairs.add(name.equalsIgnoreCase("content-type") ? contentType(value, masks) : value);
-      } else if (masks && !isRecord(name)) {
-        Collections.addAll(pairs, name, HIDDEN);
+        pairs.add(name.equalsIgnoreCase("content-type") ? contentType(value, mask) : value);
+      } else if (mask != null) {
+        Collections.addAll(pairs, name, mask);
       }
     }
     return Headers.of(pairs.toArray(String[]::new));
   }
 
   /** Keeps the media type, and a multipart body's boundary, which the body repeats anyway. */
-  private String contentType(String value, boolean masks) {
+  private String contentType(String value, @Nullable String mask) {
     int end = value.indexOf(';');
     if (end < 0 || !text.isIn(value.substring(end + 1))) {
       return value;
@@ -303,16 +340,18 @@ public final class RequestSecrets {
       String name = nameOf(parameter);
       if (!text.isIn(parameter) || (isMultipart && name.strip().equalsIgnoreCase("boundary"))) {
         kept.append(';').append(parameter);
-      } else if (masks && text.isIn(parameter.substring(name.length())) && !text.isIn(name)) {
+      } else if (mask != null
+          && text.isIn(parameter.substring(name.length()))
+          && !text.isIn(name)) {
         // Quoted, so that the type can still be parsed.
-        kept.append(';').append(name).append("=\"" + HIDDEN + '"');
+        kept.append(';').append(name).append("=\"" + mask + '"');
       }
     }
     return value.substring(0, end) + (isMultipart || !text.hasValueIn(kept.toString()) ? kept : "");
   }
 
-  private String target(boolean masks) {
-    Predicate<String> hasSecret = masks ? text::isIn : keptFromSinks();
+  private String target(@Nullable String mask) {
+    Predicate<String> hasSecret = keptFromSinks();
     List<String> kept = new ArrayList<>();
     for (String parameter : query()) {
       String name = nameOf(parameter);
@@ -324,16 +363,16 @@ public final class RequestSecrets {
                       || hasSecret.test(parameter.substring(name.length() + 1))));
       if (!secret) {
         kept.add(parameter);
-      } else if (masks) {
-        kept.add(text.isIn(name) ? HIDDEN : name + "=" + HIDDEN);
+      } else if (mask != null) {
+        kept.add(text.isIn(name) ? mask : name + "=" + mask);
       }
     }
     String query = String.join("&", kept);
     if (text.hasValueIn(query)) {
       // The secret contains an unescaped &.
-      return path(masks) + (masks ? "?" + HIDDEN : "");
+      return path(mask) + (mask == null ? "" : "?" + mask);
     }
-    return path(masks) + (kept.isEmpty() ? "" : "?" + query);
+    return path(mask) + (kept.isEmpty() ? "" : "?" + query);
   }
 
   /**
@@ -356,23 +395,24 @@ public final class RequestSecrets {
         || query().stream().anyMatch(sent -> parameterName(nameOf(sent)).equals(name));
   }
 
-  private String path(boolean masks) {
+  private String path(@Nullable String mask) {
     int mark = hook.target().indexOf('?');
     String path = mark < 0 ? hook.target() : hook.target().substring(0, mark);
     HookPath parts = HookPath.of(hook.source(), path);
     if (parts.subPath().isEmpty() && !parts.hasToken()) {
       return path;
     }
+    String maskedSegment = "/" + Objects.requireNonNullElse(mask, HIDDEN);
     var subPath = new StringBuilder();
     for (String segment : SEGMENT_START.split(parts.subPath(), -1)) {
       subPath.append(
-          !segment.isEmpty() && text.isIn(segment.substring(1)) ? "/" + HIDDEN : segment);
+          !segment.isEmpty() && text.isIn(segment.substring(1)) ? maskedSegment : segment);
     }
     if (text.hasValueIn(subPath.toString())) {
       // The secret contains a slash, as Base64 does.
-      subPath.replace(0, subPath.length(), "/" + HIDDEN);
+      subPath.replace(0, subPath.length(), maskedSegment);
     }
-    if (masks && parts.hasToken()) {
+    if (HIDDEN.equals(mask) && parts.hasToken()) {
       return parts.prefix() + HIDDEN + subPath;
     }
     // The rest of the path stays as it was sent, with any repeated slashes.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param signatureHeaders in lower case; not secret, but they show which scheme a hook used
  * @param prefixes what stands before the secret within its value, such as {@code key=}
  * @param verifies false if the source checks nothing
+ * @param reusableSignatures where a signature is that does not cover the body, and so verifies
+ *     other bodies too; sinks get it, but the API {@linkplain #forApi hides} it
  */
 public record SecretLocations(
     Set<String> headers,
@@ -33,7 +36,8 @@ public record SecretLocations(
     Set<String> fields,
     Set<String> signatureHeaders,
     Set<String> prefixes,
-    boolean verifies) {
+    boolean verifies,
+    @Nullable SecretLocations reusableSignatures) {
 
   /** For a source that has no secrets or no longer exists. */
   public static final SecretLocations NONE =
@@ -95,6 +99,9 @@ public record SecretLocations(
   /** A parameter that only the API hides; see {@link ConfiguredSecrets#recordIn}. */
   static final String RECORDED_FOR_API = "highwater-hidden-parameter";
 
+  /** Starts the name of a record of {@link #reusableSignatures}, which sinks must not act on. */
+  private static final String OF_SIGNATURE = "highwater:signature:";
+
   /** Bounds the work for a sender that adds such records itself. Ours are the last. */
   private static final int MAX_RECORDED_FIELDS = 8;
 
@@ -104,6 +111,17 @@ public record SecretLocations(
     parameters = Set.copyOf(parameters);
     signatureHeaders = Set.copyOf(signatureHeaders);
     prefixes = Set.copyOf(prefixes);
+  }
+
+  /** For a source without a reusable signature. */
+  public SecretLocations(
+      Set<String> headers,
+      Set<String> parameters,
+      Set<String> fields,
+      Set<String> signatureHeaders,
+      Set<String> prefixes,
+      boolean verifies) {
+    this(headers, parameters, fields, signatureHeaders, prefixes, verifies, null);
   }
 
   /** For a source without a secret in the body. */
@@ -261,7 +279,37 @@ public record SecretLocations(
     for (String prefix : prefixes) {
       recorded = recorded.plus(RECORDED_PREFIX, encode(prefix));
     }
+    return recordSignaturesIn(recorded);
+  }
+
+  private Headers recordSignaturesIn(Headers received) {
+    if (reusableSignatures == null) {
+      return received;
+    }
+    Headers records = reusableSignatures.recordIn(Headers.none());
+    Headers recorded = received;
+    for (int i = 0; i < records.size(); i++) {
+      String name = OF_SIGNATURE + records.name(i);
+      if (!received.all(name).contains(records.value(i))) {
+        recorded = recorded.plus(name, records.value(i));
+      }
+    }
     return recorded;
+  }
+
+  /**
+   * Returns the hook with its reusable signatures recorded as secrets, so that whatever masks it
+   * hides them too. Never pass the result to a sink.
+   */
+  public Hook.Content forApi(Hook.Content hook) {
+    Headers known = recordSignaturesIn(hook.headers());
+    Headers recorded = known;
+    for (int i = 0; i < known.size(); i++) {
+      if (known.name(i).startsWith(OF_SIGNATURE)) {
+        recorded = recorded.plus(known.name(i).substring(OF_SIGNATURE.length()), known.value(i));
+      }
+    }
+    return recorded.size() == hook.headers().size() ? hook : hook.with(recorded);
   }
 
   private static String encode(String name) {

@@ -7,6 +7,7 @@ import dev.highwater.body.batch.ElementValues;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookPart;
+import dev.highwater.redaction.SecretLocations;
 import dev.highwater.rules.BodyPath;
 import dev.highwater.source.signature.DedupeKeySpec;
 import java.util.HexFormat;
@@ -181,6 +182,13 @@ public final class EventField {
   /** Whether it is, or is made from, this body path, with or without a leading {@code $.}. */
   boolean readsBody(String path) {
     return inputs.bodyPaths().contains(withoutRoot(path));
+  }
+
+  /** Whether it reads one of these fields, as {@link SecretLocations#fieldOf} names them. */
+  public boolean readsAnyField(Set<String> fields) {
+    return inputs.bodyPaths().stream()
+        .map(path -> SecretLocations.fieldOf(BodyPath.parseLenient(path).steps().asList()))
+        .anyMatch(fields::contains);
   }
 
   private static String withoutRoot(String path) {

@@ -13,6 +13,7 @@ import dev.highwater.redaction.TokenMasker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +80,8 @@ public interface SourceDirectory {
   default RequestSecrets secretsOf(Hook.Content hook) {
     Source source = find(hook.source());
     return source == null
-        ? MaskedBody.secretsOf(SecretLocations.NONE, ConfiguredSecrets.NONE, hook)
-        : MaskedBody.secretsOf(source.secretLocations(), source.secrets(), hook);
+        ? MaskedBody.secretsOf(SecretLocations.NONE, ConfiguredSecrets.NONE, forApi(hook))
+        : MaskedBody.secretsOf(source.secretLocations(), source.secrets(), forApi(hook));
   }
 
   /**
@@ -107,12 +108,17 @@ public interface SourceDirectory {
 
   /** Whether the hook's body may hold a secret. Needs no body. */
   default boolean hasSecretFields(Hook.Content hook) {
-    return !SecretLocations.fieldsOf(secretLocationsOf(hook).fields(), hook.headers()).isEmpty();
+    return !secretFieldsOf(hook).isEmpty();
+  }
+
+  /** The fields of the hook's body that the API hides. */
+  default Set<String> secretFieldsOf(Hook.Content hook) {
+    return SecretLocations.fieldsOf(secretLocationsOf(hook).fields(), forApi(hook).headers());
   }
 
   /** Returns the hook's body as the API may show it. */
   default MaskedBody maskedBodyOf(Hook.Content hook) {
-    return MaskedBody.of(secretLocationsOf(hook).fields(), hook).without(tokensOf(hook));
+    return MaskedBody.of(secretLocationsOf(hook).fields(), forApi(hook)).without(tokensOf(hook));
   }
 
   /**
@@ -121,7 +127,7 @@ public interface SourceDirectory {
    * piece.
    */
   default MaskedBody quotableBodyOf(Hook.Content hook) {
-    return MaskedBody.of(secretLocationsOf(hook).fields(), hook);
+    return MaskedBody.of(secretLocationsOf(hook).fields(), forApi(hook));
   }
 
   /** The enclosing fields that a part carries, as the API may show them. Null if it is no part. */
@@ -131,7 +137,8 @@ public interface SourceDirectory {
         ? null
         : new TokenMasker(tokensOf(hook))
             .maskJson(
-                MaskedBody.maskEnvelope(secretLocationsOf(hook).fields(), hook, part.envelope())
+                MaskedBody.maskEnvelope(
+                        secretLocationsOf(hook).fields(), forApi(hook), part.envelope())
                     .text());
   }
 
@@ -144,8 +151,12 @@ public interface SourceDirectory {
   default List<String> tokensOf(Hook.Content hook) {
     Source source = find(hook.source());
     return source == null
-        ? RequestTokens.of(hook)
-        : RequestTokens.of(source.secretLocations(), source.secrets(), hook);
+        ? RequestTokens.of(forApi(hook))
+        : RequestTokens.of(source.secretLocations(), source.secrets(), forApi(hook));
+  }
+
+  private Hook.Content forApi(Hook.Content hook) {
+    return secretLocationsOf(hook).forApi(hook);
   }
 
   private SecretLocations secretLocationsOf(Hook.Content hook) {

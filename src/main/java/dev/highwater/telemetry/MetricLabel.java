@@ -11,8 +11,8 @@ enum MetricLabel {
           + "response"),
   REASON(
       "reason",
-      "Verification: `missing_signature`, `malformed_signature`, `no_match` or"
-          + " `timestamp_out_of_tolerance`. Removals: `expired`, `discarded`, `erased`, `purged` or `missing`."
+      "Verification: `missing_signature`, `malformed_signature`, `no_match`,"
+          + " `timestamp_out_of_tolerance` or `usual_url`. Removals: `expired`, `discarded`, `erased`, `purged` or `missing`."
           + " Unsplit requests: `unreadable`, `no_list`, `empty_list`, `several_lists`, `too_many_parts`, `too_many_deliveries`, `envelope_too_large` or `headers_too_large`"),
   RULE(
       "rule",

@@ -195,7 +195,7 @@ class ProblemListTest {
     var quota =
         new QuarantineQuota(
             QuarantineProperties.defaults(), QueueProperties.defaults(), () -> false);
-    ProblemMonitor node = node(null, new QuarantineDetector(quota, _ -> true));
+    ProblemMonitor node = node(null, new QuarantineDetector(quota, _ -> true, _ -> false));
     assertThat(quota.reserve(SHOP, 500)).isNull();
     assertThat(after(SECOND, node)).as("it may yet be refused").isEmpty();
     quota.add(SHOP, 2, 2_000);
@@ -203,7 +203,7 @@ class ProblemListTest {
         .extracting(Problem::id, Problem::count)
         .containsExactly(tuple("quarantined.default.shop", 2L));
 
-    assertThat(new QuarantineDetector(quota, _ -> true).detect(Moments.START))
+    assertThat(new QuarantineDetector(quota, _ -> true, _ -> false).detect(Moments.START))
         .allMatch(Trouble::isAnnounced)
         .hasSize(1);
 

@@ -29,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +67,9 @@ public final class MaskedBody {
 
   /** Converting another charset takes several copies. */
   private static final int MAX_CONVERTED_BYTES = LazyDecodedBody.MAX_TREE_BYTES;
+
+  /** Longer than a token with all its characters escaped. */
+  private static final int OVERLAP_BYTES = 16 << 10;
 
   /** The spellings that an envelope yields if it is masked again. */
   private static final Predicate<String> IS_MASK =
@@ -191,6 +195,23 @@ public final class MaskedBody {
     return OtherCharsetCopies.areIn(hook.headers(), shown, tokens)
         ? withheld(fields, hook)
         : masked;
+  }
+
+  /** Whether the body repeats one of the tokens, or cannot be read to find out. */
+  public static boolean mayRepeat(List<String> tokens, Hook.Content hook) {
+    byte[] bytes = new BodyDecoder(hook.headers(), hook.body()).inflate();
+    if (bytes == null || isGzip(bytes) || OtherCharsetCopies.areIn(hook.headers(), bytes, tokens)) {
+      return true;
+    }
+    // In pieces, because intake has no room for a second copy of a large body.
+    for (int from = 0; from < bytes.length; from += MAX_CONVERTED_BYTES) {
+      int to = Math.min(bytes.length, from + MAX_CONVERTED_BYTES + OVERLAP_BYTES);
+      byte[] piece = Arrays.copyOfRange(bytes, from, to);
+      if (unchanged(Set.of(), hook).withoutCopies(piece, tokens).extent != Extent.NONE) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private MaskedBody withoutCopies(byte[] bytes, List<String> tokens) {

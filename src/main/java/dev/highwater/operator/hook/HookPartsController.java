@@ -17,7 +17,6 @@ import dev.highwater.rules.expression.Envelope;
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.rules.expression.ExpressionException;
 import dev.highwater.source.EventRule;
-import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
@@ -97,8 +96,7 @@ final class HookPartsController {
       int number = (int) next;
       items.add(ReadBudget.briefly(() -> sibling(number, part.siblingId(id, number))));
     }
-    Source source = sources.find(hook.source());
-    Set<String> secretFields = source == null ? Set.of() : source.secretLocations().fields();
+    Set<String> secretFields = sources.secretFieldsOf(hook);
     String envelope = ReadBudget.retrying(() -> envelopeOf(hook, part, secretFields));
 
     return new PartList(envelope, items, next <= part.count() ? Long.toString(next) : null);

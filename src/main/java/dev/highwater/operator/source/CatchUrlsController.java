@@ -89,7 +89,7 @@ final class CatchUrlsController {
     return ref;
   }
 
-  /** Creates a catch URL. */
+  /** Creates a catch URL. If the source is unverified, that closes its usual URL. */
   @OpenApiName("mintCatchUrls")
   @PostMapping
   @RequiresRole(Role.ADMIN)
@@ -135,7 +135,7 @@ final class CatchUrlsController {
     return ApiException.notFound("The source " + source + " has no catch URL " + id + ".");
   }
 
-  /** Revokes a catch URL immediately. */
+  /** Revokes a catch URL immediately. The id 0 opens a closed usual URL instead. */
   @OpenApiName("revokeCatchUrls")
   @DeleteMapping("/{id}")
   @RequiresRole(Role.ADMIN)

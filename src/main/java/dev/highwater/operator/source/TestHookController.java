@@ -9,6 +9,7 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -46,17 +47,20 @@ import tools.jackson.databind.json.JsonMapper;
 final class TestHookController {
 
   private final SourceDirectory sources;
+  private final CatchUrlDirectory catchUrls;
   private final Environment environment;
   private final InstantSource clock;
   private final ObjectProvider<SslBundles> bundles;
 
   TestHookController(
       SourceDirectory sources,
+      CatchUrlDirectory catchUrls,
       Environment environment,
       InstantSource clock,
       ObjectProvider<SslBundles> bundles) {
     this.bundles = bundles;
     this.sources = sources;
+    this.catchUrls = catchUrls;
     this.environment = environment;
     this.clock = clock;
   }
@@ -136,8 +140,10 @@ final class TestHookController {
           "The public port requires a client certificate, which Highwater does not have.");
     }
     SourceRef ref = source.ref();
+    String token = catchUrls.testTokenOf(source);
     String target =
-        BasePath.of(environment::getProperty) + "/webhooks/" + ref.tenant() + "/" + ref.name();
+        BasePath.of(environment::getProperty)
+            + (token == null ? "/webhooks/" + ref.tenant() + "/" + ref.name() : "/in/" + token);
     String id = "test-" + UUID.randomUUID();
     if (name != null && !name.isEmpty()) {
       return signSample(source, name, target, id);

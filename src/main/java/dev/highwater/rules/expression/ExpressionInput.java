@@ -13,6 +13,7 @@ import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.redaction.RequestTokens;
 import dev.highwater.redaction.SecretLocations;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +76,11 @@ public final class ExpressionInput {
   /** The hook as the API shows it, for rules and expressions that a caller of the API wrote. */
   public ExpressionInput masked() {
     SecretLocations locations = scope.secretLocations();
-    List<String> tokens = RequestTokens.of(locations, scope.secrets(), hook);
-    MaskedBody shown = MaskedBody.of(locations.fields(), hook).without(tokens);
-    Hook.Content masked = MaskedBody.secretsOf(locations, scope.secrets(), hook).masked();
+    Hook.Content recorded = locations.forApi(hook);
+    Set<String> fields = SecretLocations.fieldsOf(locations.fields(), recorded.headers());
+    List<String> tokens = RequestTokens.of(locations, scope.secrets(), recorded);
+    MaskedBody shown = MaskedBody.of(locations.fields(), recorded).without(tokens);
+    Hook.Content masked = MaskedBody.secretsOf(locations, scope.secrets(), recorded).masked();
     // The event of a GET is in its query.
     Hook.Content readable =
         hook.method().equals("GET")
@@ -85,7 +88,7 @@ public final class ExpressionInput {
             : shown.readable();
     return new ExpressionInput(
             scope, masked, readable.equals(hook) ? body : LazyDecodedBody.of(readable))
-        .with(id -> envelopes.load(id).masked(locations.fields(), hook, tokens));
+        .with(id -> envelopes.load(id).masked(fields, hook, tokens));
   }
 
   /**

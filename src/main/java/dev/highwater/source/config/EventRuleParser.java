@@ -1,6 +1,7 @@
 package dev.highwater.source.config;
 
 import dev.highwater.body.PathSteps;
+import dev.highwater.redaction.SecretLocations;
 import dev.highwater.source.DedupeRule;
 import dev.highwater.source.EventField;
 import dev.highwater.source.EventRule;
@@ -39,18 +40,29 @@ final class EventRuleParser {
     } else {
       defaultId = defaultId.inElementsOf(split);
     }
-    return new EventRule(
+    EventField id =
         properties.eventId() == null
             ? defaultId
-            : field(key + ".event-id", properties.eventId(), ":", secret).inElementsOf(split),
+            : field(key + ".event-id", properties.eventId(), ":", secret).inElementsOf(split);
+    EventField type =
         properties.eventType() == null
             ? provider.eventType().inElementsOf(split, provider)
-            : field(key + ".event-type", properties.eventType(), ".", secret).inElementsOf(split),
+            : field(key + ".event-type", properties.eventType(), ".", secret).inElementsOf(split);
+    Set<String> secretFields = new HashSet<>(verifier.secretLocations().fields());
+    SecretLocations reusable = verifier.secretLocations().reusableSignatures();
+    // Only if it would show, because intake then masks each body to index it.
+    if (reusable != null
+        && (id.readsAnyField(reusable.fields()) || type.readsAnyField(reusable.fields()))) {
+      secretFields.addAll(reusable.fields());
+    }
+    return new EventRule(
+        id,
+        type,
         provider.eventLists(),
         provider.contextLists(),
         dedupe.configuredPaths(),
         unreadLists(provider, properties),
-        verifier.secretLocations().fields());
+        secretFields);
   }
 
   /** Where the user has configured the event's "id" and "type". */

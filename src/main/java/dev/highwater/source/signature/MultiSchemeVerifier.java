@@ -2,6 +2,7 @@ package dev.highwater.source.signature;
 
 import dev.highwater.hook.SignatureRenewer;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.redaction.SecretLocations;
 import dev.highwater.source.signature.scheme.SchemeVerifier;
 import dev.highwater.source.signature.scheme.SignatureScheme;
 import java.util.HashSet;
@@ -44,23 +45,31 @@ final class MultiSchemeVerifier implements RequestVerifier {
   }
 
   private static SecretHeadersAndParameters secretLocationsOf(List<Candidate> candidates) {
+    List<SignatureScheme> all = candidates.stream().map(one -> one.variant().scheme()).toList();
+    SecretLocations secrets = proofsOf(all.stream().filter(SignatureScheme::sendsSecret).toList());
+    List<SignatureScheme> reusable =
+        all.stream().filter(SignatureScheme::hasReusableSignature).toList();
+    return new SecretHeadersAndParameters(
+        secrets.headers(),
+        secrets.parameters(),
+        secrets.fields(),
+        proofsOf(all).headers(),
+        secrets.prefixes(),
+        reusable.isEmpty() ? null : proofsOf(reusable));
+  }
+
+  private static SecretLocations proofsOf(List<SignatureScheme> schemes) {
     Set<String> headers = new HashSet<>();
     Set<String> parameters = new HashSet<>();
     Set<String> fields = new HashSet<>();
-    Set<String> signatures = new HashSet<>();
     Set<String> prefixes = new HashSet<>();
-    for (Candidate candidate : candidates) {
-      SignatureScheme scheme = candidate.variant().scheme();
-      scheme.secretHeaders().forEach(name -> headers.add(name.toLowerCase(Locale.ROOT)));
-      parameters.addAll(scheme.secretParameters());
-      fields.addAll(scheme.secretFields());
-      prefixes.addAll(scheme.secretPrefixes());
-      scheme
-          .location()
-          .headerNames()
-          .forEach(name -> signatures.add(name.toLowerCase(Locale.ROOT)));
+    for (SignatureScheme scheme : schemes) {
+      scheme.location().headerNames().forEach(name -> headers.add(name.toLowerCase(Locale.ROOT)));
+      parameters.addAll(scheme.proofParameters());
+      fields.addAll(scheme.proofFields());
+      prefixes.addAll(scheme.proofPrefixes());
     }
-    return new SecretHeadersAndParameters(headers, parameters, fields, signatures, prefixes);
+    return new SecretLocations(headers, parameters, fields, Set.of(), prefixes, true);
   }
 
   @Override

@@ -24,7 +24,12 @@ public enum VerificationFailure {
    * The signature is valid, but its time is too far from now. Check the clock, and whether an old
    * request was sent again.
    */
-  TIMESTAMP_OUT_OF_TOLERANCE("timestamp_out_of_tolerance");
+  TIMESTAMP_OUT_OF_TOLERANCE("timestamp_out_of_tolerance"),
+  /**
+   * The source verifies nothing and has had a catch URL, but the request came to its usual URL. It
+   * is quarantined. Give its sender a catch URL.
+   */
+  USUAL_URL("usual_url");
 
   private final String code;
 

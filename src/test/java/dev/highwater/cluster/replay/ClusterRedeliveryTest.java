@@ -32,6 +32,7 @@ import dev.highwater.operator.PullConformance;
 import dev.highwater.operator.QuarantineConformance;
 import dev.highwater.operator.RecipeConformance;
 import dev.highwater.operator.ReplayConformance;
+import dev.highwater.operator.SenderProofConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
 import dev.highwater.operator.WaitingDeliveryConformance;
@@ -553,6 +554,14 @@ class ClusterRedeliveryTest extends OperatorConformance {
   class Quarantine extends QuarantineConformance {
 
     Quarantine() {
+      super(first(), second(), cluster.consumer());
+    }
+  }
+
+  @Nested
+  class SenderProofs extends SenderProofConformance {
+
+    SenderProofs() {
       super(first(), second(), cluster.consumer());
     }
   }

@@ -1,6 +1,8 @@
 package dev.highwater.source.registry.catchurl;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.CatchUrlDirectory;
+import dev.highwater.source.Source;
 import dev.highwater.source.registry.CombinedSourceDirectory;
 import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.StoredSourcesProperties;
@@ -44,7 +46,7 @@ public final class CatchUrlService {
   }
 
   /**
-   * Creates a catch URL.
+   * Creates a catch URL. If the source is unverified, that closes its usual URL.
    *
    * @param label up to {@value #MAX_LABEL_LENGTH} printable characters
    */
@@ -66,17 +68,21 @@ public final class CatchUrlService {
               + "max-catch-urls");
     }
     var value = new CatchUrlValue(clock.millis(), label, tokens.next());
+    Source found = directory.find(source);
+    CatchUrlValue own =
+        found != null && CatchUrlDirectory.isUnverified(found)
+            ? new CatchUrlValue(value.createdAt(), CatchUrl.OWN_LABEL, tokens.next())
+            : null;
     var command =
         new CreateCatchUrlWriteCommand(
-            source,
-            directory.isConfigured(source),
-            value,
-            id -> table.add(new CatchUrl(id, source, value.createdAt(), label, value.token())));
+            source, directory.isConfigured(source), value, own, table::add);
     return serializer.commit(command, Refused::new);
   }
 
-  /** Revokes a catch URL. */
-  public CatchUrlChangeResult revoke(SourceRef source, long id) {
+  /** Revokes a catch URL. The id 0 stands for the node's own, and so opens the usual URL. */
+  public CatchUrlChangeResult revoke(SourceRef source, long given) {
+    CatchUrl own = given == CatchUrl.OWN_ID ? table.ownOf(source) : null;
+    long id = own == null ? given : own.id();
     var command = new RevokeCatchUrlWriteCommand(source, id, () -> table.remove(source, id));
     return serializer.runExclusively(() -> serializer.commit(command, Refused::new), Refused::new);
   }
@@ -84,6 +90,7 @@ public final class CatchUrlService {
   /** Lists a source's catch URLs, oldest first and without tokens. */
   public List<CatchUrlView> list(SourceRef source) {
     return table.of(source).stream()
+        .filter(url -> !url.isOwn())
         .map(
             url -> {
               String token = url.token();
@@ -99,6 +106,6 @@ public final class CatchUrlService {
   /** Returns the secret token, or null if missing or corrupt. The caller must audit the access. */
   public @Nullable String reveal(SourceRef source, long id) {
     CatchUrl url = table.find(source, id);
-    return url == null ? null : url.token();
+    return url == null || url.isOwn() ? null : url.token();
   }
 }

@@ -2,9 +2,11 @@ package dev.highwater.source.registry.catchurl;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.CatchUrlDirectory;
+import dev.highwater.source.Source;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,32 @@ public final class InMemoryCatchUrlIndex implements CatchUrlDirectory {
     return url == null ? null : url.source();
   }
 
-  /** A source's catch URLs, oldest first. */
+  @Override
+  public Set<SourceRef> sources() {
+    return Set.copyOf(bySource.keySet());
+  }
+
+  @Override
+  public boolean closesUsualUrl(Source source) {
+    return ownOf(source.ref()) != null && CatchUrlDirectory.isUnverified(source);
+  }
+
+  @Override
+  public @Nullable String testTokenOf(Source source) {
+    CatchUrl own = closesUsualUrl(source) ? ownOf(source.ref()) : null;
+    return own == null ? null : own.token();
+  }
+
+  @Nullable CatchUrl ownOf(SourceRef source) {
+    for (CatchUrl url : of(source)) {
+      if (url.isOwn()) {
+        return url;
+      }
+    }
+    return null;
+  }
+
+  /** A source's catch URLs with the node's own, oldest first. */
   public List<CatchUrl> of(SourceRef source) {
     return bySource.getOrDefault(source, List.of());
   }
@@ -54,7 +81,7 @@ public final class InMemoryCatchUrlIndex implements CatchUrlDirectory {
     if (token != null) {
       byToken.put(token, url);
     }
-    size++;
+    size += url.isOwn() ? 0 : 1;
   }
 
   public void remove(SourceRef source, long id) {
@@ -80,6 +107,6 @@ public final class InMemoryCatchUrlIndex implements CatchUrlDirectory {
     if (token != null) {
       byToken.remove(token);
     }
-    size--;
+    size -= url.isOwn() ? 0 : 1;
   }
 }

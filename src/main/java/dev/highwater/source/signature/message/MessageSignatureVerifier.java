@@ -8,6 +8,7 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.signature.RejectedSignatureException;
 import dev.highwater.source.signature.RequestVerifier;
+import dev.highwater.source.signature.SecretHeadersAndParameters;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
 import dev.highwater.source.signature.VerifiedRequest;
@@ -54,6 +55,15 @@ public final class MessageSignatureVerifier implements RequestVerifier {
     this.externalUrl = TargetUri.of(externalUrl);
     this.keys = keys;
     this.sharedKeys = List.copyOf(sharedKeys);
+  }
+
+  /** Only a digest ties a signature to the body. Each signature stands between colons. */
+  @Override
+  public SecretHeadersAndParameters secretLocations() {
+    return policy.requireDigest()
+        ? RequestVerifier.super.secretLocations()
+        : SecretHeadersAndParameters.ofReusableSignature(
+            Set.of("signature"), Set.of(), Set.of(":"));
   }
 
   @Override

@@ -87,22 +87,16 @@ public record SignatureScheme(
 
   /** Returns the headers that carry the secret itself. */
   public List<String> secretHeaders() {
-    if (!sendsSecret()) {
-      return List.of();
-    }
-    return switch (location) {
-      case SignatureLocation.Header(String name) -> List.of(name);
-      case SignatureLocation.Headers(List<String> names) -> names;
-      case SignatureLocation.Query query -> List.of();
-      case SignatureLocation.Field field -> List.of();
-    };
+    return sendsSecret() ? location.headerNames() : List.of();
   }
 
-  /** Returns what may stand before the secret within its header, parameter or field. */
-  public List<String> secretPrefixes() {
-    if (!sendsSecret()) {
-      return List.of();
-    }
+  /** Returns the query parameters that carry the secret itself. */
+  public List<String> secretParameters() {
+    return sendsSecret() ? proofParameters() : List.of();
+  }
+
+  /** Returns what may stand before the signature or secret in its header, parameter or field. */
+  public List<String> proofPrefixes() {
     return switch (notation) {
       case SignatureSyntax.Plain(String prefix) -> prefix.isEmpty() ? List.of() : List.of(prefix);
       case SignatureSyntax.Credentials _, SignatureSyntax.Values _ -> List.of();
@@ -111,16 +105,14 @@ public record SignatureScheme(
     };
   }
 
-  /** Returns the query parameters that carry the secret itself. */
-  public List<String> secretParameters() {
-    return sendsSecret() && location instanceof SignatureLocation.Query(String name)
-        ? List.of(name)
-        : List.of();
+  /** Returns the query parameters that carry the signature or secret. */
+  public List<String> proofParameters() {
+    return location instanceof SignatureLocation.Query(String name) ? List.of(name) : List.of();
   }
 
-  /** Returns the body fields that carry the secret itself. */
-  public List<String> secretFields() {
-    if (!sendsSecret() || !(location instanceof SignatureLocation.Field(var paths))) {
+  /** Returns the body fields that carry the signature or secret. */
+  public List<String> proofFields() {
+    if (!(location instanceof SignatureLocation.Field(var paths))) {
       return List.of();
     }
     PathSteps list = items == null ? PathSteps.ROOT : items.list().steps();
@@ -128,6 +120,11 @@ public record SignatureScheme(
         .map(path -> list.then(path.steps()).asList())
         .map(SecretLocations::fieldOf)
         .toList();
+  }
+
+  /** Whether a request carries a signature that also verifies other bodies. */
+  public boolean hasReusableSignature() {
+    return !sendsSecret() && (items != null || !signed.coversBody());
   }
 
   /** Whether a request carries the secret itself instead of a signature. */

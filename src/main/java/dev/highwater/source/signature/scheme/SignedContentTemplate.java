@@ -139,6 +139,17 @@ public record SignedContentTemplate(List<Part> parts) {
     return needsUrl() && !parts.contains(new Part.UrlOfAnyPort());
   }
 
+  /** Whether a change anywhere in the body changes what is signed. */
+  boolean coversBody() {
+    return parts.stream()
+        .anyMatch(
+            part ->
+                part instanceof Part.Body
+                    || part instanceof Part.BodyOrOnlyField
+                    || part instanceof Part.SortedForm
+                    || (part instanceof Part.BodyDigest && needsUrl()));
+  }
+
   boolean readsBody() {
     return parts.stream()
         .anyMatch(

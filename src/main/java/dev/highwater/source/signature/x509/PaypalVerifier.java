@@ -2,6 +2,7 @@ package dev.highwater.source.signature.x509;
 
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.signature.RequestVerifier;
+import dev.highwater.source.signature.SecretHeadersAndParameters;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
 import dev.highwater.source.signature.VerifiedRequest;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,13 @@ final class PaypalVerifier implements RequestVerifier {
       @Nullable String signature,
       @Nullable String certificate,
       @Nullable String algorithm) {}
+
+  /** The signature covers only a CRC-32 of the body, which is easy to match with another one. */
+  @Override
+  public SecretHeadersAndParameters secretLocations() {
+    return SecretHeadersAndParameters.ofReusableSignature(
+        Set.of("paypal-transmission-sig"), Set.of(), Set.of());
+  }
 
   @Override
   public Verdict verify(UnverifiedRequest request) {

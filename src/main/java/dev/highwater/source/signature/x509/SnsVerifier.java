@@ -2,6 +2,7 @@ package dev.highwater.source.signature.x509;
 
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.signature.RequestVerifier;
+import dev.highwater.source.signature.SecretHeadersAndParameters;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
 import dev.highwater.source.signature.VerifiedRequest;
@@ -24,6 +25,12 @@ final class SnsVerifier implements RequestVerifier {
     this.topics = Set.copyOf(topics);
     this.tolerance = tolerance;
     this.check = new CertificateSignatureCheck(certificates);
+  }
+
+  /** The signature leaves out some fields, such as {@code MessageAttributes}. */
+  @Override
+  public SecretHeadersAndParameters secretLocations() {
+    return SecretHeadersAndParameters.ofReusableSignature(Set.of(), Set.of("Signature"), Set.of());
   }
 
   @Override

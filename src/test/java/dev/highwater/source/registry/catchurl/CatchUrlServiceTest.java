@@ -2,11 +2,13 @@ package dev.highwater.source.registry.catchurl;
 
 import static dev.highwater.source.registry.RegistryRig.SHOP;
 import static dev.highwater.source.registry.RegistryRig.sourceWithSinks;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.Source;
 import dev.highwater.source.registry.RegistryRig;
 import dev.highwater.source.registry.StoredSourcesProperties;
 import dev.highwater.source.registry.catchurl.CatchUrlChangeResult.Created;
@@ -94,6 +96,19 @@ class CatchUrlServiceTest {
     rig.close();
     try (var next = rig.restart()) {
       assertThat(next.table.sourceOf(created.token())).isNull();
+    }
+  }
+
+  @Test
+  void usualUrlStaysClosedAfterRevocationAndRestart() throws Exception {
+    var rig = RegistryRig.fresh(home, CONFIGURED);
+    Source source = requireNonNull(rig.directory.find(FIXED));
+    assertThat(rig.table.closesUsualUrl(source)).isFalse();
+    rig.catchUrls.revoke(FIXED, create(rig, FIXED).id());
+    rig.close();
+    try (var next = rig.restart()) {
+      assertThat(next.table.closesUsualUrl(source)).isTrue();
+      assertThat(next.table.size()).isZero();
     }
   }
 
