@@ -1,6 +1,6 @@
 // Requests whose signature did not hold and that were kept: let in, or thrown away.
 
-import { get, path, post, remove } from './api.js';
+import { get, path, post, remove, request } from './api.js';
 import { ask, say, valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
 import { bytes, count, shortId, time } from './format.js';
@@ -71,6 +71,7 @@ const reasons = {
   malformed_signature: 'Malformed signature',
   no_match: 'Signature matches no secret',
   timestamp_out_of_tolerance: 'Timestamp is too old or in the future',
+  offered_secret: 'Offers a signing secret',
   usual_url: 'Sent to the usual URL, not to a catch URL',
 };
 
@@ -110,7 +111,9 @@ export async function held(view, { id, signal }) {
       `${reasonOf(found.reason)}.`,
       copy(id, 'The id', { text: 'Copy id', tone: '' }),
       button('Delete', () => throwAway(id), { role: 'operator', tone: 'danger' }),
-      button('Release', () => release(id, found), { role: 'operator', tone: 'first' }),
+      found.reason === 'offered_secret'
+        ? copy(() => offeredSecret(id), 'The secret', { text: 'Copy secret', role: 'admin', tone: 'first' })
+        : button('Release', () => release(id, found), { role: 'operator', tone: 'first' }),
     ),
     card(
       'Request',
@@ -129,6 +132,9 @@ export async function held(view, { id, signal }) {
     headerCard(found.headers),
   );
 }
+
+/** @type {(id: string) => Promise<string>} */
+const offeredSecret = async (id) => (await (await request('GET', `${path('quarantine', id, 'body')}?exact=true`)).json()).secret;
 
 async function release(id, found) {
   let released;

@@ -41,6 +41,7 @@ import dev.highwater.notification.UnusableSourceDetector;
 import dev.highwater.notification.UsualUrlDetector;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.quarantine.OfferedSecretMonitor;
 import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.admission.BacklogLimit;
@@ -237,13 +238,17 @@ class NotificationConfiguration {
 
   @Bean
   TroubleDetector quarantineDetector(
-      QuarantineQuota quota, SourceDirectory sources, CatchUrlDirectory catchUrls) {
+      QuarantineQuota quota,
+      SourceDirectory sources,
+      CatchUrlDirectory catchUrls,
+      OfferedSecretMonitor offers) {
     return new QuarantineDetector(
         quota,
         source -> sources.find(source.tenant(), source.name()) != null,
         ref -> {
           Source source = sources.find(ref);
-          return source != null && catchUrls.closesUsualUrl(source);
+          return offers.holdsOnlyOffers(ref)
+              || (source != null && catchUrls.closesUsualUrl(source));
         });
   }
 

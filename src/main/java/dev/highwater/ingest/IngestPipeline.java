@@ -188,6 +188,10 @@ final class IngestPipeline {
       IncomingRequest incoming, byte[] body, IntakeReservation reservation) {
     Source source = incoming.source();
     UnverifiedRequest received = incoming.with(body);
+    Result offer = OfferKeeper.keep(incoming, received, intake, reservation);
+    if (offer != null) {
+      return offer;
+    }
     Checked checked =
         mayBeSlowToVerify(source, received)
             ? verifyInTurn(source, received)

@@ -9,16 +9,16 @@ import java.util.function.Predicate;
  * Lists the sources that have quarantined requests. Their senders were told that they arrived, so
  * they must stay in sight after the secret is corrected and the rejections have ended.
  *
- * @param hasClosedUrl selects those that the {@link UsualUrlDetector} lists instead
+ * @param hasOwnProblem selects those that another detector lists, with other advice
  */
 public record QuarantineDetector(
-    QuarantineQuota quota, Predicate<SourceRef> exists, Predicate<SourceRef> hasClosedUrl)
+    QuarantineQuota quota, Predicate<SourceRef> exists, Predicate<SourceRef> hasOwnProblem)
     implements TroubleDetector {
 
   @Override
   public List<Trouble> detect(Moment now) {
     return quota.sources().stream()
-        .filter(source -> quota.storedRows(source) > 0 && !hasClosedUrl.test(source))
+        .filter(source -> quota.storedRows(source) > 0 && !hasOwnProblem.test(source))
         .map(this::held)
         .toList();
   }

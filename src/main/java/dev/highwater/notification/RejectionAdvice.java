@@ -195,7 +195,7 @@ final class RejectionAdvice {
             default -> hint != null && hint.contains("external-url") ? CHECK_URL : CHECK_SECRET;
           };
       case HANDSHAKE_REFUSED, INVALID_HANDSHAKE ->
-          "Check the source's type and verify-token against the provider's settings.";
+          "Check the source's type and verify-token against the provider's settings. Notion's and Asana's is refused once a secret has verified a hook, and while 20 offers are in the quarantine.";
       case UNKNOWN_SOURCE ->
           reason.equals(Rejection.MISTYPED_URL)
               ? "Correct the URL at the provider."

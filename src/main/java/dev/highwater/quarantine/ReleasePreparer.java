@@ -19,6 +19,7 @@ import dev.highwater.source.CredentialRemover;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
+import dev.highwater.source.handshake.SecretOffers;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
@@ -86,7 +87,8 @@ record ReleasePreparer(
   private ReleaseEligibility checkEligibility(
       QuarantineEntry entry, Source source, VerifiedRequest verified, @Nullable HookId replay) {
     // Intake never stores a verified handshake, and it is too late to respond to this one.
-    if (source.handshake().looksLikeChallenge(verified.request())) {
+    if (entry.reason().equals(SecretOffers.REASON)
+        || source.handshake().looksLikeChallenge(verified.request())) {
       return new ReleaseEligibility.Eligible(
           new QuarantineReleaseWriteCommand(QuarantineRow.of(entry), null));
     }
