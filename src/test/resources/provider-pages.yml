@@ -48,6 +48,14 @@ app-store:
     - Version 1 notifications are not signed, so they are refused.
     - Highwater does not check whether Apple has revoked a certificate.
 
+asana:
+  setup:
+    - &offered-secret See [offered secrets](../reference/sources.md#offered-secrets) for the steps.
+    - Each webhook has a secret of its own, so give each one its own source.
+  limits:
+    - Events have no id, so only the retry of a whole request is recognized as a duplicate.
+    - Asana checks the URL with signed requests whose `events` is empty. Your application gets them too.
+
 aws-sns:
   source: |
     topics: ["arn:aws:sns:eu-west-1:123456789012:orders"]
@@ -294,7 +302,7 @@ mailgun:
     - Mailgun's test events are the same each time, so a repeated test is a duplicate.
 
 meta:
-  batches: Only `entry` is split, so a part can still hold several changes or messages.
+  batches: A part is an entry with one change, which can still hold several messages.
 
 monday:
   setup:
@@ -376,6 +384,9 @@ none:
     - >-
       Highwater therefore logs a warning at startup. The [recipe for an unsigned sender](../recipes/unsigned-sender.md) shows how to
       protect such a source.
+
+notion:
+  setup: [*offered-secret]
 
 okta:
   batches: "The default event id is that of the request. To find single events, also set `event-id: {body: uuid}`."

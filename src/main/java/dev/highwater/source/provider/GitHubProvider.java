@@ -33,6 +33,7 @@ final class GitHubProvider implements ProviderDefinition {
         .maxBody(DataSize.ofMegabytes(25))
         .expectedStatus("2xx")
         .timeout("10 s; Enterprise Server 30 s")
+        .neverRetries()
         .retries("**none**")
         .manualRedelivery("UI or API, 3 days; Enterprise Server 7")
         .build();

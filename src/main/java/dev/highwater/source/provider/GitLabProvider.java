@@ -36,6 +36,7 @@ final class GitLabProvider implements ProviderDefinition {
         .maxBody(DataSize.ofMegabytes(25))
         .expectedStatus("2xx")
         .timeout("10 s on GitLab.com")
+        .neverRetries()
         .retries(
             "**none**, [by its source "
                 + "code](https://github.com/gitlabhq/gitlabhq/blob/07f3c9525c1df3ae1da995ea4fe6dd66bb61b9fd/app/services/web_hook_service.rb)")

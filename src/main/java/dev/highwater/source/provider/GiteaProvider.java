@@ -36,6 +36,7 @@ final class GiteaProvider implements ProviderDefinition {
         .eventType(EventField.header(prefix + "Event"))
         .timeout("5 s")
         .expectedStatus("2xx")
+        .neverRetries()
         .retries("**none**, by Gitea's source code");
   }
 }

@@ -44,6 +44,7 @@ final class MetaProvider implements ProviderDefinition {
             WHATSAPP + "state_sync.0",
             WHATSAPP + "history.0.threads.0.messages.0",
             WHATSAPP + "errors.0")
+        .innerList("changes")
         .contextLists(WHATSAPP + "contacts.0")
         .dedupeWindow(Duration.ofDays(8))
         .handshake(

@@ -38,6 +38,7 @@ final class SentryProvider implements ProviderDefinition {
                 .or(EventField.header("Request-ID")))
         .eventType(EventField.header("Sentry-Hook-Resource").then(".", EventField.body("action")))
         .timeout("**1 s**")
+        .neverRetries()
         .retries("3, 5 min apart, after network errors and timeouts †")
         .disablesEndpoint("after 1,000 timeouts in 24 h, unless the integration is published")
         .build();

@@ -48,6 +48,7 @@ final class TwilioProvider implements ProviderDefinition {
                 .or(body("TranscriptionEvent")))
         .success(SuccessResponse.text(204, ""))
         .timeout("15 s including retries; 5 s to connect")
+        .neverRetries()
         .retries("**1**, only if the connection fails †")
         .build();
   }

@@ -43,6 +43,7 @@ final class WooCommerceProvider implements ProviderDefinition {
         .success(SuccessResponse.receipt(200))
         .expectedStatus("2xx")
         .timeout("60 s")
+        .neverRetries()
         .retries("**none**, by its source code")
         .disablesEndpoint("at the 7th failure in a row")
         .build();

@@ -6,6 +6,7 @@
 
 adyen: {title: Adyen}
 app-store: {title: App Store, setup: "In App Store Connect, enter the URL under App Information → App Store Server Notifications, and choose version 2."}
+asana: {title: Asana, setup: "Create the source first, without a secret. Then create the webhook with Asana's API, with the URL as its `target`. The secret appears under Quarantine, where an admin copies it into the source."}
 aws-sns: {title: Amazon SNS, setup: Subscribe the URL to the topic. Highwater confirms the subscription.}
 azure-event-grid: {title: Azure Event Grid, setup: "Create the source first. Then create an event subscription of endpoint type Web Hook, with `?access_token=` and your secret after the URL."}
 basic: {title: Basic authentication, generic: true}
@@ -37,6 +38,7 @@ msteams: {title: Microsoft Teams bot, setup: "Enter the URL as the bot's messagi
 mtls: {title: Client certificate (mTLS), generic: true}
 netlify: {title: Netlify, setup: "Add a notification of the kind HTTP POST request, with the URL and a JWS secret token that you choose."}
 none: {title: No verification, generic: true, setup: Anyone who knows the URL can send hooks.}
+notion: {title: Notion, setup: "Create the source first, without a secret. Then create a subscription with the URL on your integration's Webhooks tab. The verification token appears under Quarantine, where an admin copies it into the source and into Notion's form."}
 okta: {title: Okta}
 openai: {title: OpenAI}
 paddle: {title: Paddle, setup: "Open Developer tools → Notifications → New destination, enter the URL and choose the events. The saved destination has a secret key."}
