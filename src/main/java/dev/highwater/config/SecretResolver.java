@@ -82,7 +82,7 @@ public final class SecretResolver {
           setting, "the file it names is larger than " + MAX_FILE_BYTES + " bytes");
     }
     try {
-      return withoutNewline(withoutLineEnd(SecretFileDecoder.decode(bytes)));
+      return withoutNewline(SecretFileDecoder.decode(bytes));
     } catch (CharacterCodingException e) {
       throw new UnreadableSecretException(
           setting, "the file it names " + SecretFileDecoder.NOT_TEXT);
@@ -97,10 +97,8 @@ public final class SecretResolver {
     return line.matches() ? line.group(1) : text;
   }
 
+  /** Drops only one, so that a file can hold any secret. */
   private static String withoutNewline(String text) {
-    if (text.endsWith("\r\n")) {
-      return text.substring(0, text.length() - 2);
-    }
-    return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
+    return text.replaceFirst("(\\r\\n|[\\r\\n])\\z", "");
   }
 }

@@ -101,7 +101,7 @@ class RefusedSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"\n", "\r", "\r\n", "\n\n"})
+  @ValueSource(strings = {"\n", "\r", "\r\n"})
   void theEndOfALineIsNotPartOfASecret(String end) throws IOException {
     var settings =
         load(
