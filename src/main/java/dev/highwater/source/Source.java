@@ -121,7 +121,8 @@ public record Source(
         own.fields(),
         own.signatureHeaders(),
         own.prefixes(),
-        !type.equals(ProviderSignatureSchemes.NONE));
+        !type.equals(ProviderSignatureSchemes.NONE),
+        own.reusableSignatures());
   }
 
   /** Whether {@code allow-from} admits a client, whose address may be unknown. */

@@ -36,7 +36,12 @@ record TokenHidingVerifier(RequestVerifier verifier, SecretHeadersAndParameters 
     return new TokenHidingVerifier(
         verifier,
         new SecretHeadersAndParameters(
-            headers, parameters, fields, own.signatureHeaders(), own.prefixes()));
+            headers,
+            parameters,
+            fields,
+            own.signatureHeaders(),
+            own.prefixes(),
+            own.reusableSignatures()));
   }
 
   @Override
