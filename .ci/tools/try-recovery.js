@@ -101,7 +101,9 @@ function until(what, condition) {
 
 /** @param {string} route on the operator port */
 async function get(route) {
-  return JSON.parse(await (await fetch(operator + route)).text());
+  // Read at each call, because a lost disk brings a new token.
+  const headers = { authorization: `Bearer ${fs.readFileSync(`${work}/data/admin.token`, 'utf8').trim()}` };
+  return JSON.parse(await (await fetch(operator + route, { headers })).text());
 }
 
 /** @param {string} source */
@@ -192,7 +194,7 @@ async function closeGap() {
   await untilChecked();
   assert.deepEqual(new Set(account.requested), new Set(stripe.events.slice(150)));
   await until('nothing is pending', async () => (await recoveryOf('stripe')).pending === 0);
-  assert.match(await highwater('status'), /default\/stripe: Compared with Stripe up to .*: nothing missing/);
+  assert.match(await highwater('status'), /default\/stripe: Compared with Stripe up to .*: nothing missing since /);
   say('the automatic check asked Stripe for the 50 events of the gap, and for no other');
 }
 

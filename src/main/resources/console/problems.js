@@ -48,6 +48,7 @@ const KINDS = {
   recovery: ['Recovery failing'],
   claim_gone: ['Claimed bodies gone', 'download'],
   recovery_abandoned: ['Missed hooks', 'hook'],
+  recovery_incomplete: ['Incomplete list'],
   recovery_offered: ['Hooks may be lost'],
   dead_letters_expired: ['Dead letters expired', 'dead letter'],
   single_copy: ['Single copy', 'hook'],

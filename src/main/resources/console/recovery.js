@@ -14,10 +14,11 @@ import { button, card, empty, facts, isUsed, state, table } from './parts.js';
  *   missing: number, requested: number, recovered: number, abandoned: number, error?: string, missingIds: string[] }} Job
  * @typedef {{ enabled: boolean, node?: string, checkedAt?: string, rateLimitedUntil?: string, error?: string,
  *   pending: number, recovered: number, abandoned: number, deliveries: Delivery[], provider?: string,
- *   comparedUpTo?: string, missing: number, nothingMissing: boolean, lostSince?: string, job?: Job }} Status
+ *   comparedSince?: string, comparedUpTo?: string, missing: number, nothingMissing: boolean, findings: string[],
+ *   unlistedEventId?: string, lostSince?: string, job?: Job }} Status
  */
 
-const TONES = { pending: 'warn', recovered: 'good', abandoned: 'bad' };
+const TONES = { pending: 'warn', recovered: 'good', abandoned: 'bad', dismissed: 'muted' };
 const JOB_TONES = { running: 'warn', done: 'good', failed: 'bad', cancelled: 'muted' };
 const DUPLICATES =
   'Events that were delivered before they were lost come again with a new webhook-id. Consumers should deduplicate by the provider’s event id.';
@@ -105,6 +106,19 @@ export async function recovery({ tenant, name, type, canEdit, signal }) {
     await refresh();
   }
 
+  async function dismiss() {
+    await ask({
+      title: 'Dismiss what is missing',
+      text: ['Events that are no longer requested stop counting as missing, and their problems end. Recover can still request them.'],
+      action: 'Dismiss',
+      danger: true,
+      tells: false,
+      mustAnswer: false,
+      act: () => post(`${url}/dismiss`),
+    });
+    await refresh();
+  }
+
   /** @param {Status} status */
   function buttons(status) {
     const { deliveries, job } = status;
@@ -119,6 +133,8 @@ export async function recovery({ tenant, name, type, canEdit, signal }) {
         button(limit === FEW_ROWS ? 'Show more' : 'Show fewer', toggle, slim('rows', 'viewer')),
       deliveries.some((delivery) => delivery.state !== 'recovered') &&
         button('Retry all', () => check(true), slim('retry', 'operator')),
+      job?.state !== 'running' && (status.missing > status.pending || Boolean(status.unlistedEventId)) &&
+        button('Dismiss', dismiss, slim('dismiss', 'operator')),
       job?.state === 'running'
         ? button('Cancel recovery', () => remove(`${url}/job`).then(refresh), slim('job', 'operator'))
         : button('Recover', () => recover(status), slim('job', 'operator')),
@@ -167,16 +183,21 @@ const setup = ({ why, needs, example }, canEdit) =>
         ],
   );
 
+/** @param {string} instant */
+const clock = (instant) => (Date.now() - Date.parse(instant) < DAY_MILLIS / 2 ? hourOf(Date.parse(instant)) : timeText(instant));
+
 /** @param {Status} status */
-function comparison({ provider, comparedUpTo, missing, nothingMissing, lostSince }) {
-  if (!comparedUpTo) {
-    return `Not yet compared with ${provider}`;
-  }
-  const upTo = Date.parse(comparedUpTo);
-  const doubt = lostSince ? 'hooks may have been lost' : 'checks are failing';
-  const trouble = missing > 0 ? `${number(missing)} missing` : doubt;
-  const clock = Date.now() - upTo < DAY_MILLIS / 2 ? hourOf(upTo) : timeText(comparedUpTo);
-  return state(nothingMissing ? 'good' : 'warn', `Compared with ${provider} up to ${clock}: ${nothingMissing ? 'nothing missing' : trouble}`);
+function comparison({ provider, comparedSince, comparedUpTo, nothingMissing, findings }) {
+  const result = nothingMissing ? `nothing missing${comparedSince ? ` since ${clock(comparedSince)}` : ''}` : findings.join('; ');
+  const range = comparedUpTo ? `Compared with ${provider} up to ${clock(comparedUpTo)}` : `Not yet compared with ${provider}`;
+  return result ? state(nothingMissing ? 'good' : 'warn', `${range}: ${result}`) : range;
+}
+
+/** @param {Job} job */
+function toneOf({ state: phase, abandoned, dryRun, missing, error }) {
+  const isIncomplete = phase === 'done' && ((dryRun && missing > 0) || Boolean(error));
+  const tone = isIncomplete ? 'warn' : JOB_TONES[phase];
+  return abandoned > 0 ? 'bad' : tone;
 }
 
 /** @param {Job} job */
@@ -187,7 +208,7 @@ function progress(job) {
   return h(
     'div',
     { class: 'pad' },
-    h('p', {}, state(job.abandoned > 0 ? 'bad' : JOB_TONES[job.state], job.state), ' Recovery from ', time(job.since), ' to ', time(job.until),
+    h('p', {}, state(toneOf(job), job.state), ' Recovery from ', time(job.since), ' to ', time(job.until),
       `: ${number(job.compared)} compared, ${number(job.missing)} missing${outcome}`),
     job.error && h('p', {}, job.error),
     job.state !== 'running' && job.missingIds.length > 0 && h('p', { class: 'mono' }, job.missingIds.join(' ')),
@@ -199,7 +220,7 @@ function details(status) {
   return [
     h('p', { class: 'pad' }, comparison(status)),
     status.lostSince &&
-      h('p', { class: 'pad' }, 'The store was restored or opened despite a loss, or the checks paused for long. Press Recover to request what it lacks since ', time(status.lostSince), `. ${DUPLICATES}`),
+      h('p', { class: 'pad' }, 'The store was restored or opened despite a loss, or the checks did not compare all events for long. Press Recover to request what it lacks since ', time(status.lostSince), `. ${DUPLICATES}`),
     status.job && progress(status.job),
     h('div', { class: 'pad' }, facts([
       ['Last check', status.checkedAt ? time(status.checkedAt) : 'Not yet'],

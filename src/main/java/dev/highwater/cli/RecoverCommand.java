@@ -55,22 +55,35 @@ final class RecoverCommand implements Callable<Integer> {
   @Option(names = "--cancel", description = "Stop the recovery that is running.")
   private boolean cancel;
 
+  @Option(
+      names = "--dismiss",
+      description = "Do without the events that were given up on, or that a dry run found.")
+  private boolean dismiss;
+
   RecoverCommand(Clock clock) {
     this.times = new TimeParser(clock);
   }
 
   @Override
   public Integer call() {
-    if (since == null ? until != null || dryRun || force : cancel) {
+    boolean hasRange = since != null || until != null || dryRun || force;
+    if ((cancel || dismiss) && (hasRange || cancel == dismiss)) {
       throw new ParameterException(
-          spec.commandLine(),
-          cancel ? "--cancel takes no other option." : "Give the start of the range with --since.");
+          spec.commandLine(), (cancel ? "--cancel" : "--dismiss") + " takes no other option.");
+    }
+    if (hasRange && since == null) {
+      throw new ParameterException(spec.commandLine(), "Give the start of the range with --since.");
     }
     String path =
         "/api/v1/tenants/" + source.tenant() + "/sources/" + source.source() + "/recovery";
     if (cancel) {
       node.delete(path + "/job");
       out.println("No recovery of " + source + " is running now.");
+      return 0;
+    }
+    if (dismiss) {
+      node.post(path + "/dismiss");
+      out.println("Dismissed what " + source + " lacks and no longer requests.");
       return 0;
     }
     JsonNode job = since == null ? latest(path) : node.post(path + "/job", request(since));
@@ -149,7 +162,7 @@ final class RecoverCommand implements Callable<Integer> {
       out.note(
           "Some did not arrive. `rejections` shows whether this node refused them. One from GitHub may instead have been a duplicate of a hook that retention has removed.");
     }
-    return state.equals("done") && abandoned == 0 ? 0 : 1;
+    return state.equals("done") && abandoned == 0 && !job.has("error") ? 0 : 1;
   }
 
   private static String counts(JsonNode job) {

@@ -1,5 +1,7 @@
 package dev.highwater.cli;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -166,25 +168,28 @@ final class StatusCommand implements Callable<Integer> {
 
   private static String comparison(JsonNode status, Instant now) {
     String provider = status.path("provider").asString();
+    String findings =
+        status.path("findings").valueStream().map(JsonNode::asString).collect(joining("; "));
     if (!status.has("comparedUpTo")) {
-      return "Not yet compared with "
-          + provider
-          + (status.has("error") ? ": checks are failing" : "");
+      return "Not yet compared with " + provider + (findings.isEmpty() ? "" : ": " + findings);
     }
-    Instant upTo = Instant.parse(status.path("comparedUpTo").asString());
-    String pattern = Duration.between(upTo, now).toHours() < 12 ? "HH:mm" : "yyyy-MM-dd HH:mm";
-    String result = "nothing missing";
-    if (status.path("missing").asLong() > 0) {
-      result = status.path("missing").asLong() + " missing";
-    } else if (status.has("lostSince")) {
-      result = "hooks may have been lost";
-    } else if (status.has("error")) {
-      result = "checks are failing";
+    if (status.path("nothingMissing").asBoolean()) {
+      JsonNode since = status.path("comparedSince");
+      findings = "nothing missing" + (since.isString() ? " since " + timeOf(since, now) : "");
     }
-    String time =
-        DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
-            .format(upTo.atZone(ZoneId.systemDefault()));
-    return "Compared with " + provider + " up to " + time + ": " + result;
+    String time = timeOf(status.path("comparedUpTo"), now);
+    return "Compared with "
+        + provider
+        + " up to "
+        + time
+        + (findings.isEmpty() ? "" : ": " + findings);
+  }
+
+  private static String timeOf(JsonNode text, Instant now) {
+    Instant time = Instant.parse(text.asString());
+    String pattern = Duration.between(time, now).toHours() < 12 ? "HH:mm" : "yyyy-MM-dd HH:mm";
+    return DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
+        .format(time.atZone(ZoneId.systemDefault()));
   }
 
   private List<JsonNode> sinks() {

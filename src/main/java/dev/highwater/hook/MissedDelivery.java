@@ -35,6 +35,15 @@ public record MissedDelivery(
     return state == State.PENDING;
   }
 
+  public boolean isAbandoned() {
+    return state == State.ABANDONED;
+  }
+
+  /** Whether it was given up before an operator's dismissal at that time. */
+  public boolean isDismissedBy(long dismissedAt) {
+    return isAbandoned() && changedAt <= dismissedAt;
+  }
+
   public boolean isMissing() {
     return state != State.RECOVERED;
   }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Detects that a provider cannot be asked for missed hooks, that some were given up, or that it may
- * have lost ones. Remembers one entry per source with recovery.
+ * Detects that a provider cannot be asked for missed hooks, that some were given up, that its list
+ * is incomplete, or that it may have lost ones. Remembers one entry per source with recovery.
  */
 public final class RecoveryTroubleDetector implements TroubleDetector {
 
@@ -21,13 +21,8 @@ public final class RecoveryTroubleDetector implements TroubleDetector {
 
   private static final Duration LISTED_AFTER = Duration.ofSeconds(15);
 
-  /** After this long without an abandoned hook, the next one is announced again. */
-  static final Duration QUIET_PERIOD = Duration.ofHours(1);
-
   private final Supplier<Map<SourceRef, RecoveryStats>> sources;
-  private Map<SourceRef, Seen> seen = new HashMap<>();
-
-  private record Seen(Moment workedAt, long abandoned, long recovered, Moment abandoningUntil) {}
+  private Map<SourceRef, Moment> lastWorked = new HashMap<>();
 
   public RecoveryTroubleDetector(Supplier<Map<SourceRef, RecoveryStats>> sources) {
     this.sources = sources;
@@ -36,70 +31,85 @@ public final class RecoveryTroubleDetector implements TroubleDetector {
   @Override
   public List<Trouble> detect(Moment now) {
     List<Trouble> found = new ArrayList<>();
-    Map<SourceRef, Seen> latest = new HashMap<>();
+    Map<SourceRef, Moment> latest = new HashMap<>();
     sources
         .get()
         .forEach((source, stats) -> latest.put(source, inspect(source, stats, now, found)));
-    seen = latest;
+    lastWorked = latest;
     return found;
   }
 
-  private Seen inspect(SourceRef source, RecoveryStats stats, Moment now, List<Trouble> found) {
-    Seen before = seen.getOrDefault(source, new Seen(now, 0, 0, Moment.MIN));
+  /** Returns when the source's calls last worked. */
+  private Moment inspect(SourceRef source, RecoveryStats stats, Moment now, List<Trouble> found) {
     String error = stats.error();
-    long abandoned = stats.abandoned();
-    long recovered = stats.recovered();
-    boolean lastOneCame = recovered > before.recovered() && stats.missingIds().isEmpty();
-    Moment abandoningUntil = lastOneCame ? Moment.MIN : before.abandoningUntil();
-    var state =
-        new Seen(
-            error.isEmpty() ? now : before.workedAt(),
-            abandoned,
-            recovered,
-            abandoned > before.abandoned() ? now.plus(QUIET_PERIOD) : abandoningUntil);
-    if (!now.isBefore(state.workedAt().plus(LISTED_AFTER))) {
+    Moment workedAt = error.isEmpty() ? now : lastWorked.getOrDefault(source, now);
+    if (!now.isBefore(workedAt.plus(LISTED_AFTER))) {
       String summary = "Missed hooks of source " + source + " cannot be recovered";
       found.add(
           new Trouble(
                   TroubleKind.RECOVERY,
                   source,
                   null,
-                  now.isBefore(state.workedAt().plus(GRACE_PERIOD)) ? "" : summary + ": " + error,
+                  now.isBefore(workedAt.plus(GRACE_PERIOD)) ? "" : summary + ": " + error,
                   "Recovery of source " + source + " no longer fails.")
               .listed(
                   Diagnosis.of(
                           summary,
-                          error + missing(stats, ". "),
+                          error + missing(stats.missingIds(), ". "),
                           "Recovery keeps trying, and the source's page lists the hooks that wait. If none"
                               + " is recovered, check the recovery settings, and that their credentials may"
                               + " list the provider's events and have them sent again.")
-                      .withSince(state.workedAt().shown())));
+                      .withSince(workedAt.shown())));
     }
-    if (now.isBefore(state.abandoningUntil())) {
-      found.add(
-          new Trouble(
-                  TroubleKind.ABANDONED_HOOKS,
-                  source,
-                  null,
-                  "Recovery gave up on missed hooks of source " + source + ". Its page lists them.",
-                  "")
-              .listed(
-                  Diagnosis.of(
-                          "Recovery gave up on missed hooks of source " + source,
-                          "They did not arrive although the provider was asked for them again, or it no longer has them."
-                              + missing(stats, " "),
-                          "Remove the cause and press Retry all on the source's page, or resend them at the provider.")
-                      .withCount(abandoned)));
+    if (stats.givenUp() > 0) {
+      found.add(givenUp(source, stats));
+    }
+    String gap = stats.listingGap();
+    if (!gap.isEmpty()) {
+      found.add(incomplete(source, gap));
     }
     long lostSince = stats.lostSince();
     if (lostSince > 0) {
       found.add(offer(source, Instant.ofEpochMilli(lostSince)));
     }
-    return state;
+    return workedAt;
   }
 
-  private static String missing(RecoveryStats stats, String separator) {
-    List<String> ids = stats.missingIds();
+  private static Trouble givenUp(SourceRef source, RecoveryStats stats) {
+    String summary = "Recovery gave up on missed hooks of source " + source;
+    return new Trouble(
+            TroubleKind.ABANDONED_HOOKS, source, null, summary + ". Its page lists them.", "")
+        .listed(
+            Diagnosis.of(
+                    summary,
+                    "They did not arrive although the provider was asked for them again, or it no"
+                        + " longer has them."
+                        + missing(stats.givenUpIds(), " "),
+                    "Remove the cause and press Retry all on the source's page, or resend them at"
+                        + " the provider. To do without them, "
+                        + dismissal(source))
+                .withCount(stats.givenUp()));
+  }
+
+  private static Trouble incomplete(SourceRef source, String gap) {
+    String summary = "Recovery cannot see all events of source " + source;
+    return new Trouble(TroubleKind.INCOMPLETE_LISTING, source, null, summary + ": " + gap + ".", "")
+        .listed(
+            Diagnosis.of(
+                summary,
+                gap + ".",
+                "Let the restricted key read the resource of that type; the next check then compares"
+                    + " again. Thin events, and those of another account or mode, need a source of"
+                    + " their own. Once they have it, "
+                    + dismissal(source)));
+  }
+
+  private static String dismissal(SourceRef source) {
+    return "press Dismiss on the source's page, or run the command recover %s --dismiss"
+        .formatted(source);
+  }
+
+  private static String missing(List<String> ids, String separator) {
     return ids.isEmpty()
         ? ""
         : separator + "Missing events include " + String.join(", ", ids) + ".";
@@ -112,7 +122,7 @@ public final class RecoveryTroubleDetector implements TroubleDetector {
             Diagnosis.of(
                 summary,
                 "The store was restored from a backup or opened despite a loss, or no check has"
-                    + " worked for longer than max-age. Nothing is"
+                    + " compared all events for longer than max-age. Nothing is"
                     + " requested by itself, because hooks that were delivered before the loss"
                     + " would come again with a new webhook-id.",
                 "Check that consumers deduplicate by the provider's event id. A time beyond the"

@@ -83,9 +83,7 @@ final class Comparison implements Scan {
     }
     boolean isMissing =
         missed.get(event.id()) == null
-            && !received.hasKey(provider.dedupeKeys(event.id()))
-            && received.find(event.id()) == null
-            && !received.wasErased(event.id(), now);
+            && !received.knows(event.id(), provider.dedupeKeys(event.id()), now);
     if (event.isRepeat() && repeated.size() < MAX_REPEATED) {
       repeated.add(event.id());
     }

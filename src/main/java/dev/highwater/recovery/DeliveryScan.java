@@ -113,7 +113,10 @@ final class DeliveryScan implements Scan {
   private void noteOutcome(GitHubDelivery delivery, long now) throws StoreException {
     String guid = delivery.guid();
     MissedDelivery known = missed.get(guid);
-    if (known != null && known.state() != MissedDelivery.State.RECOVERED) {
+    // A job asks for a hook that was lost after its 2xx, so only a later delivery counts.
+    if (known != null
+        && known.isMissing()
+        && delivery.position().compareTo(new Position(known.sentAt(), known.deliveryId())) > 0) {
       if (delivery.succeeded()) {
         missed.put(known.recovered(now, received.find(guid)));
       } else if (known.isPending() && !redelivered.containsKey(guid)) {

@@ -55,7 +55,7 @@ final class GitHubClient implements RecoveryProvider {
   }
 
   @Override
-  public Scan.Factory checks(ReceivedEvents received, CheckedTypes types) {
+  public Scan.Factory checks(ReceivedEvents received, CheckedTypes types, ListingGap gap) {
     return (missed, from, depth) -> new DeliveryScan(this, received, missed, from, depth);
   }
 

@@ -20,6 +20,7 @@ final class MissedDeliveryLog {
   private final IntSupplier maxPending;
   private long recovered;
   private long abandoned;
+  private long dismissedAt;
 
   MissedDeliveryLog(RecoveryValue stored, IntSupplier maxPending) {
     this.maxPending = maxPending;
@@ -41,6 +42,18 @@ final class MissedDeliveryLog {
         case PENDING -> {}
       }
     }
+  }
+
+  /** Takes one that a job gave up on, unless it is pending here or has changed since. */
+  void adopt(MissedDelivery delivery) {
+    MissedDelivery own = get(delivery.eventId());
+    if (own == null || (!own.isPending() && own.changedAt() < delivery.changedAt())) {
+      put(delivery);
+    }
+  }
+
+  void dismiss(long time) {
+    dismissedAt = time;
   }
 
   void remove(String eventId) {
@@ -69,17 +82,22 @@ final class MissedDeliveryLog {
     return Math.max(0, maxPending.getAsInt() - pending().size());
   }
 
-  /** Drops old settled entries. Abandoned ones go last, since an operator may still retry them. */
+  /**
+   * Drops old settled entries. An abandoned one does not expire until it is dismissed, and goes
+   * last if there are too many.
+   */
   void trim(long now) {
     byEventId
         .values()
         .removeIf(
             delivery ->
-                !delivery.isPending() && now - delivery.changedAt() > KEEP_SETTLED.toMillis());
+                (!delivery.isMissing() || delivery.isDismissedBy(dismissedAt))
+                    && now - delivery.changedAt() > KEEP_SETTLED.toMillis());
     all().reversed().stream()
         .filter(delivery -> !delivery.isPending())
         .sorted(
-            Comparator.comparing(delivery -> delivery.state() == MissedDelivery.State.RECOVERED))
+            Comparator.comparing((MissedDelivery delivery) -> !delivery.isMissing())
+                .thenComparing(delivery -> delivery.isDismissedBy(dismissedAt)))
         .skip(maxPending.getAsInt() / PENDING_PER_SETTLED)
         .forEach(delivery -> remove(delivery.eventId()));
   }

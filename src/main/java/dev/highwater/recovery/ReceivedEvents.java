@@ -22,6 +22,11 @@ record ReceivedEvents(
     return !anyOf.isEmpty() && traces.hasDedupeKey(source, anyOf);
   }
 
+  /** Whether there is no reason to request the event. */
+  boolean knows(String eventId, List<byte[]> dedupeKeys, long now) throws StoreException {
+    return hasKey(dedupeKeys) || find(eventId) != null || wasErased(eventId, now);
+  }
+
   ReceivedEvents with(RecoverySettings other) {
     return new ReceivedEvents(traces, hooks, source, other);
   }

@@ -46,5 +46,5 @@ interface RecoveryProvider {
   List<byte[]> dedupeKeys(String eventId);
 
   /** The scans of the automatic checks. */
-  Scan.Factory checks(ReceivedEvents received, CheckedTypes types);
+  Scan.Factory checks(ReceivedEvents received, CheckedTypes types, ListingGap gap);
 }

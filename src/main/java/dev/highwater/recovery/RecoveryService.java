@@ -9,6 +9,7 @@ import dev.highwater.source.SourceChangeListener;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.LossMarkFile.Loss;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.RecoveryRequestValue;
 import dev.highwater.task.MonitoredTask;
 import dev.highwater.task.TaskStatus;
@@ -88,6 +89,14 @@ public final class RecoveryService implements SourceChangeListener, MonitoredTas
    */
   public void checkNow(SourceRef source, boolean retry) throws StoreException {
     store.get().request(source, retry ? CheckRequest.CHECK_AND_RETRY : CheckRequest.CHECK);
+    wake(source);
+  }
+
+  /**
+   * Dismisses what is given up on, left missing by a job or unlisted. Returns once that is durable.
+   */
+  public void dismiss(SourceRef source) throws StoreException {
+    store.get().save(source, RecoveryStore.Row.DISMISSAL, HookKeyCodec.number(clock.millis()));
     wake(source);
   }
 

@@ -15,6 +15,9 @@ public final class RecoveryStats {
   private volatile String error = "";
   private volatile List<String> missingIds = List.of();
   private volatile long lostSince;
+  private volatile long givenUp;
+  private volatile List<String> givenUpIds = List.of();
+  private volatile String listingGap = "";
 
   /** Is told which sources have recovery. Must not block. */
   public interface Listener {
@@ -30,12 +33,18 @@ public final class RecoveryStats {
     error = after.error();
   }
 
-  void offer(long since) {
-    lostSince = since;
+  void found(RecoveryStatus status, long offeredSince) {
+    List<String> ids = status.givenUp();
+    givenUpIds = ids.stream().limit(MAX_IDS).toList();
+    givenUp = ids.size();
+    listingGap = status.unlisted() == null ? "" : status.unlisted().describe();
+    lostSince = offeredSince;
   }
 
   void runsElsewhere() {
     pending = 0;
+    givenUp = 0;
+    listingGap = "";
     lostSince = 0;
     error = "";
   }
@@ -64,6 +73,21 @@ public final class RecoveryStats {
   /** The oldest events that are pending or abandoned. */
   public List<String> missingIds() {
     return missingIds;
+  }
+
+  /** How many events were given up on, and have neither come since nor been dismissed. */
+  public long givenUp() {
+    return givenUp;
+  }
+
+  /** The first of them. */
+  public List<String> givenUpIds() {
+    return givenUpIds;
+  }
+
+  /** Why the provider's list is incomplete; empty if nothing shows that. */
+  public String listingGap() {
+    return listingGap;
   }
 
   /** See {@link LossOffer#since}. */

@@ -9,11 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps each source's recovery state, and decides which node works on it. Thread-safe. */
 public interface RecoveryStore extends EventTraces {
-  /** A source's rows. Any node writes the request, and the holder of the lease the others. */
+  /**
+   * A source's rows. Any node writes the request and the dismissal, and the holder of the lease the
+   * others.
+   */
   enum Row {
     STATE(RowKind.RECOVERY_STATE),
     PROGRESS(RowKind.RECOVERY_PROGRESS),
-    REQUEST(RowKind.RECOVERY_REQUEST);
+    REQUEST(RowKind.RECOVERY_REQUEST),
+    UNLISTED(RowKind.RECOVERY_UNLISTED),
+    DISMISSAL(RowKind.RECOVERY_DISMISSAL);
 
     final RowKind kind;
 
@@ -68,7 +73,9 @@ public interface RecoveryStore extends EventTraces {
 
   byte @Nullable [] load(SourceRef source, Row row) throws StoreException;
 
-  /** Returns once it is durable. After the lease was lost, only a request is saved. */
+  /**
+   * Returns once it is durable. After the lease was lost, only a request or a dismissal is saved.
+   */
   void save(SourceRef source, Row row, byte[] value) throws StoreException;
 
   void delete(SourceRef source) throws StoreException;

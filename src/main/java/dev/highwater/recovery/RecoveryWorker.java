@@ -9,8 +9,10 @@ import dev.highwater.store.LossMarkFile.Loss;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.RecoveryProgressValue;
 import dev.highwater.store.codec.RecoveryValue;
+import dev.highwater.store.codec.UnlistedEventValue;
 import dev.highwater.task.TaskStatus;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,7 @@ final class RecoveryWorker {
   private @Nullable LeasedRecovery recovery;
   private RecoveryValue saved;
   private RecoveryProgressValue savedProgress;
+  private @Nullable UnlistedEventValue savedUnlisted;
   private long renewAt;
 
   RecoveryWorker(
@@ -196,7 +199,9 @@ final class RecoveryWorker {
     if (recovery == null) {
       RecoveryStatus stored = RecoveryStatus.load(store, source, settings());
       saved = stored.state();
-      savedProgress = stored.progress();
+      // The progress may come from a row of the webhook before it was corrected, so save it again.
+      savedProgress = RecoveryProgressValue.initial(settings().webhook());
+      savedUnlisted = stored.unlisted();
       stats.saved(saved, saved);
       Loss ownLoss = loss == null || store.isKeptElsewhere(source) ? null : loss;
       recovery = new LeasedRecovery(provider, received, stored, ownLoss, budget, clock);
@@ -204,7 +209,9 @@ final class RecoveryWorker {
     if (lease.request() != CheckRequest.NONE) {
       recovery.automatic().checkNow(lease.request() == CheckRequest.CHECK_AND_RETRY);
     }
-    recovery.follow(RecoveryStatus.loadRequest(store, source, settings()));
+    recovery.follow(
+        RecoveryStatus.loadRequest(store, source, settings()),
+        RecoveryStatus.loadDismissal(store, source));
     save();
   }
 
@@ -213,13 +220,18 @@ final class RecoveryWorker {
     if (recovery == null) {
       return;
     }
-    RecoveryProgressValue progress = recovery.progress();
-    RecoveryValue current = recovery.automatic().snapshot();
+    RecoveryStatus status = recovery.snapshot();
+    RecoveryProgressValue progress = status.progress();
+    RecoveryValue current = status.state();
     if (!progress.equals(savedProgress)) {
       store.save(source, Row.PROGRESS, progress.encode());
       savedProgress = progress;
     }
-    stats.offer(LossOffer.since(progress, settings(), clock.millis()));
+    if (!Objects.equals(status.unlisted(), savedUnlisted)) {
+      store.save(source, Row.UNLISTED, UnlistedEventValue.encode(status.unlisted()));
+      savedUnlisted = status.unlisted();
+    }
+    stats.found(status, LossOffer.since(progress, settings(), clock.millis()));
     if (!current.equals(saved)) {
       store.save(source, Row.STATE, current.encode());
       stats.saved(saved, current);

@@ -35,8 +35,11 @@ final class SourceRecovery {
   /** How often a page is tried before what the earlier ones showed is acted on. */
   private static final int MAX_PAGE_FAILURES = 4;
 
-  /** A limit ends within an hour, so a longer wait means that others use it up. */
-  private static final Duration MAX_LIMITED = Duration.ofHours(2);
+  /** GitHub's limits end within an hour, so a longer wait means that others use them up. */
+  private static final Duration MAX_LIMITED_BY_GITHUB = Duration.ofHours(2);
+
+  /** Stripe's limits count calls in a second. */
+  private static final Duration MAX_LIMITED_BY_STRIPE = Duration.ofMinutes(1);
 
   private final RecoverySettings settings;
   private final RecoveryProvider provider;
@@ -66,7 +69,7 @@ final class SourceRecovery {
   private int failuresInARow;
   private boolean needsOperator;
 
-  /** When a rate limit first stopped the current check or request; 0 if none has. */
+  /** When a rate limit first stopped the current page or request; 0 if none has. */
   private long limitedSince;
 
   SourceRecovery(
@@ -107,6 +110,14 @@ final class SourceRecovery {
         missed.recovered(),
         missed.abandoned(),
         missed.all());
+  }
+
+  MissedDeliveryLog missed() {
+    return missed;
+  }
+
+  long checkedAt() {
+    return checkedAt;
   }
 
   private long limitedUntil() {
@@ -174,6 +185,7 @@ final class SourceRecovery {
       long wait = due.isEmpty() ? list() : requestNext();
       nextStepAt = clock.millis() + wait;
       failuresInARow = 0;
+      limitedSince = 0;
       needsOperator = false;
     } catch (ProviderApiException e) {
       if (e.kind() == Kind.RATE_LIMITED) {
@@ -187,10 +199,11 @@ final class SourceRecovery {
   private void limited() {
     long now = clock.millis();
     limitedSince = limitedSince == 0 ? now : Math.min(limitedSince, now);
-    if (now - limitedSince >= MAX_LIMITED.toMillis()) {
+    Duration max = settings.isStripe() ? MAX_LIMITED_BY_STRIPE : MAX_LIMITED_BY_GITHUB;
+    if (now - limitedSince >= max.toMillis()) {
       report(
           settings.provider()
-              + "'s rate limit has stopped every check for hours; use credentials that nothing else uses");
+              + "'s rate limit keeps stopping every call; use credentials that nothing else uses");
     }
     log.info(
         "Recovery of source {} waits for {}'s rate limit until {}",
@@ -242,7 +255,6 @@ final class SourceRecovery {
     position = scan == null ? position : scan.finish(now);
     scan = null;
     checkedAt = now;
-    limitedSince = 0;
     plan(now);
     if (due.isEmpty()) {
       refusal = missed.pending().isEmpty() ? "" : refusal;
@@ -345,7 +357,6 @@ final class SourceRecovery {
       request(delivery);
     }
     due.remove();
-    limitedSince = 0;
     error = refusal;
     return due.isEmpty()
         ? Math.min(FOLLOW_UP_MILLIS, settings.interval().toMillis())

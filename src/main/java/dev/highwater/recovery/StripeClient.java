@@ -11,6 +11,7 @@ import dev.highwater.sink.ProviderApiClient;
 import dev.highwater.sink.ProviderApiClient.Response;
 import dev.highwater.source.RecoverySettings;
 import dev.highwater.store.codec.RecoveryValue.Position;
+import dev.highwater.store.codec.UnlistedEventValue;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -39,8 +40,16 @@ final class StripeClient implements RecoveryProvider {
   /** Stripe quotes the start and the end of a key that it refuses. */
   private static final Pattern QUOTED_KEY = Pattern.compile("[sr]k_(live|test)_[\\w*.]*");
 
-  /** Stripe waits for a decision on this one, so only an endpoint that names it gets it. */
-  private static final String NOT_AMONG_ALL = "issuing_authorization.request";
+  /**
+   * Marked "Selection required" in Stripe's list of types: only an endpoint that names one gets it.
+   */
+  private static final Set<String> NOT_AMONG_ALL =
+      Set.of(
+          "identity.verification_session.redacted",
+          "issuing_authorization.request",
+          "reporting.report_type.updated");
+
+  private static final Pattern THIN_TYPE = Pattern.compile("v\\d+\\..*");
 
   private final URI events;
   private final RecoverySettings.StripeKey key;
@@ -60,7 +69,7 @@ final class StripeClient implements RecoveryProvider {
   private record Endpoint(Set<String> types, long createdSecond) {
     boolean receives(String type) {
       return types.contains(type)
-          || (types.contains(CheckedTypes.ALL) && !type.equals(NOT_AMONG_ALL));
+          || (types.contains(CheckedTypes.ALL) && !NOT_AMONG_ALL.contains(type));
     }
   }
 
@@ -76,8 +85,9 @@ final class StripeClient implements RecoveryProvider {
   }
 
   @Override
-  public Scan.Factory checks(ReceivedEvents received, CheckedTypes types) {
-    return (missed, from, depth) -> new StripeCheck(this, received, types, missed, from, depth);
+  public Scan.Factory checks(ReceivedEvents received, CheckedTypes types, ListingGap gap) {
+    return (missed, from, depth) ->
+        new StripeCheck(this, received, types, gap, missed, from, depth);
   }
 
   /** Reads the endpoint for the next listing, and returns its event types. */
@@ -85,6 +95,27 @@ final class StripeClient implements RecoveryProvider {
     endpoint = fetchEndpoint();
     isEndpointFresh = true;
     return endpoint.types();
+  }
+
+  /** Whether the endpoint, as it was last read, is sent events of that type. */
+  boolean receives(String type) {
+    return endpoint.receives(type);
+  }
+
+  static boolean isThin(String type) {
+    return THIN_TYPE.matcher(type).matches();
+  }
+
+  /** Lists the events of its type and second. More than a page of them count as a yes. */
+  boolean lists(UnlistedEventValue event) throws ProviderApiException, InterruptedException {
+    if (isThin(event.eventType())) {
+      return false;
+    }
+    var only = new Endpoint(Set.of(event.eventType()), 0);
+    long second = event.createdAt() / 1000;
+    EventPage page = parse(list(query(only, second, second, null)), only);
+    return page.next() != null
+        || page.events().stream().anyMatch(listed -> listed.id().equals(event.eventId()));
   }
 
   private Endpoint fetchEndpoint() throws ProviderApiException, InterruptedException {
@@ -103,7 +134,7 @@ final class StripeClient implements RecoveryProvider {
           !found.hasNonNull("application"),
           "is a Connect endpoint, whose events belong to other accounts; remove recovery");
       require(
-          types.stream().noneMatch(type -> type.matches("v\\d+\\..*")),
+          types.stream().noneMatch(StripeClient::isThin),
           "receives thin events, which Stripe does not list with the others; remove recovery");
       boolean isLive = found.required("livemode").booleanValue();
       require(

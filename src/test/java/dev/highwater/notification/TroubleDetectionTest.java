@@ -236,24 +236,24 @@ class TroubleDetectionTest {
   void failingRecoveryAndAbandonedHooksAreAnnounced() {
     var stats = new RecoveryStats();
     detector = new RecoveryTroubleDetector(() -> Map.of(SHOP, stats));
-    RecoveryStatsFixture.save(stats, "GitHub responded with 401", 0);
+    RecoveryStatsFixture.save(stats, "GitHub responded with 401");
 
     assertThat(poll()).isEmpty();
     assertThat(pollAfter(RecoveryTroubleDetector.GRACE_PERIOD)).containsExactly("recovery.failed");
     assertThat(sent.getFirst().message()).contains("401");
-    RecoveryStatsFixture.save(stats, "", 2);
+    RecoveryStatsFixture.save(stats, "", "evt_1");
     assertThat(poll()).containsExactlyInAnyOrder("recovery.resumed", "recovery.abandoned");
   }
 
   @Test
-  void abandonedHooksAreNoProblemOnceTheyHaveCome() {
+  void abandonedHooksAreAProblemUntilTheyHaveCome() {
     var stats = new RecoveryStats();
     var recovery = new RecoveryTroubleDetector(() -> Map.of(SHOP, stats));
-    RecoveryStatsFixture.save(stats, "", 2);
+    RecoveryStatsFixture.save(stats, "", "evt_1", "evt_2");
     assertThat(recovery.detect(Moments.START)).hasSize(1);
-    assertThat(recovery.detect(Moments.START)).hasSize(1);
+    assertThat(recovery.detect(Moments.START.plus(Duration.ofDays(30)))).hasSize(1);
 
-    RecoveryStatsFixture.recover(stats, 2);
+    RecoveryStatsFixture.save(stats, "");
     assertThat(recovery.detect(Moments.START)).isEmpty();
   }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,6 +52,9 @@ public final class FakeStripe implements ProviderApiClient {
   /** Returned in place of the next lists. */
   final Queue<Response> scripted = new ConcurrentLinkedQueue<>();
 
+  /** The types that the key may not read. */
+  final Set<String> hiddenTypes = ConcurrentHashMap.newKeySet();
+
   volatile int resendStatus = 200;
   volatile int maxPage = 100;
   volatile Consumer<String> receiver = _ -> {};
@@ -83,6 +87,9 @@ public final class FakeStripe implements ProviderApiClient {
       throws IOException {
     if (url.getPath().equals("/v1/webhook_endpoints/we_1")) {
       return response(200, endpoint);
+    }
+    if (url.getPath().startsWith("/v1/webhook_endpoints/")) {
+      return error(404, "No such webhook endpoint");
     }
     if (method.equals("GET")) {
       return scripted.isEmpty() ? page(url.getQuery()) : scripted.remove();
@@ -124,6 +131,7 @@ public final class FakeStripe implements ProviderApiClient {
             .filter(
                 event -> event.created() <= Long.parseLong(given.getOrDefault("created[lte]", "0")))
             .filter(event -> types.isEmpty() || types.contains(event.type()))
+            .filter(event -> !hiddenTypes.contains(event.type()))
             .dropWhile(event -> after != null && !event.id().equals(after))
             .skip(after == null ? 0 : 1)
             .toList();

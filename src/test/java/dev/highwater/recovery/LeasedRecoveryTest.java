@@ -1,5 +1,6 @@
 package dev.highwater.recovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
@@ -7,8 +8,11 @@ import static java.time.Duration.ofMinutes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.RecoverySettings;
 import dev.highwater.store.LossMarkFile.Loss;
 import dev.highwater.store.codec.RecoveryProgressValue;
@@ -16,12 +20,15 @@ import dev.highwater.store.codec.RecoveryProgressValue.Job;
 import dev.highwater.store.codec.RecoveryProgressValue.JobState;
 import dev.highwater.store.codec.RecoveryRequestValue;
 import dev.highwater.store.codec.RecoveryValue;
+import dev.highwater.store.codec.UnlistedEventValue;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 @Tag("fast")
 class LeasedRecoveryTest {
@@ -42,6 +50,7 @@ class LeasedRecoveryTest {
   private final FakeStripe stripe = new FakeStripe(clock);
   private final FakeGitHub github = new FakeGitHub(clock);
   private final Set<String> stored = new HashSet<>();
+  private final List<Hook.Content> arrivals = new ArrayList<>();
   private final Set<String> erased = new HashSet<>();
 
   /** So small that the log takes 50 pending events. */
@@ -49,6 +58,7 @@ class LeasedRecoveryTest {
 
   private RecoverySettings settings = settings(KEY);
   private @Nullable RecoveryRequestValue request;
+  private long dismissedAt;
   private LeasedRecovery recovery = from(empty(), null);
 
   @BeforeEach
@@ -79,14 +89,18 @@ class LeasedRecoveryTest {
     return new RecoveryStatus(
         RecoveryValue.initial(settings.webhook()),
         RecoveryProgressValue.initial(settings.webhook()),
-        null);
+        null,
+        null,
+        0);
   }
 
   private RecoveryStatus saved() {
     return new RecoveryStatus(
         RecoveryValue.decode(recovery.automatic().snapshot().encode()),
         RecoveryProgressValue.decode(recovery.progress().encode()),
-        request == null ? null : RecoveryRequestValue.decode(request.encode()));
+        request == null ? null : RecoveryRequestValue.decode(request.encode()),
+        UnlistedEventValue.decode(UnlistedEventValue.encode(recovery.snapshot().unlisted())),
+        dismissedAt);
   }
 
   private LeasedRecovery from(RecoveryStatus status, @Nullable Loss loss) {
@@ -98,11 +112,11 @@ class LeasedRecoveryTest {
     var received =
         new ReceivedEvents(
             new FakeEventTraces(erased),
-            (_, id, _) -> stored.contains(id) ? HookId.of(1, 0, 1) : null,
+            new FakeHookLookup(id -> stored.contains(id) ? hook("", Headers.of()) : null, arrivals),
             SourceRef.of("shop"),
             settings);
     var started = new LeasedRecovery(provider, received, status, loss, budget, clock);
-    started.follow(status.request());
+    started.follow(status.request(), status.dismissedAt());
     return started;
   }
 
@@ -119,7 +133,42 @@ class LeasedRecoveryTest {
     request =
         new RecoveryRequestValue(
             settings.webhook(), now, now - ago.toMillis(), now, dryRun, false, false);
-    recovery.follow(request);
+    recovery.follow(request, dismissedAt);
+  }
+
+  private void dismiss() {
+    dismissedAt = now;
+    recovery.follow(request, dismissedAt);
+  }
+
+  private List<String> findings() {
+    return saved().findings(settings, now);
+  }
+
+  private Hook.Content hook(String body, Headers headers) {
+    return new Hook.Content(
+        HookId.of(now, 0, 1),
+        SourceRef.of("shop"),
+        "POST",
+        "/",
+        headers,
+        body.getBytes(UTF_8),
+        now,
+        VerificationStatus.VERIFIED,
+        "",
+        null);
+  }
+
+  /** Stores a hook of an event, which Stripe does not list unless it was added. */
+  private void receive(String id, String type, Object created, String... headers) {
+    var event = Map.of("id", id, "type", type, "created", created);
+    stored.add(id);
+    arrivals.add(hook(JsonMapper.shared().writeValueAsString(event), Headers.of(headers)));
+  }
+
+  private void send(String id, String type) {
+    stripe.add(id, type, ZERO);
+    receive(id, type, now / 1000);
   }
 
   private Job job() {
@@ -135,7 +184,6 @@ class LeasedRecoveryTest {
     stripe.add("evt_before", ofMinutes(1));
     List.of("evt_missing", "evt_stored", "evt_erased", "evt_slow")
         .forEach(id -> stripe.add(id, ZERO));
-    stripe.add("evt_unasked", "issuing_authorization.request", ZERO);
     stored.add("evt_stored");
     erased.add("evt_erased");
     run(ofMinutes(4));
@@ -159,6 +207,24 @@ class LeasedRecoveryTest {
     stripe.add("evt_new", ZERO);
     run(ofDays(1));
     assertThat(stripe.resent).containsExactly("evt_own", "evt_new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "identity.verification_session.redacted",
+        "issuing_authorization.request",
+        "reporting.report_type.updated"
+      })
+  void aTypeThatNeedsSelectionIsMissingOnlyIfTheEndpointNamesIt(String type) throws Exception {
+    stripe.add("evt_1", type, ZERO);
+    run(ofHours(1));
+    assertThat(stripe.resent).isEmpty();
+
+    stripe.endpoint.put("enabled_events", List.of("*", type));
+    stripe.add("evt_2", type, ZERO);
+    run(ofMinutes(11));
+    assertThat(stripe.resent).contains("evt_2");
   }
 
   @Test
@@ -287,7 +353,7 @@ class LeasedRecoveryTest {
     assertThat(offered()).isBetween(pausedAt - ofHours(1).toMillis(), pausedAt);
 
     request = new RecoveryRequestValue(settings.webhook(), now, offered(), now, false, true, false);
-    recovery.follow(request);
+    recovery.follow(request, dismissedAt);
     run(ofDays(5));
     assertThat(stripe.resent).containsExactly("evt_recent", "evt_old");
     assertThat(offered()).isZero();
@@ -329,6 +395,208 @@ class LeasedRecoveryTest {
     recovery = from(saved(), loss);
     assertThat(stripe.resent).containsExactly("evt_pending", "evt_lost");
     assertThat(offered()).isZero();
+  }
+
+  @Test
+  void whatADryRunFindsIsMissingUntilItArrivesOrIsDismissed() throws Exception {
+    IntStream.range(0, 120).forEach(i -> stripe.add("evt_" + i, ofMinutes(200 - i)));
+    recover(ofHours(4), true);
+    assertThat(findings()).containsExactly("a period is being compared");
+    run(ofHours(1));
+    assertThat(findings()).containsExactly("120 missing");
+    assertThat(saved().givenUp()).isEmpty();
+
+    stored.add("evt_0");
+    recovery = from(saved(), null);
+    run(ofMinutes(5));
+    assertThat(findings()).containsExactly("119 missing");
+
+    dismiss();
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void anEventThatWasGivenUpStaysMissingUntilItArrivesOrIsDismissed() throws Exception {
+    stripe.receiver = _ -> {};
+    List.of("evt_late", "evt_never").forEach(id -> stripe.add(id, ZERO));
+    run(ofDays(9));
+    recovery = from(saved(), null);
+    assertThat(saved().givenUp()).containsExactlyInAnyOrder("evt_late", "evt_never");
+
+    stored.add("evt_late");
+    run(ofMinutes(5));
+    assertThat(findings()).containsExactly("1 missing");
+
+    dismiss();
+    assertThat(findings()).isEmpty();
+    stripe.add("evt_next", ZERO);
+    run(ofHours(1));
+    assertThat(saved().givenUp()).containsExactly("evt_next");
+    assertThat(saved().state().missingIds()).as("still stored").containsExactly("evt_next");
+  }
+
+  @Test
+  void aDismissedEventIsNotRequestedAgain() throws Exception {
+    stripe.receiver = _ -> {};
+    stripe.add("evt_1", ZERO);
+    run(ofHours(1));
+    dismiss();
+    stripe.resent.clear();
+    run(ofDays(9));
+    assertThat(stripe.resent).isEmpty();
+    assertThat(findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 400, 403})
+  void whatAJobGaveUpOnOutlastsTheNextJobAndIsRetried(int status) throws Exception {
+    stripe.receiver = _ -> {};
+    stripe.resendStatus = status;
+    stripe.add("evt_1", ofHours(1));
+    recover(ofHours(2), false);
+    run(ofMinutes(20));
+    assertThat(saved().givenUp()).containsExactly("evt_1");
+
+    recover(ofMinutes(1), true);
+    run(ofMinutes(20));
+    recovery = from(saved(), null);
+    assertThat(saved().givenUp()).containsExactly("evt_1");
+
+    acceptRedeliveries();
+    stripe.resendStatus = 200;
+    recovery.automatic().checkNow(true);
+    run(ofMinutes(1));
+    assertThat(stored).contains("evt_1");
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void whatAJobCouldNotGetBackAfterARestoreReplacesTheOffer() throws Exception {
+    run(ofHours(1));
+    stripe.receiver = _ -> {};
+    stripe.add("evt_lost", ofMinutes(1));
+    var loss = new Loss(now - ofMinutes(2).toMillis(), now);
+    recovery = from(saved(), loss);
+    recover(ofHours(1), false);
+    run(ofMinutes(20));
+    recover(ofMinutes(1), true);
+    run(ofMinutes(1));
+    recovery = from(saved(), loss);
+    assertThat(findings()).containsExactly("1 missing");
+    assertThat(saved().comparedSince()).isEqualTo(loss.until());
+  }
+
+  @Test
+  void aRateLimitShowsOnceItDelaysACheckAndFailsAfterAMinute() throws Exception {
+    run(ofMinutes(11));
+    IntStream.range(0, 99).forEach(_ -> stripe.scripted.add(FakeStripe.error(429, "Too many")));
+    now = recovery.nextStepAt();
+    run(Duration.ofSeconds(1));
+    assertThat(findings()).containsExactly("its rate limit delays the checks");
+    run(ofMinutes(2));
+    assertThat(saved().state().error()).contains("rate limit");
+
+    stripe.scripted.clear();
+    run(ofMinutes(3));
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void aCheckThatNobodyRunsIsOverdue() throws Exception {
+    run(ofMinutes(11));
+    assertThat(findings()).isEmpty();
+    now += ofMinutes(7).toMillis();
+    assertThat(findings()).containsExactly("a check is overdue");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "96, true"})
+  void aTypeThatTheKeyHidesIsReportedAndComparedOnceItIsListed(int hours, boolean isOffered)
+      throws Exception {
+    stripe.hiddenTypes.add("charge.failed");
+    send("evt_hidden", "charge.failed");
+    send("evt_shown", "invoice.paid");
+    run(ofMinutes(6));
+    assertThat(findings()).containsExactly("its list lacks charge.failed");
+
+    run(ofHours(hours));
+    stripe.add("evt_missed", "charge.failed", ZERO);
+    run(ofHours(2));
+    recovery = from(saved(), null);
+    assertThat(findings()).containsExactly("its list lacks charge.failed");
+
+    stripe.hiddenTypes.clear();
+    run(ofMinutes(6));
+    assertThat(stripe.resent).containsExactly("evt_missed");
+    assertThat(saved().unlisted()).isNull();
+    assertThat(offered() > 0).isEqualTo(isOffered);
+  }
+
+  @Test
+  void aSecondHiddenTypeIsReportedOnceTheFirstIsListed() throws Exception {
+    List<String> types = List.of("charge.failed", "payout.paid");
+    stripe.hiddenTypes.addAll(types);
+    send("evt_1", "charge.failed");
+    send("evt_2", "payout.paid");
+    run(ofHours(2));
+    stripe.hiddenTypes.remove(requireNonNull(saved().unlisted()).eventType());
+    run(ofMinutes(6));
+    assertThat(stripe.hiddenTypes).containsExactly(requireNonNull(saved().unlisted()).eventType());
+  }
+
+  @Test
+  void testHooksLateRetriesAndOtherEndpointsTypesShowNoGap() throws Exception {
+    stripe.endpoint.put("enabled_events", List.of("invoice.paid"));
+    stripe.add("evt_retried", ofDays(2));
+    receive("evt_retried", "invoice.paid", (now - ofDays(2).toMillis()) / 1000);
+    send("evt_other", "charge.failed");
+    receive("evt_ping", "v2.core.event_destination.ping", clock.instant().toString());
+    run(ofMinutes(10));
+    receive("evt_test", "invoice.paid", now / 1000, Headers.TEST_HOOK, "true");
+    run(ofMinutes(20));
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void thinEventsAreAGapUntilTheyStopAndAreDismissed() throws Exception {
+    String type = "v1.billing.meter.no_meter_found";
+    receive("evt_1", type, clock.instant().toString());
+    run(ofHours(1));
+    assertThat(findings()).containsExactly("its list lacks " + type);
+    dismiss();
+    run(ofHours(7));
+    assertThat(findings()).isEmpty();
+
+    receive("evt_2", type, clock.instant().toString());
+    run(ofMinutes(11));
+    assertThat(findings()).containsExactly("its list lacks " + type);
+  }
+
+  @Test
+  void gitHubIsComparedOnlySinceWhatItListedAfterALongPause() throws Exception {
+    settings = settings(new RecoverySettings.Token("canary"));
+    recovery = from(empty(), null);
+    Instant first = clock.instant().minus(ofDays(3));
+    run(ofDays(1));
+    assertThat(saved().comparedSince()).isEqualTo(first.toEpochMilli());
+
+    now += ofDays(5).toMillis();
+    Instant resumed = clock.instant().minus(ofDays(3));
+    run(ofDays(1));
+    assertThat(saved().comparedSince()).isEqualTo(resumed.toEpochMilli());
+  }
+
+  @Test
+  void gitHubsEarlierSuccessDoesNotSettleALostHook() throws Exception {
+    settings = settings(new RecoverySettings.Token("canary"));
+    recovery = from(empty(), null);
+    github.add("lost", ofMinutes(1), false, 201);
+    github.receiver = _ -> 502;
+    recover(ofHours(1), false);
+    run(ofHours(1));
+    recover(ofMinutes(1), true);
+    run(ofHours(1));
+    assertThat(saved().givenUp()).containsExactly("lost");
   }
 
   @Test

@@ -1,22 +1,26 @@
 package dev.highwater.recovery;
 
+import dev.highwater.hook.MissedDelivery;
+import dev.highwater.store.codec.RecoveryProgressValue;
 import dev.highwater.store.codec.RecoveryValue;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lets other packages' tests act as the recovery worker. */
 public final class RecoveryStatsFixture {
   private RecoveryStatsFixture() {}
 
-  public static void save(RecoveryStats stats, String error, long newlyAbandoned) {
-    RecoveryValue before = RecoveryValue.initial("");
-    stats.saved(
-        before,
-        new RecoveryValue("", before.position(), 0, 0, error, 0, newlyAbandoned, List.of()));
-  }
-
-  public static void recover(RecoveryStats stats, long recovered) {
-    RecoveryValue before = RecoveryValue.initial("");
-    stats.saved(
-        before, new RecoveryValue("", before.position(), 0, 0, "", recovered, 0, List.of()));
+  public static void save(RecoveryStats stats, String error, String... abandonedIds) {
+    List<MissedDelivery> abandoned =
+        Stream.of(abandonedIds)
+            .map(
+                id ->
+                    new MissedDelivery(
+                        id, 1, 1, "", "", MissedDelivery.State.ABANDONED, 8, 1, null))
+            .toList();
+    var state =
+        new RecoveryValue("", new RecoveryValue.Position(0, 0), 0, 0, error, 0, 0, abandoned);
+    stats.saved(state, state);
+    stats.found(new RecoveryStatus(state, RecoveryProgressValue.initial(""), null, null, 0), 0);
   }
 }

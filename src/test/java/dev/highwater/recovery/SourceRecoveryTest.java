@@ -64,22 +64,21 @@ class SourceRecoveryTest {
   }
 
   private SourceRecovery from(RecoveryValue state) {
-    EventHookLookup hooks =
-        (_, guid, test) -> {
-          var hook =
-              TestAttempts.of(
-                      1,
-                      new byte[0],
-                      Headers.of("x-github-hook-id", stored.getOrDefault(guid, "0")))
-                  .hook()
-                  .content();
-          return stored.containsKey(guid) && test.test(hook) ? hook.id() : null;
-        };
+    var hooks =
+        new FakeHookLookup(
+            guid ->
+                stored.containsKey(guid)
+                    ? TestAttempts.of(
+                            1, new byte[0], Headers.of("x-github-hook-id", stored.get(guid)))
+                        .hook()
+                        .content()
+                    : null,
+            List.of());
     var client = new GitHubClient(SETTINGS, new ProviderConnection("GitHub", () -> github, clock));
     var received = new ReceivedEvents(new FakeEventTraces(erased), hooks, SOURCE, SETTINGS);
     return new SourceRecovery(
         client,
-        client.checks(received, new CheckedTypes(Map.of())),
+        client.checks(received, new CheckedTypes(Map.of()), new ListingGap()),
         received,
         state,
         budget,

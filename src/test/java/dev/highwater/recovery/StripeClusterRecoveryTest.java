@@ -24,6 +24,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery from Stripe on real nodes, in both modes. */
 class StripeClusterRecoveryTest {
@@ -47,9 +49,13 @@ class StripeClusterRecoveryTest {
   }
 
   private static String send(TestNode node, String id) {
-    String body =
+    return sendBody(
+        node,
         "{\"id\":\"%s\",\"type\":\"invoice.paid\",\"api_version\":\"%s\"}"
-            .formatted(id, FakeStripe.VERSION);
+            .formatted(id, FakeStripe.VERSION));
+  }
+
+  private static String sendBody(TestNode node, String body) {
     long time = Instant.now().getEpochSecond();
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
@@ -98,6 +104,7 @@ class StripeClusterRecoveryTest {
     assertThat(run(a, 1, "recover pay --since 5d")).contains("dedupe window", "--force");
     assertThat(run(a, 0, "recover pay --since 5d --force --dry-run"))
         .contains("4 compared, 1 missing.", "evt_old");
+    assertThat(run(b, 0, "status")).contains(": 1 missing");
     assertThat(run(b, 0, "recover pay --since 1h"))
         .contains("4 compared, 1 missing, 1 recovered, 0 not", "erased before 1.2.0");
     assertThat(stripe.resent).containsOnly("evt_missed", "evt_old");
@@ -148,6 +155,73 @@ class StripeClusterRecoveryTest {
       node.set("highwater.store.accept-loss=true").start();
       awaitProblem(node, "recovery_offered");
     }
+  }
+
+  @Test
+  void aCorrectedEndpointRecoversWhatWasMissedSinceRecoveryWasSwitchedOn() throws Exception {
+    try (var cluster = new TestCluster()) {
+      TestNode node = cluster.a().set("highwater.wal=local").start();
+      stripe.receiver = id -> send(node, id);
+      stripe.add("evt_before", EARLIER);
+      String right = document(cluster, stripe.serve(), "rk_test_canary");
+      node.api().post(SOURCE, right.replace("we_1", "we_typo")).is(201);
+      awaitStatus(node, "Not yet compared with Stripe: checks are failing");
+      stripe.add("evt_missed", Duration.ZERO);
+      // Stripe dates events in whole seconds.
+      long missedAt = Instant.now().getEpochSecond();
+      await().until(() -> Instant.now().getEpochSecond() > missedAt);
+
+      node.api().call("PUT", SOURCE, right, "If-Match", node.api().get(SOURCE).tag()).is(200);
+      awaitStatus(node, "nothing missing since \\d\\d:\\d\\d");
+      assertThat(stripe.resent).containsOnly("evt_missed");
+
+      // This endpoint has worked, so another is no correction.
+      long changedAt = Instant.now().getEpochSecond();
+      String other = right.replace("we_1", "we_2");
+      node.api().call("PUT", SOURCE, other, "If-Match", node.api().get(SOURCE).tag()).is(200);
+      awaitStatus(node, "checks are failing");
+      String since = node.api().get(SOURCE + "/recovery").json().path("comparedSince").asString();
+      assertThat(Instant.parse(since).getEpochSecond()).isGreaterThanOrEqualTo(changedAt);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"local", "dual"})
+  void givenUpAndUnlistedEventsAreProblemsAcrossARestart(String wal) throws Exception {
+    try (var cluster = new TestCluster()) {
+      TestNode node = cluster.a().set("highwater.wal=" + wal).start();
+      TestNode other = wal.equals("dual") ? cluster.b().start() : node;
+      node.api().post(SOURCE, document(cluster, stripe.serve(), "rk_test_canary")).is(201);
+      awaitStatus(other, "nothing missing");
+      node.api().post(SOURCE + "/test?sample=payment_intent.succeeded", "").is(200);
+      Instant testedAt = Instant.now();
+      await().until(() -> comparedUpTo(other).isAfter(testedAt));
+      assertThat(run(other, 0, "status")).doesNotContain("its list lacks");
+
+      stripe.add("evt_never", EARLIER);
+      assertThat(run(other, 1, "recover pay --since 1h")).contains("1 not recovered");
+      sendBody(
+          node,
+          "{\"id\":\"evt_hidden\",\"type\":\"charge.failed\",\"created\":%d}"
+              .formatted(Instant.now().getEpochSecond()));
+      awaitStatus(other, "1 missing; its list lacks charge.failed");
+      assertThat(run(other, 1, "recover pay --since 1m")).contains("evt_hidden", "does not list");
+
+      node.stop().start();
+      awaitProblem(other, "evt_never");
+      awaitProblem(other, "recovery_abandoned");
+      awaitProblem(other, "recovery_incomplete");
+
+      run(other, 0, "recover pay --dismiss");
+      awaitStatus(node, "nothing missing");
+      await().until(() -> !node.api().get("/api/v1/problems").body().contains("recovery_"));
+      assertThat(node.api().get(SOURCE + "/recovery").body()).contains("\"dismissed\"");
+    }
+  }
+
+  private static Instant comparedUpTo(TestNode node) throws Exception {
+    return Instant.parse(
+        node.api().get(SOURCE + "/recovery").json().path("comparedUpTo").asString());
   }
 
   private static boolean hasManifest(Path backups) throws Exception {

@@ -81,7 +81,8 @@ class RowKindTest {
                 "default",
                 """
                 AUDIT=a BREAKER=b CATCH_URL=c ERASED_EVENT=ge MARKER=m: \
-                RECOVERY_PROGRESS=gp RECOVERY_REQUEST=gr RECOVERY_STATE=gs \
+                RECOVERY_DISMISSAL=gx RECOVERY_PROGRESS=gp RECOVERY_REQUEST=gr RECOVERY_STATE=gs \
+                RECOVERY_UNLISTED=gu \
                 REMOVED_SINKS=t REPLAY_JOB=j REPLAY_PROGRESS=r REPLAY_TALLY=p \
                 SHARED_CLAIM_KEY=vc SHARED_VERSION=vv \
                 SINK_BY_NAME=k SINK_HOLD=h STORED_SOURCE=s TENANT_LIMIT=l TOMBSTONE=z UNDO=n\
@@ -217,7 +218,8 @@ class RowKindTest {
       case SINK_BY_NAME -> List.of(RegistryKeyCodec.sink(SOURCE, "orders"));
       case CATCH_URL -> List.of(RegistryKeyCodec.catchUrl(SOURCE, 1));
       case RECOVERY_STATE -> List.of(RecoveryKeyCodec.state(SOURCE));
-      case RECOVERY_PROGRESS, RECOVERY_REQUEST -> List.of(RecoveryKeyCodec.of(kind, SOURCE));
+      case RECOVERY_PROGRESS, RECOVERY_REQUEST, RECOVERY_UNLISTED, RECOVERY_DISMISSAL ->
+          List.of(RecoveryKeyCodec.of(kind, SOURCE));
       case ERASED_EVENT -> RecoveryKeyCodec.possibleMarks(SOURCE, "event", 1L << 40);
       case TENANT_LIMIT -> List.of(RegistryKeyCodec.tenantLimit("acme"));
       case UNDO -> List.of(MetadataKeyCodec.undo(1));

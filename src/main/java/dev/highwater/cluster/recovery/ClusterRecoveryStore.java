@@ -140,7 +140,7 @@ record ClusterRecoveryStore(
         ON CONFLICT (source) DO UPDATE SET state = excluded.state""",
         row.key(source),
         value,
-        row == Row.REQUEST,
+        row == Row.REQUEST || row == Row.DISMISSAL,
         key(source),
         session.require().number());
   }

@@ -21,6 +21,7 @@ import dev.highwater.store.codec.RecoveryProgressValue.Job;
 import dev.highwater.store.codec.RecoveryProgressValue.JobState;
 import dev.highwater.store.codec.RecoveryRequestValue;
 import dev.highwater.store.codec.RecoveryValue;
+import dev.highwater.store.codec.UnlistedEventValue;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -76,9 +77,13 @@ final class RecoveryController {
    * @param recovered how many hooks have been recovered
    * @param abandoned how often a delivery has been given up
    * @param provider GitHub or Stripe
+   * @param comparedSince the time from which the automatic checks cover the provider's list
    * @param comparedUpTo the time up to which the automatic checks have read the provider's list
-   * @param missing how many deliveries are pending or abandoned
-   * @param nothingMissing whether checks work, nothing is missing, and no loss is open
+   * @param missing how many events the checks or the latest job found missing, without dismissed
+   *     ones
+   * @param nothingMissing whether it has been compared and has no findings
+   * @param findings what is missing or uncompared, in a few words each
+   * @param unlistedEventId an event that Stripe sent but does not list
    * @param lostSince after a restore or an accepted loss, the time from which to recover
    * @param job the latest recovery of a period
    * @param deliveries unrecovered ones first, then newest first
@@ -94,9 +99,12 @@ final class RecoveryController {
       long recovered,
       long abandoned,
       @Nullable String provider,
+      @Nullable Instant comparedSince,
       @Nullable Instant comparedUpTo,
       long missing,
       boolean nothingMissing,
+      List<String> findings,
+      @Nullable String unlistedEventId,
       @Nullable Instant lostSince,
       @Nullable RecoveryJobView job,
       List<DeliveryView> deliveries) {}
@@ -128,7 +136,7 @@ final class RecoveryController {
    * A delivery that did not arrive.
    *
    * @param deliveryId GitHub's id, as text because it has 64 bits; for Stripe, the event id
-   * @param state pending, recovered or abandoned
+   * @param state pending, recovered, abandoned or dismissed
    * @param failure why it last failed
    * @param attempts how often a redelivery was requested
    * @param hookId the hook that it became
@@ -143,13 +151,15 @@ final class RecoveryController {
       String failure,
       int attempts,
       @Nullable String hookId) {
-    static DeliveryView of(MissedDelivery missed, RecoverySettings settings) {
+    static DeliveryView of(MissedDelivery missed, RecoverySettings settings, long dismissedAt) {
       return new DeliveryView(
           missed.eventId(),
           missed.eventType(),
           settings.isStripe() ? missed.eventId() : Long.toString(missed.deliveryId()),
           Instant.ofEpochMilli(missed.sentAt()),
-          missed.state().name().toLowerCase(Locale.ROOT),
+          missed.isDismissedBy(dismissedAt)
+              ? "dismissed"
+              : missed.state().name().toLowerCase(Locale.ROOT),
           missed.failure(),
           missed.attempts(),
           missed.hookId() == null ? null : missed.hookId().toString());
@@ -172,7 +182,8 @@ final class RecoveryController {
     RecoverySettings settings = settingsOf(ref);
     if (settings == null) {
       return new StatusView(
-          false, null, null, null, null, 0, 0, 0, null, null, 0, false, null, null, List.of());
+          false, null, null, null, null, 0, 0, 0, null, null, null, 0, false, List.of(), null, null,
+          null, List.of());
     }
     return statusOf(ref, settings, limit);
   }
@@ -199,7 +210,8 @@ final class RecoveryController {
     RecoveryRequestValue request = status.request();
     Job job = status.job();
     long lostSince = LossOffer.since(status.progress(), settings, clock.millis());
-    long missing = status.missing();
+    List<String> findings = status.findings(settings, clock.millis());
+    UnlistedEventValue unlisted = status.unlisted();
     RecoveryValue state = status.state();
     return new StatusView(
         true,
@@ -211,16 +223,21 @@ final class RecoveryController {
         state.recovered(),
         state.abandoned(),
         settings.provider(),
+        ApiTimestamps.of(status.comparedSince()),
         ApiTimestamps.of(state.position().sentAt()),
-        missing,
-        state.position().sentAt() > 0 && state.error().isEmpty() && missing == 0 && lostSince == 0,
+        status.missing(),
+        state.position().sentAt() > 0 && findings.isEmpty(),
+        findings,
+        unlisted == null ? null : unlisted.eventId(),
         ApiTimestamps.of(lostSince),
-        request == null || job == null ? null : RecoveryJobView.of(request, job, settings),
+        request == null || job == null
+            ? null
+            : RecoveryJobView.of(request, job, unlisted, settings),
         state.deliveries().reversed().stream()
             .sorted(
                 Comparator.comparing(missed -> missed.state() == MissedDelivery.State.RECOVERED))
             .limit(limit)
-            .map(missed -> DeliveryView.of(missed, settings))
+            .map(missed -> DeliveryView.of(missed, settings, status.dismissedAt()))
             .toList());
   }
 
@@ -260,12 +277,9 @@ final class RecoveryController {
     if (!older.isEmpty()) {
       throw ApiException.conflict("Upgrade these members first: " + String.join(", ", older) + ".");
     }
-    if (isRunning(recovery.status(ref, settings))) {
-      throw ApiException.conflict(
-          "A recovery of " + ref + " is running. Wait for it, or cancel it.");
-    }
+    requireNoJob(ref, settings);
     recovery.submit(ref, request);
-    return RecoveryJobView.of(request, Job.waitingFor(request), settings);
+    return RecoveryJobView.of(request, Job.waitingFor(request), null, settings);
   }
 
   private RecoveryRequestValue requestOf(JobRequest body, RecoverySettings settings) {
@@ -304,6 +318,27 @@ final class RecoveryController {
     RecoveryStatus status = recovery.status(ref, requireSettings(ref));
     if (status.request() != null && isRunning(status)) {
       recovery.submit(ref, status.request().asCancelled());
+    }
+  }
+
+  /**
+   * Stops counting the events that were given up on, or that the latest job left missing. Also ends
+   * the problem of an incomplete list, until another event is absent from it.
+   */
+  @OpenApiName("dismissRecovery")
+  @PostMapping(OF_SOURCE + "/dismiss")
+  @RequiresRole(Role.OPERATOR)
+  @ResponseStatus(HttpStatus.NO_CONTENT)
+  void dismiss(@PathVariable String tenant, @PathVariable String source) throws StoreException {
+    SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
+    requireNoJob(ref, requireSettings(ref));
+    recovery.dismiss(ref);
+  }
+
+  private void requireNoJob(SourceRef ref, RecoverySettings settings) throws StoreException {
+    if (isRunning(recovery.status(ref, settings))) {
+      throw ApiException.conflict(
+          "A recovery of " + ref + " is running. Wait for it, or cancel it.");
     }
   }
 

@@ -4,8 +4,10 @@ import dev.highwater.hook.MissedDelivery;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.source.RecoverySettings;
 import dev.highwater.store.codec.RecoveryProgressValue.Job;
+import dev.highwater.store.codec.RecoveryProgressValue.JobState;
 import dev.highwater.store.codec.RecoveryRequestValue;
 import dev.highwater.store.codec.RecoveryValue;
+import dev.highwater.store.codec.UnlistedEventValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param requested how many of those have been requested so far
  * @param pending how many are being requested
  * @param abandoned how many did not arrive although they were requested
- * @param error why calls fail, or else why an abandoned event last failed
+ * @param error why calls fail, or else why an abandoned event last failed, or why the list is
+ *     incomplete
  * @param missingIds up to 100 events that have not arrived
  * @param warnings what to know before events are requested
  */
@@ -44,7 +47,11 @@ record RecoveryJobView(
     List<String> warnings) {
   private static final int MAX_IDS = 100;
 
-  static RecoveryJobView of(RecoveryRequestValue request, Job job, RecoverySettings settings) {
+  static RecoveryJobView of(
+      RecoveryRequestValue request,
+      Job job,
+      @Nullable UnlistedEventValue unlisted,
+      RecoverySettings settings) {
     RecoveryValue work = job.work();
     return new RecoveryJobView(
         job.state().name().toLowerCase(Locale.ROOT),
@@ -62,12 +69,13 @@ record RecoveryJobView(
         request.dryRun() ? 0 : work.pending(),
         work.recovered(),
         work.abandoned(),
-        errorOf(work),
+        errorOf(work, job.state() == JobState.DONE ? unlisted : null),
         work.missingIds().limit(MAX_IDS).toList(),
         warnings(request, settings));
   }
 
-  private static @Nullable String errorOf(RecoveryValue work) {
+  private static @Nullable String errorOf(
+      RecoveryValue work, @Nullable UnlistedEventValue unlisted) {
     Stream<String> failures =
         work.deliveries().stream()
             .filter(one -> one.state() == MissedDelivery.State.ABANDONED)
@@ -75,7 +83,7 @@ record RecoveryJobView(
     return Stream.concat(Stream.of(work.error()), failures)
         .filter(text -> !text.isEmpty())
         .findFirst()
-        .orElse(null);
+        .orElse(unlisted == null ? null : unlisted.describe());
   }
 
   private static List<String> warnings(RecoveryRequestValue request, RecoverySettings settings) {

@@ -2,6 +2,7 @@ package dev.highwater.source.config;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.source.Provider;
 import dev.highwater.source.RecoverySettings;
 import dev.highwater.source.SourceConfigurationException;
@@ -81,6 +82,12 @@ final class RecoverySettingsParser {
         apiKey.matches("[sr]k_[!-~]+"),
         ".api-key",
         "must be a secret or restricted key, which starts with sk_ or rk_");
+    String ofOrganization =
+        "is an organization's key, which Stripe accepts only with an account's context; use a key of the endpoint's account";
+    check(
+        !apiKey.startsWith("sk_org") || SettingFlaws.tolerates(key + ".api-key", ofOrganization),
+        ".api-key",
+        ofOrganization);
     return settings(
         listUrl("https://api.stripe.com", "/v1/events"),
         new RecoverySettings.StripeKey(apiKey, endpoint),

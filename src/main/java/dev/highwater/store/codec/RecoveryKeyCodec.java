@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the keys of recovery, in the default family: {@code g s tenant source} for a {@link
- * RecoveryValue}, the same with {@code p} and {@code r} for its progress and request, and {@code g
- * e day(4) digest(16)} to mark an erased event that must not be requested again. Marks sort by the
- * hook's arrival, so the expired ones come first.
+ * RecoveryValue}, the same with {@code p}, {@code r}, {@code u} and {@code x} for its progress,
+ * request, unlisted event and time of dismissal, and {@code g e day(4) digest(16)} to mark an
+ * erased event that must not be requested again. Marks sort by the hook's arrival, so the expired
+ * ones come first.
  */
 public final class RecoveryKeyCodec {
 

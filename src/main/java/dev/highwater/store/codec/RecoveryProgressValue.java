@@ -1,7 +1,9 @@
 package dev.highwater.store.codec;
 
+import dev.highwater.hook.MissedDelivery;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +49,26 @@ public record RecoveryProgressValue(
     public Job in(JobState next) {
       return new Job(requestedAt, next, compared, missing, work);
     }
+
+    /** What it has abandoned, or could not request before it failed. */
+    public Stream<MissedDelivery> givenUp() {
+      return work.deliveries().stream()
+          .map(
+              one ->
+                  one.isPending() && state == JobState.FAILED
+                      ? one.abandoned(one.changedAt()).failedWith(work.error())
+                      : one)
+          .filter(MissedDelivery::isAbandoned);
+    }
   }
 
   public static RecoveryProgressValue initial(String webhook) {
     return new RecoveryProgressValue(webhook, Map.of(), 0, 0, false, null);
+  }
+
+  /** The same for another webhook, without the job. */
+  public RecoveryProgressValue movedTo(String other) {
+    return new RecoveryProgressValue(other, checkedSince, lostSince, lostUntil, isLossOpen, null);
   }
 
   public byte[] encode() {

@@ -5,6 +5,7 @@ import dev.highwater.hook.MissedDelivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +54,8 @@ public record RecoveryValue(
     return deliveries.stream().filter(MissedDelivery::isMissing).map(MissedDelivery::eventId);
   }
 
-  public RecoveryValue withoutMissingBefore(long time) {
-    List<MissedDelivery> kept =
-        deliveries.stream().filter(one -> !one.isMissing() || one.sentAt() >= time).toList();
+  public RecoveryValue without(Predicate<MissedDelivery> test) {
+    List<MissedDelivery> kept = deliveries.stream().filter(test.negate()).toList();
     return new RecoveryValue(
         webhook, position, checkedAt, limitedUntil, error, recovered, abandoned, kept);
   }

@@ -25,6 +25,7 @@ import dev.highwater.store.codec.RecoveryRequestValue;
 import dev.highwater.store.codec.RecoveryValue;
 import dev.highwater.store.codec.ReplayProgressCodec;
 import dev.highwater.store.codec.StatsCodec;
+import dev.highwater.store.codec.UnlistedEventValue;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.verify.IntegrityReport.Kind;
 import java.util.Arrays;
@@ -81,6 +82,8 @@ public final class StoreVerifier {
             RecoveryProgressValue.decode(value);
           } else if (RowKind.RECOVERY_REQUEST.isPrefixOf(key)) {
             RecoveryRequestValue.decode(value);
+          } else if (RowKind.RECOVERY_UNLISTED.isPrefixOf(key)) {
+            UnlistedEventValue.decode(value);
           } else if (RowKind.REPLAY_PROGRESS.isPrefixOf(key)) {
             // One without a job is no fault: an older release deletes only the job.
             ReplayProgressCodec.verify(key, value);

@@ -251,7 +251,7 @@ class OperatorAccessTest {
               Role needed = ruleFor(call).role();
               boolean isAction =
                   call.pattern().endsWith("/test")
-                      || call.pattern().matches(".*/recovery/(check|job)");
+                      || call.pattern().matches(".*/recovery/(check|job|dismiss)");
               assertThat(needed)
                   .as("%s %s", call.method(), call.pattern())
                   .isIn(

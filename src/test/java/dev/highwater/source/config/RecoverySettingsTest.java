@@ -3,11 +3,13 @@ package dev.highwater.source.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.OfflineProviderClients;
 import dev.highwater.source.RecoverySettings;
 import dev.highwater.source.SourceConfigurationException;
 import java.security.KeyPairGenerator;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +80,7 @@ class RecoverySettingsTest {
         ".endpoint-id=we_1/../x|starts with we_",
         ".api-key=pk_test_canary|sk_ or rk_",
         ".api-key=sk_test_canary x|sk_ or rk_",
+        ".api-key=sk_org_test_canary|key of the endpoint's account",
         "dedupe.body=id|default dedupe key",
         "dedupe.window=0s|dedupe.window"
       })
@@ -87,6 +90,19 @@ class RecoverySettingsTest {
         .isInstanceOf(SourceConfigurationException.class)
         .hasMessageContaining(message)
         .hasMessageNotContaining("canary");
+  }
+
+  @Test
+  void aStoredSourceWithAnOrganizationsKeyLoadsWithAFlaw() {
+    List<String> flaws = new ArrayList<>();
+    var settings =
+        SettingFlaws.collect(
+            (key, problem) -> flaws.add(key + ": " + problem),
+            () ->
+                Objects.requireNonNull(
+                    parse("type=stripe", ".endpoint-id=we_1", ".api-key=sk_org_test_canary")));
+    assertThat(settings.isStripe()).isTrue();
+    assertThat(flaws).singleElement().asString().contains("api-key").doesNotContain("canary");
   }
 
   @Test
