@@ -45,6 +45,10 @@ await() {
   done
 }
 
+as_admin() {
+  curl -sS -H "Authorization: Bearer $(cat data/admin.token)" "$@"
+}
+
 # Prints the response's body, and then a line such as "HTTP 200".
 post() {
   curl -sS --max-time 60 -w '\nHTTP %{http_code}\n' -H 'content-type: application/json' "$@"

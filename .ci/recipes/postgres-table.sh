@@ -29,7 +29,7 @@ check() {
   PGPASSWORD=$WORKER_PASSWORD expect 'permission denied' psql -U worker shop -c 'INSERT INTO webhook_inbox DEFAULT VALUES'
 
   psql -q shop -c 'DROP POLICY sink_finds_duplicates ON webhook_inbox'
-  expect '"status":201' post -X POST "$source/test?sample=invoice.paid"
+  expect '"status":201' as_admin -X POST "$source/test?sample=invoice.paid"
   await 'violates row-level security policy' cat postgres.log
   grep sink_finds_duplicates roles.sql | psql -q shop
   await '^invoice.paid\|2$' psql -At shop -c 'SELECT * FROM event_counts'

@@ -6,6 +6,6 @@ check() {
   expect 'HTTP 401' post "$url/mailjet" -d '{}' -u mailjet:wrong
   expect 'HTTP 401' post "$url/forms" -d '{}'
   expect 'HTTP 401' post "$url/forms?token=wrong" -d '{}'
-  expect '"status":"duplicate"' post "$url/forms?token=$FORMS_TOKEN" -d '{"id":17}'
-  expect '"eventType":"bounce"' curl -sS "$HIGHWATER_URL/api/v1/hooks?source=mailjet"
+  expect '"status":"duplicate"' post "$url/forms?token=$FORMS_TOKEN" -d '{"event_id":17}'
+  expect '"eventType":"bounce"' as_admin "$HIGHWATER_URL/api/v1/hooks?source=mailjet"
 }

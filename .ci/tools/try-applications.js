@@ -179,7 +179,7 @@ async function startHighwater(ports) {
       secrets: ["${SECRET}"]
       ${externalUrl ? `external-url: ${externalUrl}` : ''}
       sinks:
-        - {name: app, type: http, url: "http://127.0.0.1:${ports[index]}${route}", renew-signature: true}`);
+        - {name: app, type: http, url: "http://127.0.0.1:${ports[index]}${route}"}`);
   fs.writeFileSync(path.join(work, 'application.yml'), `
 server: {port: 0, address: 127.0.0.1}
 management.server.port: 0
@@ -243,7 +243,8 @@ async function tryApplication(provider, port, application, { publicPort, operato
 
   /** @param {string} route */
   async function list(route) {
-    const response = await fetch(`http://127.0.0.1:${operatorPort}/api/v1/${route}`);
+    const headers = { authorization: `Bearer ${fs.readFileSync(path.join(work, 'data/admin.token'), 'utf8').trim()}` };
+    const response = await fetch(`http://127.0.0.1:${operatorPort}/api/v1/${route}`, { headers });
     const text = await response.text();
     assert(response.ok, `${route} got ${response.status}: ${text}`);
     return JSON.parse(text).items;

@@ -181,7 +181,8 @@ class PullCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "PUT | --json | POST /app?key=mine",
+        "PUT | --json | POST /app?key=mine&v=%C3%A9",
+        "PUT | --forward=method | PUT /app?key=mine",
         "GET | --json | POST /app?key=mine&v=%C3%A9",
         "PUT | --forward=method,path,query | PUT /app/orders/7?key=mine&v=%C3%A9"
       })

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.dispatch.instance.SinkInstance;
+import dev.highwater.hook.Headers;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SignatureVector;
 import dev.highwater.source.signature.UnverifiedRequest;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code renew-signature} signs, what it leaves alone, and where it is refused. */
+/** Which signatures a sink renews, which it leaves alone, and where renewal cannot be demanded. */
 class RenewedSignatureTest {
 
   private static final Duration LATER = Duration.ofDays(3);
@@ -92,13 +94,94 @@ class RenewedSignatureTest {
   @ParameterizedTest
   @MethodSource("renewable")
   void aProvidersRequestVerifiesAtTheSinksUrlDaysLater(SignatureVector vector) throws Exception {
-    for (String forward : List.of("", ", forward: [method, path, query]")) {
-      rig.deliver(
-          rig.sink(settingsOf(vector, vector.url()), RENEW + forward), vector.request(), LATER);
+    for (String sink : List.of("", RENEW, "forward: [method, path, query]")) {
+      rig.deliver(rig.sink(settingsOf(vector, vector.url()), sink), vector.request(), LATER);
 
       assertThat(rig.isAcceptedBy(settingsOf(vector, rig.origin() + "/hooks"))).isTrue();
       assertThat(rig.received().body()).isEqualTo(vector.body());
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("renewable")
+  void aPulledHookVerifiesDaysLaterUnlessItsUrlIsSigned(SignatureVector vector) throws Exception {
+    String source = settingsOf(vector, vector.url());
+
+    rig.deliver(rig.pullSink(source, ""), vector.request(), LATER);
+
+    if (Set.of("hubspot", "square", "trello", "twilio").contains(vector.type())) {
+      vector.headers().forEach((name, value) -> assertThat(rig.header(name)).isEqualTo(value));
+      assertThatThrownBy(() -> rig.pullSink(source, RENEW)).hasMessageContaining("signs the URL");
+    } else {
+      assertThat(rig.isAcceptedBy(source)).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void isOffWithoutAnErrorWhereItCannotApply(SignatureVector vector) throws Exception {
+    String source = settingsOf(vector, vector.url());
+    for (SinkInstance sink : List.of(rig.sink(source, ""), rig.pullSink(source, ""))) {
+      assertThat(rig.deliver(sink, vector.request(), LATER))
+          .isInstanceOf(DeliveryOutcome.Delivered.class);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stripe, '', 150, false",
+    "stripe, '', 151, true",
+    "stripe, 'tolerance: 24h', 151, true",
+    "stripe, 'tolerance: 20s', 11, true",
+    "zoom, '', 151, true",
+    "workos, '', 91, true",
+    "paddle, '', 2, false",
+    "paddle, '', 3, true",
+    "github, '', 1000000, false"
+  })
+  void aSignatureIsForwardedWhileHalfOfItsLifetimeIsLeft(
+      String type, String more, int age, boolean isRenewed) throws Exception {
+    String source = "type: %s, secrets: [s]%s".formatted(type, more.isEmpty() ? "" : ", " + more);
+    UnverifiedRequest request = rig.sample(source);
+    String name =
+        rig.source(source, "").secretLocations().signatureHeaders().stream()
+            .filter(header -> request.headers().first(header) != null)
+            .findFirst()
+            .orElseThrow();
+
+    for (SinkInstance sink : List.of(rig.sink(source, ""), rig.pullSink(source, ""))) {
+      rig.deliver(sink, request, Duration.ofSeconds(age));
+
+      assertThat(!rig.header(name).equals(request.headers().first(name))).isEqualTo(isRenewed);
+      assertThat(rig.isAcceptedBy(source)).isTrue();
+    }
+  }
+
+  @Test
+  void trueRenewsEvenAFreshSignatureAndFalseNotEvenAnExpiredOne() throws Exception {
+    UnverifiedRequest request = rig.sample(STRIPE);
+    for (SinkInstance sink : List.of(rig.sink(STRIPE, RENEW), rig.pullSink(STRIPE, RENEW))) {
+      rig.deliver(sink, request, Duration.ofSeconds(1));
+      assertThat(signatureOf(rig.received())).isNotEqualTo(signatureOf(request));
+    }
+    String never = "renew-signature: false";
+    for (SinkInstance sink : List.of(rig.sink(STRIPE, never), rig.pullSink(STRIPE, never))) {
+      rig.deliver(sink, request, LATER);
+      assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "inline-max: 8KB, true",
+    "inflate-max: 8KB, true",
+    "inline-max: 1B, false",
+    "'transform: {body: \"[1]\"}', false"
+  })
+  void onlyABodyThatIsSentAsReceivedIsSigned(String setting, boolean isSigned) throws Exception {
+    rig.deliver(rig.sink(STRIPE, setting), rig.sample(STRIPE), LATER);
+
+    assertThat(rig.isAcceptedBy(STRIPE)).isEqualTo(isSigned);
   }
 
   @ParameterizedTest
@@ -253,11 +336,10 @@ class RenewedSignatureTest {
     UnverifiedRequest sample = rig.sample(source + PUBLIC_URL);
     UnverifiedRequest request =
         with(sample, "Content-Length", Integer.toString(sample.body().length));
-    rig.respondWith(401);
 
-    assertThat(rig.deliver(rig.sink(source + PUBLIC_URL, ""), request, LATER).detail())
-        .contains("set renew-signature: true");
-    rig.deliver(rig.sink(source + PUBLIC_URL, RENEW), request, LATER);
+    rig.deliver(rig.sink(source + PUBLIC_URL, ""), request, Duration.ZERO);
+    assertThat(rig.isAcceptedBy(source + at("/hooks"))).isTrue();
+    rig.deliver(rig.sink(source + PUBLIC_URL, ""), request, LATER);
     assertThat(rig.isAcceptedBy(source + at("/hooks"))).isTrue();
     rig.deliver(rig.sink(source.replace("[s]", "[other]") + PUBLIC_URL, RENEW), request, LATER);
     assertThat(rig.header("Signature")).isEqualTo(request.headers().first("Signature"));
@@ -349,20 +431,80 @@ class RenewedSignatureTest {
     assertThat(rig.isAcceptedBy(legacy + at("/hooks"))).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"stripe", "pagerduty", "docusign", "polar", "svix", "openai"})
+  void anApplicationMayHaveAnyOfTheListedSecrets(String type) throws Exception {
+    String source = "type: " + type + ", secrets: [%s]";
+    String both = source.formatted("whsec_bmV3, whsec_b2xk");
+    UnverifiedRequest request = rig.sample(source.formatted("whsec_b2xk"));
+
+    for (SinkInstance sink :
+        List.of(rig.sink(both, ""), rig.sink(both, RENEW), rig.pullSink(both, ""))) {
+      for (Duration age : List.of(Duration.ZERO, LATER)) {
+        rig.deliver(sink, request, age);
+        assertThat(rig.isAcceptedBy(source.formatted("whsec_bmV3"))).isTrue();
+        assertThat(rig.isAcceptedBy(source.formatted("whsec_b2xk"))).isTrue();
+      }
+    }
+
+    rig.deliver(rig.sink(source.formatted("whsec_bmV3, whsec_eHl6"), ""), request, Duration.ZERO);
+    assertThat(rig.isAcceptedBy(source.formatted("whsec_bmV3")))
+        .as("once its own is removed")
+        .isFalse();
+  }
+
   @Test
-  void signsOnlyWithTheSecretsThatVerifyTheHook() throws Exception {
-    SinkInstance sink = rig.sink("type: stripe, secrets: [new, old]", RENEW);
+  void aFreshHookThatEachSecretHasSignedIsForwarded() throws Exception {
     UnverifiedRequest request = rig.sample(STRIPE);
-
-    rig.deliver(sink, request, LATER);
-    assertThat(rig.isAcceptedBy(STRIPE)).isTrue();
-    assertThat(rig.isAcceptedBy("type: stripe, secrets: [new]")).isFalse();
-
     String second = signatureOf(rig.sample("type: stripe, secrets: [new]")).split(",", 2)[1];
+    String both = signatureOf(request) + "," + second;
+
     rig.deliver(
-        sink, with(request, "Stripe-Signature", signatureOf(request) + "," + second), LATER);
-    assertThat(rig.isAcceptedBy(STRIPE)).isTrue();
-    assertThat(rig.isAcceptedBy("type: stripe, secrets: [new]")).isTrue();
+        rig.sink("type: stripe, secrets: [new, old]", ""),
+        with(request, "Stripe-Signature", both),
+        Duration.ofSeconds(5));
+
+    assertThat(signatureOf(rig.received())).isEqualTo(both);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "paddle, Paddle-Signature, h1=",
+    "workos, WorkOS-Signature, v1=",
+    "slack, X-Slack-Signature, v0="
+  })
+  void addsNoSecondSignatureWhereTheProvidersLibrariesRefuseOne(
+      String type, String header, String label) throws Exception {
+    String old = "type: " + type + ", secrets: [old]";
+
+    rig.deliver(rig.sink(old.replace("[old]", "[new, old]"), ""), rig.sample(old), LATER);
+
+    assertThat(rig.header(header)).containsOnlyOnce(label);
+    assertThat(rig.isAcceptedBy(old)).isTrue();
+  }
+
+  @Test
+  void aMessageSignatureWithoutTheUrlIsForwardedWhileFreshAndRenewedForAPull() throws Exception {
+    String source =
+        "type: http-signature, secrets: [s], http-signature: {algorithm: hmac-sha256, components: ['@method']}"
+            + PUBLIC_URL;
+    String input = "(\"@method\");created=1700000000";
+    String mac = hmac("s", "\"@method\": POST\n\"@signature-params\": " + input, new byte[0]);
+    String signature =
+        "a=:" + Base64.getEncoder().encodeToString(HexFormat.of().parseHex(mac)) + ":";
+    var request =
+        new UnverifiedRequest(
+            "POST",
+            "/webhooks/code",
+            Headers.of("Signature-Input", "a=" + input, "Signature", signature),
+            new byte[0],
+            1_700_000_000_000L);
+
+    rig.deliver(rig.sink(source, ""), request, Duration.ofSeconds(5));
+    assertThat(rig.header("Signature")).isEqualTo(request.headers().first("Signature"));
+
+    rig.deliver(rig.pullSink(source, ""), request, LATER);
+    assertThat(rig.isAcceptedBy(source)).isTrue();
   }
 
   /** Paddle's library for Node.js checks only the last {@code h1}. */
@@ -384,8 +526,9 @@ class RenewedSignatureTest {
         .isInstanceOf(RequestVerifier.Verified.class);
   }
 
-  @Test
-  void forwardsAsReceivedWhatNoCurrentSecretVerifiesAsOfItsArrival() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", RENEW})
+  void forwardsAsReceivedWhatNoCurrentSecretVerifiesAsOfItsArrival(String sink) throws Exception {
     UnverifiedRequest request = rig.sample(STRIPE);
     var replayed =
         new UnverifiedRequest(
@@ -396,19 +539,22 @@ class RenewedSignatureTest {
             request.receivedAt() + 301_000);
     rig.respondWith(400);
 
-    var withdrawn = rig.deliver(rig.sink("type: stripe, secrets: [new]", RENEW), request, LATER);
+    var withdrawn = rig.deliver(rig.sink("type: stripe, secrets: [new]", sink), request, LATER);
     assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
     assertThat(withdrawn.detail())
         .contains("no current secret", "external-url or tolerance has changed");
 
     for (UnverifiedRequest invalid : List.of(replayed, request.withBody(new byte[] {'1'}))) {
-      rig.deliver(rig.sink(STRIPE + ", on-failure: flag", RENEW), invalid, LATER);
+      rig.deliver(rig.sink(STRIPE + ", on-failure: flag", sink), invalid, LATER);
       assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
     }
 
-    var flagged = rig.deliver(rig.sink(STRIPE, RENEW), request, LATER, VerificationStatus.FAILED);
+    var flagged = rig.deliver(rig.sink(STRIPE, sink), request, LATER, VerificationStatus.FAILED);
     assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
     assertThat(flagged.detail()).contains("failed verification");
+
+    rig.deliver(rig.pullSink(STRIPE, sink), request, LATER, VerificationStatus.FAILED);
+    assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
   }
 
   @Test
@@ -424,29 +570,16 @@ class RenewedSignatureTest {
   @Test
   void aChangeOfSecretsReplacesOnlySinksThatSignWithThem() {
     String rotated = "type: stripe, secrets: [new]";
-    for (String renew : List.of(RENEW, "renewSignature: yes")) {
+    for (String renew : List.of("", RENEW, "renewSignature: yes")) {
       assertThat(rig.sink(STRIPE, renew).hasSameConfiguration(rig.sink(STRIPE, renew))).isTrue();
       assertThat(rig.sink(STRIPE, renew).hasSameConfiguration(rig.sink(rotated, renew))).isFalse();
     }
-    assertThat(rig.sink(STRIPE, "").hasSameConfiguration(rig.sink(rotated, ""))).isTrue();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {400, 401})
-  void aRefusalOfAnExpiredSignatureNamesTheSetting(int status) throws Exception {
-    SinkInstance sink = rig.sink(STRIPE + ", tolerance: 24h", "");
-    UnverifiedRequest request = rig.sample(STRIPE);
-    rig.respondWith(status);
-
-    DeliveryOutcome late = rig.deliver(sink, request, Duration.ofSeconds(301));
-
-    assertThat(late).isInstanceOf(DeliveryOutcome.Transient.class);
-    assertThat(late.detail()).contains("has expired", "set renew-signature: true");
-    assertThat(late.httpStatus()).isEqualTo(status);
-    assertThat(late.response()).isNotNull();
-    assertThat(signatureOf(rig.received())).isEqualTo(signatureOf(request));
-    assertThat(rig.deliver(sink, request, Duration.ofMinutes(5)).detail())
-        .isEqualTo("HTTP " + status);
+    assertThat(rig.pullSink(STRIPE, "").hasSameConfiguration(rig.pullSink(rotated, ""))).isFalse();
+    String github = "type: github, secrets: [%s]";
+    assertThat(
+            rig.sink(github.formatted("old"), "")
+                .hasSameConfiguration(rig.sink(github.formatted("new"), "")))
+        .isTrue();
   }
 
   @Test
@@ -463,14 +596,13 @@ class RenewedSignatureTest {
   }
 
   @Test
-  void theHintDoesNotRecommendASettingThatWouldBeRefused() throws Exception {
+  void aRefusalOfASignatureThatCannotBeRenewedNamesTheRemedy() throws Exception {
     SignatureVector discord = SignatureVector.named("discord");
     rig.respondWith(401);
 
     assertThat(
             rig.deliver(rig.sink(settingsOf(discord, null), ""), discord.request(), LATER).detail())
-        .contains("has expired", "verify webhook-signature")
-        .doesNotContain("set renew-signature");
+        .contains("has expired", "verify webhook-signature");
   }
 
   private static String signatureOf(UnverifiedRequest request) {

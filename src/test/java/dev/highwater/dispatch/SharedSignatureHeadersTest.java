@@ -80,8 +80,8 @@ class SharedSignatureHeadersTest {
   }
 
   @Test
-  void aSinkWithoutSecretsForwardsTheSvixHeadersUnchanged() throws Exception {
-    rig.deliver(rig.sink(SOURCE, ""), CLERK.request(), LATER);
+  void aSinkWithoutSecretsForwardsFreshSvixHeadersUnchanged() throws Exception {
+    rig.deliver(rig.sink(SOURCE, ""), CLERK.request(), Duration.ofSeconds(10));
 
     CLERK.headers().forEach((name, value) -> assertThat(rig.header(name)).isEqualTo(value));
   }

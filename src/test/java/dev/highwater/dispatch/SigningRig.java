@@ -19,6 +19,9 @@ import dev.highwater.sink.InflatingSinkFactory;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.http.HttpSinkFactory;
+import dev.highwater.sink.pull.PullMessage;
+import dev.highwater.sink.pull.PullSink;
+import dev.highwater.sink.pull.PullSinkFactory;
 import dev.highwater.source.Source;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
@@ -34,7 +37,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.unit.DataSize;
 
-/** Delivers stored hooks through real HTTP sinks, on a clock that the test sets. */
+/** Delivers stored hooks through real HTTP and pull sinks, on a clock that the test sets. */
 final class SigningRig implements AutoCloseable {
 
   private final HttpServer consumer;
@@ -58,7 +61,9 @@ final class SigningRig implements AutoCloseable {
     factory =
         new SinkInstanceFactory(
             DataSize.ofMegabytes(128),
-            List.of(new ClaimCheckSinkFactory(inflating, _ -> "claim")),
+            List.of(
+                new ClaimCheckSinkFactory(inflating, _ -> "claim"),
+                new PullSinkFactory(() -> Instant.ofEpochMilli(now))),
             EnvelopeSource.NONE);
   }
 
@@ -101,6 +106,14 @@ final class SigningRig implements AutoCloseable {
     SinkInstance sink = factory.prepare(source(sourceSettings, sinkSettings)).take().getFirst();
     sinks.add(sink);
     return sink;
+  }
+
+  SinkInstance pullSink(String sourceSettings, String sinkSettings) {
+    Source source =
+        ExpressionFixtures.source(
+            "{%s, sinks: [{name: a, type: pull, token: %s, %s}]}"
+                .formatted(sourceSettings, "t".repeat(20), sinkSettings));
+    return factory.prepare(source).take().getFirst();
   }
 
   /** Returns a request that a source with these settings accepts. */
@@ -147,8 +160,23 @@ final class SigningRig implements AutoCloseable {
             verification,
             "",
             null);
-    return sink.sink()
-        .deliver(new DeliveryAttempt(new Hook(1, 1, content, new int[] {1}), 1, null));
+    var attempt = new DeliveryAttempt(new Hook(1, 1, content, new int[] {1}), 1, null);
+    return sink.pull() == null
+        ? sink.sink().deliver(attempt)
+        : PullSink.render(sink.sink(), attempt, _ -> {}, this::recordPulled);
+  }
+
+  private void recordPulled(PullMessage message) {
+    List<String> pairs = new ArrayList<>();
+    message.headers().forEach((name, value) -> pairs.addAll(List.of(name, value)));
+    String target = message.query().isEmpty() ? "/hooks" : "/hooks?" + message.query();
+    last =
+        new UnverifiedRequest(
+            message.method(),
+            target,
+            Headers.of(pairs.toArray(String[]::new)),
+            message.body(),
+            now);
   }
 
   /** The last delivery, as the consumer got it. */

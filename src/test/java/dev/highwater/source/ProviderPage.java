@@ -101,7 +101,8 @@ final class ProviderPage {
     String secret = secretVariable();
     if (!secret.isEmpty()) {
       source.add(
-          "secrets: [\"${%s}\"]  # %s".formatted(secret, type.credential().replace("`", "")));
+          (provider.offersSecret() ? "# " : "")
+              + "secrets: [\"${%s}\"]  # %s".formatted(secret, type.credential().replace("`", "")));
     }
     List<String> required = ProviderTables.requiredSettings(provider);
     if (required.contains("external-url")) {
@@ -177,7 +178,7 @@ final class ProviderPage {
 
   private void addTest() throws IOException {
     blocks.add("## Send a test");
-    if (!canSignTestHook()) {
+    if (!provider.offersSecret() && !canSignTestHook()) {
       paragraph(
           "Highwater does not have %s private key, so it cannot send a test hook. Have %s send one, and watch it arrive:"
               .formatted(possessive(), sender));

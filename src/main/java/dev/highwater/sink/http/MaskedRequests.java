@@ -12,7 +12,6 @@ import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Builds an attempt's request for display, with the sink's credentials masked. It signs nothing,
@@ -29,16 +28,6 @@ public final class MaskedRequests {
   /** The body that an HTTP sink sends: the attempt's, or its claim document. */
   public static byte[] bodyOf(DeliveryAttempt attempt) {
     return HttpRequestBuilder.bodyOf(attempt);
-  }
-
-  /** For a caller that knows only the headers in which the source expects a signature. */
-  public OutgoingRequest of(
-      Map<String, String> sinkSettings,
-      DeliveryAttempt attempt,
-      Set<String> signatures,
-      Instant at) {
-    var secrets = new dev.highwater.redaction.SecretLocations(Set.of(), Set.of(), signatures, true);
-    return of(sinkSettings, attempt, ProviderSignature.of(() -> null, secrets), at);
   }
 
   /**

@@ -78,7 +78,10 @@ public record SourceType(
         signing.verifies() && (certificates == null || !certificates.listsTopics());
     StandardScheme standard = signing.standardScheme();
     if (standard == null) {
-      (hasSecrets ? required : unused).add("secrets");
+      // An offered secret arrives once the source exists, so it is neither required nor unused.
+      if (!provider.offersSecret()) {
+        (hasSecrets ? required : unused).add("secrets");
+      }
     } else if (signing.variants().isEmpty()) {
       if (standard.requiredSetting() != null) {
         required.add(standard.requiredSetting());

@@ -14,6 +14,7 @@ class ForwardedTargetTest {
     "%4Bey=x,key=1",
     "a=1;Key=x&b=2,key=1&b=2",
     ";key,key=1",
+    "key[]=x&key%5Ba%5D=y&+key=z,key=1",
     "a=1;b=2&keys=3,key=1&a=1;b=2&keys=3"
   })
   void senderCannotRepeatTheSinksParameters(String sent, String merged) {

@@ -117,6 +117,7 @@ class MethodsParserTest {
           http  | forward               | method, Query
           kafka | transform.body        | query
           redis | transform.headers.x-a | query.a
+          http | timeout | 5s
           """)
   void aSinkMayForwardOrTransformTheQuery(String type, String setting, String value) {
     assertThat(withSink(type, setting, value).sinks()).hasSize(1);
@@ -127,7 +128,7 @@ class MethodsParserTest {
       delimiter = '|',
       textBlock =
           """
-          http  | timeout        | 5s         | forward: [query]
+          http  | forward        | ''         | forward: [query]
           http  | forward[0]     | method     | forward: [query]
           kafka | topic          | query      | transform: {body: query}
           nats  | transform.body | body.query | transform: {body: query}

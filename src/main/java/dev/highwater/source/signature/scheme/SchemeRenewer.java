@@ -94,23 +94,13 @@ public final class SchemeRenewer {
     if (!scheme.location().isHeader() || scheme.items() != null) {
       return "the signature is inside the body, which Highwater does not change";
     }
-    if (!coversBody(scheme.signed())) {
+    if (!scheme.signed().coversBody()) {
       return "the signature does not cover the whole body";
     }
     return scheme.timestamp() != null
             && scheme.timestamp().location() instanceof TimestampRule.Location.Field
         ? "the signed time is inside the body, which Highwater does not change"
         : null;
-  }
-
-  private static boolean coversBody(SignedContentTemplate signed) {
-    return signed.parts().stream()
-        .anyMatch(
-            part ->
-                part instanceof Part.Body
-                    || part instanceof Part.BodyOrOnlyField
-                    || part instanceof Part.SortedForm
-                    || (part instanceof Part.BodyDigest && signed.needsUrl()));
   }
 
   /** The lower-case names of the headers that a renewal writes or depends on. */

@@ -177,7 +177,7 @@ public final class SchemeVerifier {
     return switch (reason) {
       case MISSING_SIGNATURE -> SchemeHints.missing(scheme, request);
       case MALFORMED_SIGNATURE -> SchemeHints.malformed(scheme);
-      default -> SchemeHints.mismatch(scheme, keys, request);
+      case NO_MATCH, USUAL_URL -> SchemeHints.mismatch(scheme, keys, request);
       case TIMESTAMP_OUT_OF_TOLERANCE -> {
         List<String> texts = signatureTexts(request);
         List<Entry> entries = texts == null ? null : entries(texts);

@@ -126,6 +126,18 @@ class SourceSecretMaskerTest {
   }
 
   @Test
+  void aSinkWithoutForwardCountsAsForwardingTheQuery() throws Exception {
+    var edited =
+        new SourceDocument(
+            Map.of("sinks", List.of(Map.of("name", "app", "bearer-token", "(hidden)"))));
+
+    assertThatThrownBy(() -> MaskedSecretMerger.apply(edited, forwarding("", "s3cret")))
+        .hasMessageContaining("forward gains query");
+    assertThat(MaskedSecretMerger.apply(edited, forwarding("query", "s3cret")).flat())
+        .containsValue("s3cret");
+  }
+
+  @Test
   void aMaskedUrlDoesNotBecomeAnAudience() throws Exception {
     var stored =
         new SourceDocument(Map.of("type", "twilio", "external-url", "https://u:pw@example.com/a"));

@@ -1,0 +1,114 @@
+package dev.highwater.dispatch;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.dispatch.instance.SinkInstance;
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.VerificationStatus;
+import dev.highwater.source.signature.UnverifiedRequest;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an application gets of the provider's query and {@code User-Agent}. */
+@Tag("fast")
+class ForwardedRequestTest {
+  private static final String NONE = "type: none";
+
+  private final SigningRig rig = new SigningRig();
+
+  @AfterEach
+  void close() {
+    rig.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                | order_id=7&key=wc_1                         | /hooks?order_id=7&key=wc_1
+          ''                | a=%20&_method=DELETE&b                      | /hooks?a=%20&b
+          ''                | _METHOD=1&%5Fmethod=2&.method=3&_method[]=4 | /hooks
+          ''                | a=1;_method=PUT&payment_method=card         | /hooks?payment_method=card
+          forward: []       | a=1                                         | /hooks
+          forward: [method] | a=1                                         | /hooks
+          forward: [query]  | a=1&_method=PUT                             | /hooks?a=1&_method=PUT
+          """)
+  void theQueryIsForwardedUnlessTheSinkSaysWhatItWants(String sink, String query, String expected)
+      throws Exception {
+    rig.deliver(
+        rig.sink(NONE, sink), request("?" + query), Duration.ZERO, VerificationStatus.NOT_CHECKED);
+
+    assertThat(rig.received().target()).isEqualTo(expected);
+  }
+
+  @Test
+  void theSourcesCredentialIsNotForwarded() throws Exception {
+    String source =
+        "type: custom, secrets: [a-long-secret-token], scheme: {algorithm: token, encoding: raw, signature: {query: t}}";
+
+    rig.deliver(rig.sink(source, ""), request("?t=a-long-secret-token&a=1"), Duration.ZERO);
+
+    assertThat(rig.received().target()).isEqualTo("/hooks?a=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "twilio, '', ?a=1&_method=PUT, /hooks?a=1",
+    "twilio, ?a=1, ?a=2, /hooks?a=2",
+    "square, '', ?a=2, /hooks?a=2",
+    "square, ?a=1, ?a=2&added=1, /hooks?a=1",
+    "trello, ?a=1, ?a=1&added=1, /hooks?a=1",
+    "hubspot, ?a=1, ?added=1, /hooks?a=1"
+  })
+  void whereTheUrlIsSignedOnlyTheVerifiedQueryIsForwardedAndSigned(
+      String type, String ofExternalUrl, String sent, String expected) throws Exception {
+    String source = "type: " + type + ", secrets: [s], external-url: '%s'";
+    String external = source.formatted("https://hooks.example.com/in" + ofExternalUrl);
+    UnverifiedRequest request =
+        requireNonNull(rig.source(external, "").verifier().sample("/webhooks/code" + sent, "1", 0));
+
+    rig.deliver(rig.sink(external, ""), request, Duration.ZERO);
+
+    assertThat(rig.received().target()).startsWith(expected).doesNotContain("added", "_method");
+    assertThat(rig.isAcceptedBy(source.formatted(rig.origin() + "/hooks"))).isTrue();
+
+    rig.deliver(rig.pullSink(external, ""), request, Duration.ZERO);
+
+    assertThat(rig.received().target()).startsWith(expected).doesNotContain("added");
+  }
+
+  @Test
+  void theApplicationGetsTheProvidersUserAgent() throws Exception {
+    String computing = "transform: {headers: {x-a: event.method}}";
+    for (SinkInstance sink :
+        List.of(rig.sink(NONE, ""), rig.sink(NONE, computing), rig.pullSink(NONE, ""))) {
+      rig.deliver(sink, request("", "User-Agent", "Bitbucket-Webhooks/2.0"), Duration.ZERO);
+
+      assertThat(rig.header("user-agent")).isEqualTo("Bitbucket-Webhooks/2.0");
+    }
+  }
+
+  @Test
+  void theSinksUserAgentWinsAndHighwatersIsOnlyForAHookWithoutOne() throws Exception {
+    SinkInstance own = rig.sink(NONE, "headers: {User-Agent: mine}");
+    for (UnverifiedRequest request : List.of(request("", "user-agent", "theirs"), request(""))) {
+      rig.deliver(own, request, Duration.ZERO);
+      assertThat(rig.header("user-agent")).isEqualTo("mine");
+    }
+
+    rig.deliver(rig.sink(NONE, ""), request(""), Duration.ZERO);
+    assertThat(rig.header("user-agent")).isEqualTo("test");
+  }
+
+  private static UnverifiedRequest request(String query, String... headers) {
+    return new UnverifiedRequest(
+        "POST", "/webhooks/code" + query, Headers.of(headers), new byte[] {'1'}, 0);
+  }
+}
