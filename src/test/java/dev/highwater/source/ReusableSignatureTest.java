@@ -1,6 +1,7 @@
 package dev.highwater.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.body.masking.MaskedBody;
@@ -38,15 +39,21 @@ class ReusableSignatureTest {
   void aShownRequestVerifiesOnlyIfItsSignatureCoversTheBody(SignatureVector vector) {
     Map<String, String> settings =
         new HashMap<>(Map.of("type", vector.type(), "secrets[0]", vector.secret()));
-    if (vector.url() != null) {
-      settings.put("external-url", vector.url());
+    if (vector.url() != null || vector.type().equals("hubspot")) {
+      settings.put("external-url", requireNonNullElse(vector.url(), "https://example.com/"));
+    }
+    if (vector.type().equals("meta")) {
+      settings.put("handshake", "off");
     }
     Source source = SourceFixture.parse(SourceRef.of("a"), settings);
     UnverifiedRequest sent = vector.request();
     Hook.Content hook = hook(source, sent.target(), sent.headers(), sent.body());
 
     Hook.Content shown =
-        SourceDirectory.EMPTY.secretsOf(hook).masked().with(bodyOf(hook).readable().body());
+        MaskedBody.secretsOf(
+                source.secretLocations(), source.secrets(), source.secretLocations().forApi(hook))
+            .masked()
+            .with(bodyOf(hook).readable().body());
     var again =
         new UnverifiedRequest(
             "POST", shown.target(), shown.headers(), shown.body(), sent.receivedAt());
