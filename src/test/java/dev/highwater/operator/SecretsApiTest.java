@@ -185,7 +185,7 @@ class SecretsApiTest extends OperatorApiFixture {
       textBlock =
           """
           'type': 'msgraph', 'split': true | body   | clientState
-          'type': 'msgraph'                | body   | $.value[0].clientState
+          'type': 'msgraph', 'split': false | body   | $.value[0].clientState
           'type': 'custom', 'scheme': {'algorithm': 'token', 'encoding': 'raw', 'signature': {'body': 'shop.pin'}} | body   | shop.pin
           'type': 'custom', 'scheme': {'algorithm': 'token', 'encoding': 'raw', 'signature': {'header': 'X-Pin'}}  | header | x-pin
           """)
