@@ -3,7 +3,7 @@
 #   docker compose up
 #   curl -i http://localhost:8080/webhooks/demo -H 'content-type: application/json' -d '{"hello":"world"}'
 #
-# It prints the token that opens the console. For a server, use compose.server.yml. See docs/guides/docker.md.
+# It prints a link that opens the console. For a server, use compose.server.yml. See docs/guides/docker.md.
 name: highwater-demo
 
 services:
@@ -11,20 +11,8 @@ services:
     build:
       context: .
       args: {JAR: source}
-    # Your browser is not local to the container, so it needs a token. The volume keeps it for the next start.
-    entrypoint:
-      - sh
-      - -ec
-      - |
-        file=$$HIGHWATER_ACCESS_TOKENS_DEMO_FILE
-        [ -s "$$file" ] || od -An -N16 -tx1 /dev/urandom | tr -d ' \n' >"$$file"
-        echo "Open http://localhost:8081/console with the token $$(cat "$$file")"
-        exec highwater "$$@"
-      - demo
     environment:
       SPRING_PROFILES_ACTIVE: demo
-      HIGHWATER_ACCESS_TOKENS_DEMO_ROLE: admin
-      HIGHWATER_ACCESS_TOKENS_DEMO_FILE: /var/lib/highwater/demo-token
       # Lets sources made in the console deliver to an application on the host.
       HIGHWATER_EGRESS_STOREDSOURCES_ALLOW: host.docker.internal
       HIGHWATER_MEMORY:

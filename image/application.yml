@@ -3,5 +3,5 @@ highwater:
   data-dir: /var/lib/highwater/data
 management:
   server:
-    # The container has addresses of its own. Who is not in it is asked for a token all the same.
+    # The container has addresses of its own.
     address: 0.0.0.0

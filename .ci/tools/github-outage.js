@@ -84,11 +84,13 @@ export async function sendDuringOutage(work, listen) {
       outage.emit('end');
     },
 
-    /** @param {number} operatorPort */
-    async isRecovered(operatorPort) {
+    /** @param {number} operatorPort @param {string} token */
+    async isRecovered(operatorPort, token) {
       assert.deepEqual(cases.flatMap(({ webhook }) => webhook.violations.slice(0, 1)), []);
       for (const { name, events } of cases) {
-        const response = await fetch(`http://127.0.0.1:${operatorPort}/api/v1/tenants/default/sources/${name}/recovery`);
+        const response = await fetch(`http://127.0.0.1:${operatorPort}/api/v1/tenants/default/sources/${name}/recovery`, {
+          headers: { authorization: `Bearer ${token}` },
+        });
         if (JSON.parse(await response.text()).recovered !== events) {
           return false;
         }

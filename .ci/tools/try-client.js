@@ -1,7 +1,7 @@
 // Generates a TypeScript client from a running node's OpenAPI document, compiles a program against
 // it, and runs that program, which creates, reads and deletes a source.
 //
-//   node .ci/tools/try-client.js OPERATOR_URL
+//   HIGHWATER_TOKEN=... node .ci/tools/try-client.js OPERATOR_URL
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -10,11 +10,13 @@ import { fileURLToPath } from 'node:url';
 
 const MODULES = fileURLToPath(new URL('node_modules', import.meta.url));
 const baseUrl = process.argv[2] ?? assert.fail('Usage: try-client.js OPERATOR_URL');
+const headers = { authorization: `Bearer ${process.env.HIGHWATER_TOKEN ?? assert.fail('Set HIGHWATER_TOKEN')}` };
 
 const PROGRAM = `
 import * as api from './api.js';
 
 api.defaults.baseUrl = ${JSON.stringify(baseUrl)};
+api.defaults.headers = ${JSON.stringify(headers)};
 
 // @ts-expect-error: the types know which settings belong to which sink.
 const misplaced: api.SinkSettings = { name: 'a', type: 'http', url: 'u', topic: 't' };
@@ -43,7 +45,7 @@ const work = fs.mkdtempSync(path.join(MODULES, '.client-'));
 const node = (...args) => execFileSync(process.execPath, args, { cwd: work, encoding: 'utf8' });
 
 try {
-  const response = await fetch(`${baseUrl}/api/openapi.json`);
+  const response = await fetch(`${baseUrl}/api/openapi.json`, { headers });
   fs.writeFileSync(path.join(work, 'openapi.json'), await response.text());
   fs.writeFileSync(path.join(work, 'package.json'), '{"type": "module"}');
   fs.writeFileSync(path.join(work, 'main.ts'), PROGRAM);

@@ -225,7 +225,8 @@ async function check() {
     }
   }));
   console.log(`${hooks.length} hooks accepted`);
-  await waitUntil(() => outage.isRecovered(operatorPort), () => 'Missed hooks were not recovered');
+  const token = fs.readFileSync(path.join(work, 'data/admin.token'), 'utf8').trim();
+  await waitUntil(() => outage.isRecovered(operatorPort, token), () => 'Missed hooks were not recovered');
   await waitUntil(async () => {
     const response = await fetch(`http://127.0.0.1:${operatorPort}/actuator/health`);
     return JSON.parse(await response.text()).components.dispatch.details.backlog === 0;
@@ -242,7 +243,7 @@ async function check() {
   compare('First NATS sink', received['hooks.first'], hooks, NATS_REGION);
   compare('Second NATS sink', received['hooks.second'], hooks, NATS_REGION);
   const client = path.join(ROOT, '.ci/tools/try-client.js');
-  execFileSync(process.execPath, [client, `http://127.0.0.1:${operatorPort}`], { stdio: 'inherit' });
+  execFileSync(process.execPath, [client, `http://127.0.0.1:${operatorPort}`], { stdio: 'inherit', env: { ...process.env, HIGHWATER_TOKEN: token } });
 }
 
 try {

@@ -239,6 +239,7 @@ final class ConsoleBrowser implements AutoCloseable {
   /** Opens a new tab or window in the foreground. */
   void openAnother(WindowType type, String page, String heading) {
     driver.switchTo().newWindow(type);
+    isSignedIn = false;
     go(page, heading);
   }
 

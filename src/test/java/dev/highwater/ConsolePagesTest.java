@@ -45,6 +45,24 @@ class ConsolePagesTest extends ConsoleFixture {
   }
 
   @Test
+  void theSignInPageSaysWhereTheTokenIsAndThePrintedLinkSignsIn() {
+    String link = "#token=" + AdminTokens.of(URI.create(operatorUrl()).getPort());
+    try (var browser = browser()) {
+      browser.open(link, "admin.token, admin");
+      assertThat(browser.address()).endsWith("/console/#/");
+
+      browser.press("Sign out");
+      browser.awaitText("The token is in " + directory.resolve("admin.token"));
+
+      // In a tab that shows the console, the link changes only the fragment.
+      browser.run("location.hash = '" + link + "'");
+      browser.awaitText("admin.token, admin");
+      assertThat(browser.address()).endsWith("/console/#/");
+      assertThat(browser.browserErrors()).isEmpty();
+    }
+  }
+
+  @Test
   void buttonsDoNotWrapBesideTheSidebar() {
     try (var browser = browser()) {
       for (int width : List.of(880, 1024)) {

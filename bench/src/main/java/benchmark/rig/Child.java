@@ -45,6 +45,10 @@ final class Child implements AutoCloseable {
     return new Child(endWithThisProcess(builder.start()), output);
   }
 
+  Path home() {
+    return output.getParent();
+  }
+
   /** A run that is broken off leaves nothing running. */
   static Process endWithThisProcess(Process process) {
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));

@@ -165,9 +165,13 @@ final class Server implements AutoCloseable {
 
   String get(String path) {
     try {
-      var request =
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operatorPort + path)).build();
-      return CLIENT.send(request, BodyHandlers.ofString()).body();
+      var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operatorPort + path));
+      // Releases before 2.0 have no token.
+      Path token = child.home().resolve("data/admin.token");
+      if (Files.exists(token)) {
+        request.header("Authorization", "Bearer " + Files.readString(token).strip());
+      }
+      return CLIENT.send(request.build(), BodyHandlers.ofString()).body();
     } catch (IOException e) {
       return "";
     } catch (InterruptedException e) {

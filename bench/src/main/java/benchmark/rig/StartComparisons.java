@@ -191,7 +191,8 @@ final class StartComparisons {
     List<String> command = new ArrayList<>(program.command());
     command.addAll(List.of("status", "--url", "http://127.0.0.1:" + node.operatorPort()));
     long begin = System.nanoTime();
-    run(command);
+    // In the node's directory, the command finds the token.
+    run(command, node.child().home());
     return (System.nanoTime() - begin) / 1e6;
   }
 
@@ -224,7 +225,7 @@ final class StartComparisons {
         throw new SkippedException("the archive is of another jar; run release/build --reuse-jar");
       }
       Files.createDirectories(home);
-      run(List.of("tar", "-xzf", file.toString(), "--strip-components=1", "-C", home.toString()));
+      run(List.of("tar", "-xzf", file.toAbsolutePath().toString(), "--strip-components=1"), home);
     }
     return home.resolve("bin/highwater");
   }
@@ -243,8 +244,9 @@ final class StartComparisons {
     }
   }
 
-  private static void run(List<String> command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+  private static void run(List<String> command, Path directory) throws IOException {
+    Process process =
+        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(String.join(" ", command) + " failed: " + output);

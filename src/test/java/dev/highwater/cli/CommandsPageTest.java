@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class CommandsPageTest {
   /** The page explains these once. */
   private static final Set<String> COMMON =
-      Set.of("--help", "--version", "--json", "--url", "--token-file");
+      Set.of("--help", "--version", "--json", "--url", "--token-file", "--config");
 
   @Test
   void listsEveryCommandWithItsArgumentsAndOptions() throws IOException {
