@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
@@ -32,6 +33,8 @@ public final class StartupReport {
     this.environment = environment;
   }
 
+  /** Ordered, so that the sign-in link comes last, where it is seen. */
+  @Order(0)
   @EventListener
   void onReady(ApplicationReadyEvent event) {
     lines().forEach(log::info);
@@ -73,12 +76,6 @@ public final class StartupReport {
 
   List<String> warnings() {
     List<String> warnings = new ArrayList<>(unverifiedSources());
-    if (WalMode.of(environment) == WalMode.LOCAL
-        && environment.containsProperty("highwater.cluster.url")) {
-      warnings.add(
-          "highwater.cluster.url is set but highwater.wal is local: this node is not in a cluster"
-              + " and keeps one copy of each hook");
-    }
     if (environment.getProperty("highwater.data-dir", "").startsWith("~/")) {
       warnings.add(
           "highwater.data-dir begins with ~, which is a directory of that name here and not your home directory; use an absolute path");
