@@ -146,8 +146,7 @@ final class Server implements AutoCloseable {
   /** Stops Highwater gracefully and starts it on the same ports and store. */
   Server restart(Path home, List<String> command) throws IOException {
     child.close();
-    var server =
-        new Server(Child.start(home, Map.of(), command), port, operatorPort, backend, note);
+    var server = new Server(Child.start(home, Map.of(), command), port, operatorPort, backend, note);
     server.child.await("readiness", () -> server.get("/readyz").contains("UP"));
     return server;
   }

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How fast the Linux archive starts, beside {@code java -jar} of the baseline jar, or of its own
- * jar if there is none. Every sample is a new process, on a store that exists and was stopped
- * cleanly.
+ * How fast the Linux archive starts, beside {@code java -jar} of the baseline jar, or of its own jar
+ * if there is none. Every sample is a new process, on a store that exists and was stopped cleanly.
  */
 final class StartComparisons {
   private static final int LOAD_SECONDS = 10;
@@ -109,8 +108,7 @@ final class StartComparisons {
           .ratio(
               ComparisonRow.COLD_INTAKE,
               program.build(),
-              new Figure(
-                  program.name() + ", hooks/s in the first 10 s", series.values(Rates::cold)),
+              new Figure(program.name() + ", hooks/s in the first 10 s", series.values(Rates::cold)),
               new Figure("warm", series.values(Rates::warm)),
               program == archive ? Target.atLeast(0.5) : Target.NONE);
     }
@@ -133,9 +131,7 @@ final class StartComparisons {
     return rates;
   }
 
-  /**
-   * Creates a store with a backlog for a sink that hangs, and returns a sampler of starts on it.
-   */
+  /** Creates a store with a backlog for a sink that hangs, and returns a sampler of starts on it. */
   private Rounds.Sampler<Double> restarts(Program program, String name, Sink hanging, int hooks)
       throws IOException {
     Path home = home(program, name);
