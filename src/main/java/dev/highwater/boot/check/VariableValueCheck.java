@@ -9,6 +9,7 @@ import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ final class VariableValueCheck {
               + "|allow|trustedproxies|noproxy|remotedns|cluster\\.node|consoleurl|response\\.body))"
               + "|.*\\.(headers|parameters|authorizationparameters)[.\\[].*"
               + "|highwater\\.(traces|metrics)\\..*");
+
+  /** These cannot be optional, and their own error says so. */
+  private static final Pattern NEVER_EMPTY = Pattern.compile(".*\\.secrets\\[\\d+]");
 
   private static final Pattern OPTIONAL = Pattern.compile("(?s).*:}+\\s*");
   private static final Pattern VARIABLE = Pattern.compile("(?<!\\\\)\\$\\{([\\w.-]+)[:}]");
@@ -95,12 +99,14 @@ final class VariableValueCheck {
     }
     if (!expand(written).isBlank()
         || OPTIONAL.matcher(written).matches()
+        || NEVER_EMPTY.matcher(key).matches()
         || HARMLESS_IF_EMPTY.matcher(uniform(key)).matches()) {
       return null;
     }
     if (!written.isBlank()) {
-      return " is empty, because its variable is; give that a value, or write ${NAME:} if the"
-          + " setting is optional";
+      Matcher first = VARIABLE.matcher(written);
+      return " is empty, because %1$s is; give %1$s a value, or write ${%1$s:} if the setting is optional"
+          .formatted(first.find() ? first.group(1) : "NAME");
     }
     return valuesOf(property.getName(), sources.subList(rank + 1, sources.size()))
             .anyMatch(hidden -> !expand(hidden.getValue()).isBlank())

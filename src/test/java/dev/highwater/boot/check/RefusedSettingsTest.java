@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.boot.BindingConfiguration;
+import dev.highwater.boot.OfflineSettingsValidator;
 import dev.highwater.config.SecretResolver;
+import dev.highwater.config.SettingFlaws;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +61,7 @@ class RefusedSettingsTest {
       ConfigurableEnvironment settings = load(text, empty);
 
       assertThatThrownBy(() -> UnknownSettingsCheck.check(settings))
-          .hasMessageContainingAll(key, "line 3", "is empty");
+          .hasMessageContainingAll(key, "line 3", "is empty", "${E:}");
       assertThatThrownBy(() -> UnknownSettingsCheck.checkReloaded(settings))
           .hasMessageContaining(key);
       assertThat(checkFile(text, empty)).anyMatch(error -> error.startsWith(key + " ("));
@@ -140,6 +143,35 @@ class RefusedSettingsTest {
         .singleElement()
         .asString()
         .contains(key, "minutes or months");
+  }
+
+  @Test
+  void anEmptySecretInAListIsRefusedOnceAndCannotBeOptional() throws IOException {
+    String text = SOURCE + "highwater.sources.a.sinks[0].secrets: ['${E}']";
+
+    assertThat(checkFile(text, Map.of("E", "")))
+        .singleElement()
+        .asString()
+        .contains("secrets[0]", "a secret must have a value");
+  }
+
+  @Test
+  void aStoredSourceKeepsItsMinutesAndHasAFlawForEach() throws IOException {
+    var settings =
+        load(SOURCE + "highwater.sources.a: {expect-every: 10M, 'sinks[0].delay': 1M}", Map.of());
+    List<String> flaws = new ArrayList<>();
+    try (var validator = new OfflineSettingsValidator(settings)) {
+      SettingFlaws.collect(
+          (key, _) -> flaws.add(key),
+          () -> {
+            validator.steps().getLast().run();
+            return true;
+          });
+
+      assertThat(validator.sources()).hasSize(1);
+    }
+    assertThat(flaws)
+        .containsExactly("highwater.sources.a.expect-every", "highwater.sources.a.sinks[0].delay");
   }
 
   @Test
