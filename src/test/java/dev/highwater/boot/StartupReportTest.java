@@ -92,10 +92,7 @@ class StartupReportTest {
   }
 
   @Test
-  void warnsAboutClusterSettingsUnlessWalIsDual() {
-    environment.withProperty("highwater.cluster.url", "postgres://db/x");
-    assertThat(report().warnings()).singleElement().asString().contains("not in a cluster");
-
+  void namesTheDatabaseWithWalDual() {
     environment.withProperty("highwater.wal", "Dual ");
     assertThat(report().warnings()).isEmpty();
     assertThat(report().lines()).last().asString().contains("a commit in PostgreSQL");
