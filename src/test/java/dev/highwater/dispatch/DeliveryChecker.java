@@ -294,6 +294,10 @@ final class DeliveryChecker {
     if (good.isEmpty() || !isRecognizable || !isUp(back, back + 6 * MINUTE)) {
       return;
     }
+    // Such a hook waits for its retry, or for the success of a new one.
+    if (!bearsGoodHook && good.stream().anyMatch(seq -> mayLackExtraAttempts(seq, back))) {
+      return;
+    }
     long first =
         requests.stream()
             .filter(one -> one.failure() == null && one.start() >= outage.to())
@@ -312,6 +316,16 @@ final class DeliveryChecker {
           last <= limit + MINUTE + busyTime(back, Math.min(last, back + 30 * MINUTE)),
           () -> "of hooks %s the last arrived at %d after %s".formatted(good, last, outage));
     }
+  }
+
+  private boolean mayLackExtraAttempts(long seq, long at) {
+    List<Request> before = of(seq).stream().filter(one -> one.start() < at).toList();
+    return before.stream().filter(DeliveryChecker::mayHaveArrived).count() >= 3
+        && mayHaveArrived(before.getLast());
+  }
+
+  private static boolean mayHaveArrived(Request request) {
+    return request.failure() != null && request.failure().mayHaveArrived();
   }
 
   private boolean isNewAfter(long seq, long at) {

@@ -61,6 +61,7 @@ record DeliveryScenario(
     THROTTLED(429),
     TIMEOUT(0),
     RESET(0),
+    NO_CONNECTION(0),
     /** A refusal without a status, as of a row that a constraint rejects. */
     ROW_REFUSED(0);
 
@@ -71,6 +72,10 @@ record DeliveryScenario(
 
     Failure(int status) {
       this.status = status;
+    }
+
+    boolean mayHaveArrived() {
+      return !List.of(NO_CONNECTION, THROTTLED, UNAVAILABLE, ROW_REFUSED).contains(this);
     }
 
     boolean isOwnStatus() {

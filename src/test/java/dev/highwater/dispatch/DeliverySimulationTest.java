@@ -3,6 +3,8 @@ package dev.highwater.dispatch;
 import static dev.highwater.dispatch.DeliveryScenario.HOUR;
 import static dev.highwater.dispatch.DeliveryScenario.MINUTE;
 import static dev.highwater.dispatch.DeliveryScenario.SECOND;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.EnduranceMode;
@@ -84,7 +86,7 @@ class DeliverySimulationTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"RESET", "ERROR"})
+  @EnumSource(names = {"NO_CONNECTION", "UNAVAILABLE", "THROTTLED", "ROW_REFUSED"})
   void oneWaitingHookOfAnOrderedSinkIsReportedAndFlowsAfterALongOutage(Failure failure)
       throws Exception {
     var scenario =
@@ -96,11 +98,102 @@ class DeliverySimulationTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"RESET", "ERROR"})
+  @CsvSource({
+    "NONE, TIMEOUT, 1",
+    "NONE, ERROR, 1",
+    "NONE, BAD_REQUEST, 1",
+    "NONE, BAD_GATEWAY, 4",
+    "NONE, ERROR, 4",
+    "NONE, RESET, 12",
+    "KEY, TIMEOUT, 2",
+    "KEY, ERROR, 2",
+    "SOURCE, TIMEOUT, 1",
+    "SOURCE, ERROR, 2"
+  })
+  void hookThatMayHaveArrivedGetsThreeExtraAttemptsAcrossRestarts(
+      Order order, Failure failure, int count) throws Exception {
+    List<Arrival> hooks = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      hooks.add(Arrival.bad(i, "key" + i, failure));
+    }
+    var delays = DeliveryScenario.DEFAULT_DELAYS.subList(0, 4);
+    var restarts = List.of(20 * MINUTE, HOUR);
+
+    History history = check(new DeliveryScenario(order, 0, delays, 20, hooks, List.of(), restarts));
+
+    assertThat(history.deadAt()).hasSize(count);
+    assertThat(history.requests().stream().collect(groupingBy(Request::seq, counting())).values())
+        .as("five attempts and three extra ones")
+        .allMatch(sent -> sent <= 5 + 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NONE, TIMEOUT", "NONE, ERROR", "KEY, TIMEOUT", "KEY, ERROR"})
+  void newHookIsSentAtOnceAndFreesOneWithoutExtraAttempts(Order order, Failure failure)
+      throws Exception {
+    var hooks = List.of(Arrival.good(0, "old"), Arrival.good(HOUR + MINUTE, "new"));
+
+    History history =
+        check(
+            DeliveryScenario.of(hooks, new Outage(0, HOUR, failure, 0)).orderedBy(order),
+            Rule.FAILING_SINK_IS_REPORTED);
+
+    assertThat(history.requests())
+        .filteredOn(one -> one.start() >= HOUR)
+        .allMatch(one -> one.failure() == null && one.start() <= HOUR + MINUTE + SECOND)
+        .extracting(Request::seq)
+        .containsExactly(2L, 1L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NONE, TIMEOUT", "KEY, RESET", "SOURCE, TIMEOUT", "SOURCE, ERROR"})
+  void hookWithoutExtraAttemptsIsDeliveredAtItsNextRetry(Order order, Failure failure)
+      throws Exception {
+    var outage = new Outage(0, 15 * MINUTE, failure, 0);
+
+    History history =
+        check(DeliveryScenario.of(List.of(Arrival.good(0, "key")), outage).orderedBy(order));
+
+    assertThat(history.requests().getLast())
+        .matches(one -> one.failure() == null)
+        .matches(one -> one.start() > 30 * MINUTE && one.start() < 45 * MINUTE);
+    assertThat(history.breaker().floorEntry(20 * MINUTE).getValue().state())
+        .isEqualTo(BreakerStatus.State.OPEN);
+    assertThat(history.breaker().lastEntry().getValue().state())
+        .isEqualTo(BreakerStatus.State.CLOSED);
+  }
+
+  @Test
+  void failuresThatChangeTheirKindEarnNoFurtherExtraAttempts() throws Exception {
+    var outages = new Outage[40];
+    for (int i = 0; i < outages.length; i++) {
+      outages[i] =
+          new Outage(
+              i * 4L * MINUTE,
+              (i + 1) * 4L * MINUTE,
+              i % 2 == 0 ? Failure.RESET : Failure.ERROR,
+              0);
+    }
+
+    History history =
+        DeliverySimulation.run(DeliveryScenario.of(List.of(Arrival.good(0, "")), outages));
+
+    assertThat(history.requests())
+        .filteredOn(one -> one.start() < 2 * HOUR)
+        .as("at 0 s, 5 s, 5 min and 35 min, and three more")
+        .hasSize(4 + 3);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NO_CONNECTION", "RESET", "ERROR"})
   void longOutageUsesAttemptsSlowlyAndItsBacklogFlowsAfterIt(Failure failure) throws Exception {
     List<Arrival> hooks = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
       hooks.add(Arrival.good(HOUR + i * SECOND, ""));
+    }
+    if (failure.mayHaveArrived()) {
+      // The others have used up their extra attempts.
+      hooks.add(Arrival.good(12 * HOUR + MINUTE, ""));
     }
     var outage = new Outage(0, 12 * HOUR, failure, 0);
     var scenario =
@@ -137,7 +230,7 @@ class DeliverySimulationTest {
   void probesFindTheOneGoodHookAmongManyBadOnesAfterAnOutageWithTheSameStatus() throws Exception {
     List<Arrival> hooks = badThenGood(MAX_BURST, Failure.ERROR);
     hooks.add(Arrival.good(5 * HOUR, "last"));
-    var outage = new Outage(5 * HOUR, 6 * HOUR, Failure.ERROR, 0);
+    var outage = new Outage(5 * HOUR, 5 * HOUR + 7 * MINUTE, Failure.ERROR, 0);
 
     History history = check(DeliveryScenario.of(hooks, outage));
 
@@ -326,7 +419,7 @@ class DeliverySimulationTest {
   void checkerNoticesAHookThatWaitsForItsRetry() throws Exception {
     var scenario =
         DeliveryScenario.of(
-            List.of(Arrival.good(HOUR, "")), new Outage(0, 2 * HOUR, Failure.RESET, 0));
+            List.of(Arrival.good(HOUR, "")), new Outage(0, 2 * HOUR, Failure.NO_CONNECTION, 0));
     History real = DeliverySimulation.run(scenario);
     List<Request> requests = new ArrayList<>(real.requests());
     Request last = requests.removeLast();

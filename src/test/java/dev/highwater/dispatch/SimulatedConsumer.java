@@ -80,6 +80,8 @@ final class SimulatedConsumer implements SinkFactory, Sink, AttemptObserver {
       Failure failure = request.failure();
       if (failure == Failure.ROW_REFUSED) {
         call.outcome = DeliveryOutcome.Transient.refusal(failure.name());
+      } else if (failure == Failure.NO_CONNECTION) {
+        call.outcome = DeliveryOutcome.Transient.unsent(failure.name());
       } else if (failure != null) {
         call.outcome =
             new DeliveryOutcome.Transient(

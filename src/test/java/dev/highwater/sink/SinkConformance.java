@@ -282,7 +282,10 @@ public abstract class SinkConformance {
   @Test
   void unreachableReceiverFailsTransientlyWithinTimeout() {
     receiver.stop();
-    assertThat(deliverWithShortTimeout(1)).isInstanceOf(DeliveryOutcome.Transient.class);
+    assertThat(deliverWithShortTimeout(1))
+        .isInstanceOfSatisfying(
+            DeliveryOutcome.Transient.class,
+            failure -> assertThat(failure.mayHaveArrived()).as(failure.detail()).isFalse());
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.lane.AttemptTerms;
 import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.DueDelivery;
+import dev.highwater.dispatch.retry.AttemptReason;
 import dev.highwater.dispatch.retry.RetryPolicy;
 import dev.highwater.hook.DeadLetterCause;
 import dev.highwater.hook.RetryState;
@@ -52,7 +53,7 @@ public final class OutcomeClassifier {
       // An extra attempt ahead of the schedule ends nothing by being filtered out or failing to
       // transform: a mistake in the expression may be corrected before the delivery is due.
       case DeliveryOutcome.NotSent(var detail, var _) when row.isEarly() ->
-          afterFailure(ended, new DeliveryOutcome.Transient(detail, null), false);
+          afterFailure(ended, DeliveryOutcome.Transient.unsent(detail), false);
       case DeliveryOutcome.Permanent permanent -> dead(ended, permanent.detail());
       case DeliveryOutcome.NotSent(var detail, var isFailure) ->
           isFailure
@@ -91,9 +92,7 @@ public final class OutcomeClassifier {
     SinkInstance sink = current == null ? ended.sinkInstance() : current;
     RetryPolicy retry = sink.retry();
     NextAttempt next =
-        counts
-            ? useAttempt(row, retry, failure, now)
-            : withoutUsingAttempt(row, sink, failure, now);
+        counts ? useAttempt(row, sink, failure, now) : withoutUsingAttempt(row, sink, failure, now);
     if (next == null) {
       row.attempted(ended.hookId(), ended.detail());
       String reason = "gave up after attempt " + row.attempts() + ": " + failure.detail();
@@ -102,20 +101,52 @@ public final class OutcomeClassifier {
     long retryAfter = retry.capRetryAfter(failure.retryAfter()).toMillis();
     long notBefore = retryAfter > 0 ? now + retryAfter : 0;
     boolean isCaughtUp = row.terms().followsOutage() || (row.isCaughtUp() && row.isEarly());
-    var state = new RetryState(next.uncounted(), next.uncountedSince(), notBefore, isCaughtUp);
+    boolean mayHaveArrived = failure.mayHaveArrived();
+    int extra =
+        row.retryState().extraAttempts() + (mayHaveArrived && isExtra(row, sink, counts) ? 1 : 0);
+    var state =
+        new RetryState(
+            next.uncounted(),
+            next.uncountedSince(),
+            notBefore,
+            isCaughtUp,
+            Math.min(extra, RetryState.MAX_EXTRA_ATTEMPTS),
+            mayHaveArrived && extra >= RetryState.MAX_EXTRA_ATTEMPTS);
     row.attempted(ended.hookId(), ended.detail().with(counts, state));
     row.lane().publisher().uncountedSince(counts ? DeliveryLane.END : state.uncountedSince());
     return new DeliveryStateChange.Retry(
         Math.max(next.at(), notBefore), failure.detail(), ended.endedAt());
   }
 
+  /**
+   * Whether the attempt came on top of the schedule, without an operator or a success calling for
+   * it. A held delivery stays due, so each of its probes that does not count is one. A backlog that
+   * fails with responses follows its delays, whether or not they count.
+   */
+  private static boolean isExtra(DueDelivery row, SinkInstance sink, boolean counts) {
+    AttemptTerms terms = row.terms();
+    boolean isQuiet = sink.breaker().hasNoBacklogToSpare(row.lane().stats().pending());
+    return row.reason() != AttemptReason.TRY
+        && row.reason() != AttemptReason.REQUESTED
+        && !terms.followsOutage()
+        && (!terms.isDue() || (!counts && (terms.isHeld() || isQuiet)));
+  }
+
   /** Returns null if that was the delivery's last attempt. */
   private @Nullable NextAttempt useAttempt(
-      DueDelivery row, RetryPolicy retry, DeliveryOutcome.Transient failure, long now) {
+      DueDelivery row, SinkInstance sink, DeliveryOutcome.Transient failure, long now) {
+    RetryPolicy retry = sink.retry();
     row.countAttempt();
     Duration wait = retry.delayAfter(row.attempts(), failure.retryAfter(), random);
     if (wait == null) {
       return null;
+    }
+    int uncounted = row.retryState().uncounted();
+    if (row.isScheduleOnly() && uncounted > 0 && !sink.breaker().isClosed()) {
+      // Going back to the shorter delays would repeat a part of the schedule.
+      int failures = Math.clamp((long) row.attempts() + uncounted, 1, Integer.MAX_VALUE);
+      wait = retry.delayAfterUncounted(failures, failure.retryAfter(), random);
+      return new NextAttempt(later(row, now, wait), uncounted, now);
     }
     return row.terms().isDue()
         ? new NextAttempt(later(row, now, wait), 0, 0)

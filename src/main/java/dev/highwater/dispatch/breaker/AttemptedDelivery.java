@@ -17,6 +17,9 @@ public interface AttemptedDelivery {
   /** Whether the delivery has already failed the extra attempt that follows an outage. */
   boolean isCaughtUp();
 
+  /** Whether the delivery has used up its attempts outside the schedule. */
+  boolean isScheduleOnly();
+
   /** How many deliveries of the same sink could serve as a probe. */
   long probeCandidates();
 }

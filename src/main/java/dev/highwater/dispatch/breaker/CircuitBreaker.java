@@ -50,6 +50,9 @@ public final class CircuitBreaker {
 
   private @Nullable AttemptedDelivery probe;
 
+  /** Whether deliveries are held and a probe is wanted, but none of them may be sent yet. */
+  private boolean lacksCandidate;
+
   /** Whether the current run of failures began after a success, with no outage since. */
   private boolean followsSuccess;
 
@@ -119,6 +122,13 @@ public final class CircuitBreaker {
         && uncountedMillis / Math.max(1, pending) >= policy.maxWait().toMillis();
   }
 
+  /**
+   * Whether the consumer responds, and so few deliveries wait that their failures may all count.
+   */
+  public boolean hasNoBacklogToSpare(long pending) {
+    return mode == Mode.ANSWERING && pending < policy.failures();
+  }
+
   /** Whether a probe of held deliveries may use an attempt now. */
   public boolean mayCountProbe(long now) {
     return wanted == AttemptReason.PROBE && isHolding() && schedule.mayCount(now);
@@ -151,6 +161,7 @@ public final class CircuitBreaker {
   public void requestProbe() {
     if (probe == null) {
       wanted = AttemptReason.TRY;
+      lacksCandidate = false;
     }
   }
 
@@ -161,6 +172,7 @@ public final class CircuitBreaker {
 
   public void chosen(AttemptedDelivery row) {
     probe = row;
+    lacksCandidate = false;
   }
 
   /** Undoes {@link #chosen} for a row that was not attempted. */
@@ -175,6 +187,7 @@ public final class CircuitBreaker {
    * one, so that the next hook is its probe. That includes one that an operator has asked for.
    */
   public void nothingToProbe(long pending, long now) {
+    lacksCandidate = isHolding() && pending > 0;
     if (isHolding()) {
       if (wanted != AttemptReason.TRY) {
         wanted = now >= schedule.at() ? AttemptReason.PROBE : null;
@@ -282,7 +295,7 @@ public final class CircuitBreaker {
     boolean wasClosed = isClosed();
     long duration = wasClosed ? run.millisOfNewFailures(now) : run.millisOfOutages(now);
     boolean lasts =
-        wasProbe
+        (wasProbe || (row.isScheduleOnly() && row.reason().isScheduled()))
             && policy.opensOverTime()
             && duration >= WAITS_UNTIL_OPEN * policy.firstWait().toMillis();
     if (run.hasEnoughOutages() || (lasts && isOutage)) {
@@ -393,7 +406,7 @@ public final class CircuitBreaker {
     }
     long next = probeAt();
     return new BreakerStatus(
-        wanted == null ? BreakerStatus.State.OPEN : BreakerStatus.State.HALF_OPEN,
+        wanted == null || lacksCandidate ? BreakerStatus.State.OPEN : BreakerStatus.State.HALF_OPEN,
         since,
         next == ProbeSchedule.NEVER ? OptionalLong.empty() : OptionalLong.of(next),
         mode == Mode.ANSWERING);

@@ -46,6 +46,7 @@ public record AttemptTerms(
   private static boolean isCounted(DueDelivery row, CircuitBreaker breaker, long now) {
     RetryState retry = row.retryState();
     return breaker.isClosed()
+        || (retry.isScheduleOnly() && breaker.hasNoBacklogToSpare(row.probeCandidates()))
         || (retry.uncounted() > 0
             && breaker.isOverdueForCounting(
                 now - retry.uncountedSince(), row.lane().probeCandidates()));

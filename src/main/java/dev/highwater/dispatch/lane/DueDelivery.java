@@ -200,6 +200,11 @@ public final class DueDelivery implements AttemptedDelivery, OrderedDelivery {
   }
 
   @Override
+  public boolean isScheduleOnly() {
+    return retryState.isScheduleOnly();
+  }
+
+  @Override
   public long probeCandidates() {
     return lane.probeCandidates();
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A hook that fails again is {@linkplain RetryState#isCaughtUp marked} and left out of later
  * passes. Otherwise a consumer that refuses some hooks would get them all again after each good
- * one. Used by the dispatch thread.
+ * one. A pass can also follow a mere change of the failure, and then leaves out the hooks that have
+ * {@linkplain RetryState#isScheduleOnly used up their extra attempts}. Used by the dispatch thread.
  */
 final class CatchUpScanner {
   /** More rows are read when fewer than this are ready. */
@@ -34,14 +35,16 @@ final class CatchUpScanner {
   }
 
   /** Reads one page if the lane can use it, and returns whether it did. */
-  boolean step(DeliveryLane lane, long now) throws StoreException {
+  boolean step(DeliveryLane lane, boolean followsSuccess, long now) throws StoreException {
     LanePlan plan = lane.policies().plan();
     CatchUpPass pass = plan.catchUp == null ? begin(lane, now) : plan.catchUp;
     if (pass == null || lane.ready(AttemptReason.CATCH_UP).size() >= READY_LOW) {
       return false;
     }
     PendingRowReader.Page page = reader.from(lane, pass.from);
-    page.rows().forEach(row -> offer(lane, row, pass, now));
+    page.rows().stream()
+        .filter(row -> followsSuccess || !row.delivery().retryState().isScheduleOnly())
+        .forEach(row -> offer(lane, row, pass, now));
     pass.rows += page.rows().size();
     byte[] next = page.next();
     if (next == null) {

@@ -153,7 +153,10 @@ public final class LanePlanner {
 
   private boolean choose(DeliveryLane lane, SinkInstance sink, long now) throws StoreException {
     boolean isHolding = sink.breaker().isHolding();
-    boolean any = !isHolding && lane.policies().plan().wantsCatchUp() && catchUp.step(lane, now);
+    boolean any =
+        !isHolding
+            && lane.policies().plan().wantsCatchUp()
+            && catchUp.step(lane, sink.breaker().hasRecentSuccess(now), now);
     boolean isBehind = !isHolding && NewHookScanner.isFailingAndBehind(lane, now);
     if (isBehind) {
       any |= newHooks.scan(lane, now - LanePlan.NEW_MILLIS, now);

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Otherwise one of those that wait, spread over the backlog and avoiding known bad hooks.
  * </ol>
  *
- * <p>In a serial lane it is always the first. Used by the dispatch thread.
+ * <p>In a serial lane it is always the first. A delivery that has {@linkplain
+ * RetryState#isScheduleOnly used up its extra attempts} is chosen only for a scheduled one that
+ * counts, or at an operator's request. Used by the dispatch thread.
  */
 final class ProbeSelector {
   /** As many as fit into a rotation at the shortest default wait. */
@@ -179,8 +181,10 @@ final class ProbeSelector {
   private static boolean isCandidate(
       DeliveryLane lane, CircuitBreaker breaker, PendingRow row, boolean isManual, long now) {
     DueDelivery held = lane.inMemory(row.seq());
+    RetryState retry = row.delivery().retryState();
     return (held == null || held.isReady())
-        && (isManual || row.delivery().retryState().notBefore() <= now)
+        && (isManual || retry.notBefore() <= now)
+        && (isManual || !retry.isScheduleOnly() || (row.isDue(now) && breaker.mayCountProbe(now)))
         && (row.isDue(now) ? breaker.isHolding() : row.wasTried())
         && row.isSorted(lane, now);
   }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * for a single attempt without a response. Otherwise it is Base64 of a value with, per attempt from
  * the last backwards: duration(4) status(4) flags(1) and, with a response, headers[2]{name[4]
  * value[4]} body[2]. The last attempt's {@link RetryState} may follow: uncounted(4) since(8)
- * not-before(8) caught-up(1). Older versions ignore it, and the flag for an uncounted attempt.
+ * not-before(8) caught-up(1), and optionally extra-attempts(1) schedule-only(1). Older versions
+ * ignore the end that they do not know, and the flag for an uncounted attempt.
  */
 final class AttemptDetailCodec {
 
@@ -57,6 +58,9 @@ final class AttemptDetailCodec {
     if (!retry.equals(RetryState.NONE)) {
       block.i32(retry.uncounted()).i64(retry.uncountedSince()).i64(retry.notBefore());
       block.u8(retry.isCaughtUp() ? 1 : 0);
+      if (retry.extraAttempts() > 0) {
+        block.u8(retry.extraAttempts()).u8(retry.isScheduleOnly() ? 1 : 0);
+      }
     }
     row.i32(ENTRY)
         .i64(pack(last))
@@ -117,7 +121,14 @@ final class AttemptDetailCodec {
       if (last == null || block.atEnd()) {
         return last;
       }
-      var retry = new RetryState(block.i32(), block.i64(), block.i64(), block.u8() != 0);
+      var retry =
+          new RetryState(
+              block.i32(),
+              block.i64(),
+              block.i64(),
+              block.u8() != 0,
+              block.atEnd() ? 0 : block.u8(),
+              !block.atEnd() && block.u8() != 0);
       return last.with(last.isCounted(), retry);
     } catch (UnreadableValueException shortened) {
       return null;

@@ -77,7 +77,7 @@ class AttemptDetailCodecTest {
 
   @Test
   void uncountedAttemptsKeepTheirStateAndDisplaceNoCountedOne() {
-    var retry = new RetryState(2, 70, 90, true);
+    var retry = new RetryState(2, 70, 90, true, 3, true);
     Delivery delivery = failed(3, 10);
     for (int i = 0; i < 20; i++) {
       var probe = new AttemptDetail(1, 0, null, false, retry);
