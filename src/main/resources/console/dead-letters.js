@@ -265,10 +265,10 @@ function replayButton({ id, sink }, refresh) {
     return null;
   }
   const replay = async (/** @type {HTMLElement} */ self) => {
-    await post(path('hooks', id, 'redeliver'), undefined, { sink });
-    say(`Replay to ${sink} queued.`);
+    const { notes } = await post(path('hooks', id, 'retry'), undefined, { sink });
+    say(notes[0]?.detail ?? `Replay to ${sink} queued.`);
     // The row stays while the pointer is on the list, and must not ask for it twice.
-    self.replaceWith(state('calm', 'Queued'));
+    self.replaceWith(state('calm', notes[0]?.reason === 'superseded' ? 'Superseded' : 'Queued'));
     await refresh();
   };
   const options = { role: 'operator', tone: 'slim', key: `again-${id}-${sink}`, label: `Replay ${shortId(id)}` };

@@ -68,9 +68,6 @@ export function deliveriesCard(id, signal, refresh) {
   let holding = [];
   let drawnFor = '';
 
-  /** @param {string} [sink] */
-  const requeue = (sink) => post(path('hooks', id, 'redeliver'), undefined, { sink });
-
   /**
    * @param {string | undefined} sink undefined for all
    * @param {string} to
@@ -78,9 +75,12 @@ export function deliveriesCard(id, signal, refresh) {
    */
   function replay(sink, to, wasDelivered) {
     const text = 'The hook keeps its id, so consumers can deduplicate it.';
+    /** @type {{ detail: string }[]} */
+    let notes = [];
+    const requeue = async () => ({ notes } = await post(path('hooks', id, wasDelivered ? 'redeliver' : 'retry'), undefined, { sink }));
     async function act() {
-      if (await (wasDelivered ? ask({ title: `Replay this hook to ${to}?`, text, action: 'Replay', act: () => requeue(sink) }) : requeue(sink))) {
-        say(`Replay to ${to} queued.`);
+      if (await (wasDelivered ? ask({ title: `Replay this hook to ${to}?`, text, action: 'Replay', act: requeue }) : requeue())) {
+        say(notes[0]?.detail ?? `Replay to ${to} queued.`);
         await refresh();
       }
     }

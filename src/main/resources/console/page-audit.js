@@ -11,6 +11,7 @@ const sentences = [
   ['GET hooks/{}/body', 'Viewed the body of hook {}'],
   ['GET hooks/{}/attempts', 'Viewed the attempts of hook {}'],
   ['POST hooks/{}/redeliver', 'Replayed hook {}'],
+  ['POST hooks/{}/retry', 'Retried hook {}'],
   ['DELETE hooks/{}', 'Erased hook {}'],
   ['DELETE hooks', 'Erased hooks'],
   ['DELETE dead-letters/{}', 'Discarded the dead letters of hook {}'],

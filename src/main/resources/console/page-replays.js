@@ -140,12 +140,14 @@ function part(replay, list) {
   );
 }
 
-function progress({ kind, state: now, due, delivered, dead, skipped, left, rate, isRetrying }, isOver) {
+function progress({ kind, state: now, due, delivered, superseded, dead, skipped, left, rate, isRetrying }, isOver) {
   const waiting = Math.max(0, due - delivered - dead);
+  const sent = number(delivered - superseded);
   // These count the hooks to look at, of which some may be of other sources or times.
   const bound = ['stored', 'archived'].includes(kind) ? 'at most ' : '';
   return [
-    isOver ? `${number(delivered)} of ${number(due)} delivered` : `${number(delivered)} delivered`,
+    isOver ? `${sent} of ${number(due)} delivered` : `${sent} delivered`,
+    superseded && `${number(superseded)} skipped because the sink has newer state`,
     dead && `${number(dead)} dead-lettered`,
     waiting && `${number(waiting)} ${isRetrying ? 'being retried' : 'pending'}`,
     skipped && `${number(skipped)} skipped because their state changed`,

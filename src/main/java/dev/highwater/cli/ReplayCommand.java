@@ -185,6 +185,11 @@ final class ReplayCommand implements Callable<Integer> {
           skipped
               + " skipped: not in a state to replay; behind an earlier hook of their key, which they follow; still failing verification; or a handshake.");
     }
+    if (replay.path("superseded").asLong() > 0) {
+      out.println(
+          replay.path("superseded").asLong()
+              + " skipped as superseded: the sink already has newer state. `redeliver HOOK` sends one anyway.");
+    }
     String note = replay.path("note").asString("");
     if (!note.isEmpty()) {
       out.println("The replay is " + state(replay) + ": " + note);
@@ -348,9 +353,11 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String line(JsonNode replay) {
     long left = replay.path("left").asLong();
+    long superseded = replay.path("superseded").asLong();
     String outcomes =
-        replay.path("delivered").asLong()
+        (replay.path("delivered").asLong() - superseded)
             + " delivered, "
+            + (superseded == 0 ? "" : superseded + " superseded, ")
             + replay.path("dead").asLong()
             + " dead-lettered, ";
     if (left == 0) {

@@ -147,15 +147,15 @@ final class RetryCommand implements Callable<Integer> {
     if (state.equals("pending") || state.equals("dead")) {
       try {
         JsonNode done =
-            node.post(
-                new ApiQuery("/api/v1/hooks/" + hook + "/redeliver").with("sink", to).target());
+            node.post(new ApiQuery("/api/v1/hooks/" + hook + "/retry").with("sink", to).target());
         boolean isQueued = done.path("deliveries").asLong() > 0;
         queued += isQueued ? 1 : 0;
         result.put("queued", isQueued);
         result.put("notes", done.path("notes").valueStream().toList());
         String outcome =
             state.equals("dead") ? "was a dead letter; queued again." : "retrying now.";
-        out.println(line + (isQueued ? outcome : "not queued."));
+        boolean isSkipped = done.at("/notes/0/reason").asString("").equals("superseded");
+        out.println(line + (isSkipped ? "not sent." : isQueued ? outcome : "not queued."));
         done.path("notes").forEach(note -> out.println(note.path("detail").asString()));
       } catch (ApiClientException e) {
         // A sink that has been removed must not keep the others from their retry.

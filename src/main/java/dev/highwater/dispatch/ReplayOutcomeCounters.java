@@ -113,6 +113,10 @@ public final class ReplayOutcomeCounters {
     count(replay, sinkId, tallyOf(replay).plusDelivered(), 0);
   }
 
+  public void superseded(HookId replay, int sinkId) {
+    count(replay, sinkId, tallyOf(replay).plusSuperseded(), 0);
+  }
+
   public void dead(HookId replay, int sinkId) {
     long before =
         nextInARow.getOrDefault(new ReplaySink(replay, sinkId), deadInARow(replay, sinkId));

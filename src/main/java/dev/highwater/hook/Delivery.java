@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param earlier up to {@value #MAX_EARLIER_ATTEMPTS} attempts before the last, oldest first
  * @param redeliveredAt the timestamp of the last redelivery, different each time, or 0
  * @param lastDetail the duration and response of the last attempt, or null
- * @param resumedRound the {@link #round} that was pending when it was {@link #resumed}, or null
+ * @param resumedRound the {@link #round} that was pending when it was {@link #resumed}, that of a
+ *     {@linkplain #asRetriedDeadLetter retried dead letter}, or null
  */
 public record Delivery(
     long seq,
@@ -38,6 +39,12 @@ public record Delivery(
 
   /** Together with the last attempt, covers the default retry schedule. */
   public static final int MAX_EARLIER_ATTEMPTS = 9;
+
+  /**
+   * Begins the round of a {@linkplain #asRetriedDeadLetter retried dead letter}. It is a digit, so
+   * that release 1.2.0 takes the delivery for any other replay, and keeps the mark.
+   */
+  private static final String RETRIED = "0";
 
   /**
    * A finished attempt.
@@ -257,6 +264,11 @@ public record Delivery(
     return !round.isEmpty() && round.chars().allMatch(Character::isDigit);
   }
 
+  /** See {@link #asRetriedDeadLetter}. */
+  public boolean isRetriedDeadLetter() {
+    return isReplay() && round().startsWith(RETRIED);
+  }
+
   /** Whether it ended without being sent, because a filter withheld it or a hook superseded it. */
   public boolean isSkipped() {
     return state == State.DELIVERED && lastError.startsWith(SKIPPED);
@@ -313,6 +325,26 @@ public record Delivery(
     // Two redeliveries can get the same stamp.
     long unique = Math.max(at, redeliveredAt + 1);
     return new Delivery(seq, sinkId, State.PENDING, 0, at, 0, "", by, historyToKeep(), unique);
+  }
+
+  /**
+   * Marks a delivery that was just {@link #redelivered} because it had failed. Nobody has asked for
+   * its old state, so unlike other replays it gives way to a newer hook that was delivered.
+   */
+  public Delivery asRetriedDeadLetter() {
+    return new Delivery(
+        seq,
+        sinkId,
+        state,
+        attempts,
+        due,
+        lastAttemptAt,
+        lastError,
+        replay,
+        earlier,
+        redeliveredAt,
+        lastDetail,
+        RETRIED + redeliveredAt);
   }
 
   /**

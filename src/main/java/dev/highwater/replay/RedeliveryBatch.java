@@ -60,6 +60,16 @@ public final class RedeliveryBatch {
    */
   public boolean makeDue(Candidate candidate, Set<PriorOutcome> eligible, @Nullable HookId replay)
       throws StoreException {
+    return makeDue(candidate, eligible, replay, /* isRetry= */ false);
+  }
+
+  /**
+   * The same, and with {@code isRetry} as a {@linkplain Delivery#asRetriedDeadLetter retried dead
+   * letter}.
+   */
+  public boolean makeDue(
+      Candidate candidate, Set<PriorOutcome> eligible, @Nullable HookId replay, boolean isRetry)
+      throws StoreException {
     byte[] stored =
         view.get(RowKind.DELIVERY, HookKeyCodec.delivery(candidate.seq(), candidate.sinkId()));
     if (stored == null) {
@@ -88,7 +98,8 @@ public final class RedeliveryBatch {
     if (delivery.state() == Delivery.State.DEAD) {
       removeLetter(candidate, delivery);
     }
-    return put(candidate, delivery.redelivered(at, replay));
+    Delivery again = delivery.redelivered(at, replay);
+    return put(candidate, isRetry ? again.asRetriedDeadLetter() : again);
   }
 
   /** The name by which a replay selects deliveries in that state. */

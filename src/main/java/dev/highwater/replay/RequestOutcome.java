@@ -2,7 +2,7 @@ package dev.highwater.replay;
 
 import dev.highwater.dispatch.DeliveryRequest;
 
-/** What became of a request to retry or give up a pending delivery, in either WAL mode. */
+/** What became of a request to retry or give up a delivery, in either WAL mode. */
 public enum RequestOutcome {
   DONE("done"),
   AFTER_ATTEMPT("an attempt is running, and the delivery is given up if it fails"),
@@ -22,7 +22,9 @@ public enum RequestOutcome {
   UNKNOWN("the request was not confirmed in time, and may have been applied"),
   SINK_REMOVED(
       "the sink is no longer configured, and the delivery is kept for it; configure a sink of that "
-          + "name again to deliver it or give it up, or erase the hook");
+          + "name again to deliver it or give it up, or erase the hook"),
+  SUPERSEDED(
+      "skipped as superseded, because the sink already has newer state; a redelivery sends it anyway");
 
   private final String explanation;
 

@@ -486,11 +486,23 @@ class CliRunnerTest extends FakeNodeFixture {
   void retryingOneEventOfABatchSaysThatTheOthersGoToo() {
     responses.put("GET /api/v1/hooks", "{\"items\":[{\"id\":\"h\"}]}");
     responses.put("GET /api/v1/hooks/h", "{\"deliveries\":[{\"sink\":\"a\",\"state\":\"dead\"}]}");
-    responses.put("POST /api/v1/hooks/h/redeliver", "{\"deliveries\":1}");
+    responses.put("POST /api/v1/hooks/h/retry", "{\"deliveries\":1}");
     responses.put("GET /api/v1/hooks/h/events", "{\"count\":3}");
 
     assertThat(run("retry", "e2")).isZero();
     assertThat(err.toString()).contains("all its 3 events");
+  }
+
+  @Test
+  void retrySaysThatADeadLetterWasSuperseded() {
+    responses.put("GET /api/v1/hooks", "{\"items\":[{\"id\":\"h\"}]}");
+    responses.put("GET /api/v1/hooks/h", "{\"deliveries\":[{\"sink\":\"a\",\"state\":\"dead\"}]}");
+    responses.put(
+        "POST /api/v1/hooks/h/retry",
+        "{\"deliveries\":1,\"notes\":[{\"reason\":\"superseded\",\"detail\":\"Why.\"}]}");
+
+    assertThat(run("retry", "e2")).isZero();
+    assertThat(out.toString()).contains("h to a: not sent.", "Why.").doesNotContain("queued");
   }
 
   @Test

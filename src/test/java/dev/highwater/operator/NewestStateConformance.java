@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
+import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.operator.deadletter.DeliveryRetrier;
+import dev.highwater.replay.RequestOutcome;
+import dev.highwater.replay.deadletter.DeadLetterActionResult;
+import dev.highwater.store.StoreException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +68,120 @@ public abstract class NewestStateConformance extends OperatorConformance {
     a.post("/api/v1/hooks/" + old + "/redeliver", null).is(202);
     consumer.awaitDelivery(old);
     expect(ref, 5, "superseded");
+  }
+
+  /** Returns the dead letter of version 1, after version 2 has been delivered. */
+  private String outdatedDeadLetter(String settings) {
+    defineSink(SourceRef.of(source), settings);
+    String old = deadLetter("{\"k\":1,\"v\":1}");
+    expect(SourceRef.of(source), 2, "delivered");
+    return old;
+  }
+
+  private String deadLetter(String body) {
+    consumer.respondWith(source, 410);
+    String id = send(0, body);
+    awaitProgress(id, "dead");
+    consumer.respondWith(source, 204);
+    return id;
+  }
+
+  private void awaitProgress(String id, String progress) {
+    await().until(() -> delivery(id).path("progress").asString(), progress::equals);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        VERSIONED,
+        "'order-by':'source','version':'body:v'",
+        "'order-by':'body:k','debounce':{'quiet':'20ms'}"
+      })
+  protected void replayOfDeadLettersSkipsAndCountsOldStateThatAReplayOfStoredHooksSends(
+      String settings) {
+    String old = outdatedDeadLetter(settings);
+    String newest = deadLetter("{\"k\":1,\"v\":3}");
+
+    String job = replay("'kind':'dead-letters'");
+
+    JsonNode done =
+        await().until(() -> b.get(job).json(), now -> now.path("delivered").asInt() == 2);
+    assertThat(done.path("superseded").asInt()).isOne();
+    awaitProgress(old, "superseded");
+    assertThat(consumer.attemptsOf(old)).hasSize(1);
+    assertThat(consumer.deliveriesOf(newest)).hasSize(1);
+
+    replay("'kind':'stored'");
+    consumer.awaitDelivery(old);
+  }
+
+  @Test
+  protected void retriedDeadLetterGivesWayToAVersionThatWasStillPending() {
+    defineSink(SourceRef.of(source), VERSIONED);
+    String old = deadLetter("{\"k\":1,\"v\":1}");
+    String sink = "/api/v1/sinks/default/" + source + "/out/";
+    consumer.respondWith(source, 500);
+    String newer = send(0, "{\"k\":1,\"v\":2}");
+    awaitProgress(newer, "retrying");
+
+    String job = replay("'kind':'dead-letters'");
+    await().until(() -> a.get(job).json().path("due").asInt() == 1);
+    consumer.respondWith(source, 204);
+    a.post(sink + "try", null);
+
+    awaitProgress(old, "superseded");
+    assertThat(delivery(old).at("/superseded/by").asString()).isEqualTo(newer);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  protected void retryOfOneDeadLetterOrOfItsGroupSkipsAnOldVersion(boolean byGroup) {
+    String old = outdatedDeadLetter(VERSIONED);
+
+    if (byGroup) {
+      String failures = "/api/v1/sinks/default/" + source + "/out/failures";
+      String group = a.get(failures + "?state=dead").json().at("/items/0/id").asString();
+      a.post(failures + "/" + group + "/retry", null).is(200);
+    } else {
+      a.post("/api/v1/hooks/" + old + "/retry?sink=out", null).is(202);
+    }
+
+    awaitProgress(old, "superseded");
+    assertThat(consumer.attemptsOf(old)).hasSize(1);
+    a.post("/api/v1/hooks/" + old + "/retry?sink=out", null).is(409);
+  }
+
+  @Test
+  protected void retryNotesWhichDeadLettersWereSuperseded() throws StoreException {
+    String old = outdatedDeadLetter(VERSIONED);
+    String newest = deadLetter("{\"k\":1,\"v\":3}");
+    var real = nodes.getFirst().beans().getBean(DeliveryRetrier.class);
+    var patient =
+        new DeliveryRetrier(real.letters(), real.hooks(), real.sources(), Duration.ofMinutes(1));
+
+    var results =
+        patient.retry(
+            SourceRef.of(source), List.of(HookId.parse(old), HookId.parse(newest)), "out");
+
+    assertThat(results)
+        .map(DeadLetterActionResult::notes)
+        .containsExactly(
+            List.of(new DeadLetterActionResult.SinkOutcome("out", RequestOutcome.SUPERSEDED)),
+            List.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  protected void redeliveryOrReplayOfStoredHooksSendsAnOutdatedDeadLetter(boolean byJob) {
+    String old = outdatedDeadLetter(VERSIONED);
+
+    if (byJob) {
+      replay("'kind':'stored','was':['dead']");
+    } else {
+      a.post("/api/v1/hooks/" + old + "/redeliver?sink=out", null).is(202);
+    }
+
+    consumer.awaitDelivery(old);
   }
 
   @Test

@@ -148,7 +148,7 @@ final class ClusterDeadLetterService implements DeadLetterService {
 
   @Override
   public List<DeadLetterActionResult> retry(List<HookId> ids, String sink) throws StoreException {
-    return apply(Action.RETRY, ids, sink, EnumSet.of(PriorOutcome.DEAD));
+    return apply(Action.RETRY, ids, sink, RETRIED);
   }
 
   @Override
@@ -217,7 +217,9 @@ final class ClusterDeadLetterService implements DeadLetterService {
     }
     var parts = DeliveryRequeuer.partition(tx, candidates, null);
     int requeued =
-        action == Action.RETRY ? requeuer.requeue(tx, parts.others(), eligible, null) : 0;
+        action == Action.RETRY
+            ? requeuer.requeue(tx, parts.others(), eligible, null, eligible.equals(RETRIED))
+            : 0;
     if (requeued > 0) {
       watcher.watch(tx, parts.others());
     }

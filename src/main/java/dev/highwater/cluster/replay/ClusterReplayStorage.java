@@ -183,7 +183,13 @@ final class ClusterReplayStorage implements ReplayStorage {
     int retried = parts.retried() + Collections.frequency(outcomes, RequestOutcome.DONE);
     Database.Work<ReplayJob> step =
         tx -> {
-          int requeued = requeuer.requeue(tx, parts.others(), job.eligible(), job.id());
+          int requeued =
+              requeuer.requeue(
+                  tx,
+                  parts.others(),
+                  job.eligible(),
+                  job.id(),
+                  job.kind() == ReplayJob.Kind.DEAD_LETTERS);
           watcher.watch(tx, parts.others());
           return pass.after(found, retried + requeued);
         };
@@ -292,7 +298,7 @@ final class ClusterReplayStorage implements ReplayStorage {
         }
       }
     }
-    int requeued = requeuer.requeue(tx, candidates, job.eligible(), job.id());
+    int requeued = requeuer.requeue(tx, candidates, job.eligible(), job.id(), /* isRetry= */ false);
     watcher.watch(tx, Stream.concat(inserted.stream(), candidates.stream()).toList());
     return inserted.size() + requeued;
   }

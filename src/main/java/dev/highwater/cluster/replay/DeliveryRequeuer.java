@@ -1,11 +1,14 @@
 package dev.highwater.cluster.replay;
 
 import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.replay.RedeliveryBatch;
 import dev.highwater.replay.job.ReplayCandidates.Partition;
+import dev.highwater.store.codec.DeliveryCodec;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,12 +79,15 @@ final class DeliveryRequeuer {
    * Requeues the candidates that are still in an eligible state, and returns their number.
    *
    * @param replay the job, which never requeues its own deliveries; or null
+   * @param isRetry whether they become {@linkplain Delivery#asRetriedDeadLetter retried dead
+   *     letters}
    */
   int requeue(
       Transaction tx,
       List<Candidate> candidates,
       Set<PriorOutcome> eligible,
-      @Nullable HookId replay)
+      @Nullable HookId replay,
+      boolean isRetry)
       throws SQLException {
     if (candidates.isEmpty()) {
       return 0;
@@ -95,8 +101,8 @@ final class DeliveryRequeuer {
       create[i] = candidates.get(i).mayCreate() && eligible.contains(PriorOutcome.FILTERED);
     }
     table.lockExisting(tx, List.of(hooks));
-    int reopened =
-        tx.update(
+    List<DeliveryRow> reopened =
+        tx.query(
             "UPDATE hw_delivery d SET "
                 + RESTART
                 + """
@@ -106,7 +112,10 @@ final class DeliveryRequeuer {
                 WHEN {PENDING} THEN false
                 WHEN {DEAD} THEN ?
                 WHEN {DISCARDED} THEN c.may_create
-                ELSE ? OR c.was_withheld END""",
+                ELSE ? OR c.was_withheld END
+            RETURNING\s"""
+                + DeliveryRow.COLUMNS,
+            DeliveryRow::read,
             replay,
             hooks,
             sinks,
@@ -115,10 +124,13 @@ final class DeliveryRequeuer {
             replay,
             eligible.contains(PriorOutcome.DEAD),
             eligible.contains(PriorOutcome.DELIVERED));
-    if (!eligible.contains(PriorOutcome.FILTERED)) {
-      return reopened;
+    if (isRetry) {
+      markAsRetried(tx, reopened);
     }
-    return reopened
+    if (!eligible.contains(PriorOutcome.FILTERED)) {
+      return reopened.size();
+    }
+    return reopened.size()
         + tx.update(
             """
             INSERT INTO hw_delivery (hook_id, seq, body_bytes, sink, due, redelivered_at, replay)
@@ -130,5 +142,19 @@ final class DeliveryRequeuer {
             hooks,
             sinks,
             create);
+  }
+
+  /** The mark is in the detail, which holds only as long as {@code redelivered_at} stays. */
+  static void markAsRetried(Transaction tx, List<DeliveryRow> rows) throws SQLException {
+    tx.update(
+        """
+        UPDATE hw_delivery d SET detail = c.detail
+        FROM unnest(?::uuid[], ?::text[], ?::bytea[]) c (hook_id, sink, detail)
+        WHERE d.hook_id = c.hook_id AND d.sink = c.sink""",
+        rows.stream().map(DeliveryRow::hookId).toArray(HookId[]::new),
+        rows.stream().map(DeliveryRow::sink).toArray(String[]::new),
+        rows.stream()
+            .map(row -> DeliveryCodec.encode(row.toDelivery(0, 0).asRetriedDeadLetter()))
+            .toArray(byte[][]::new));
   }
 }

@@ -4,6 +4,7 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.ownership.OwnershipCoordinator;
 import dev.highwater.cluster.replay.DeliveryRequeuer.Candidate;
+import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.status.UnreplicatedHookQueries;
 import dev.highwater.hook.HookId;
@@ -46,7 +47,12 @@ final class RedeliveryWatcher {
   private static final int PAGE_SIZE = 500;
 
   private record Watched(
-      HookId hook, String sink, long redeliveredAt, @Nullable HookId replay, UUID epoch) {
+      HookId hook,
+      String sink,
+      long redeliveredAt,
+      @Nullable HookId replay,
+      UUID epoch,
+      boolean isRetry) {
     Candidate candidate() {
       return new Candidate(hook, sink, /* mayCreate= */ true);
     }
@@ -84,9 +90,9 @@ final class RedeliveryWatcher {
     List<Watched> queued =
         tx.query(
             """
-            SELECT hook_id, sink, redelivered_at, replay, (SELECT epoch FROM hw_cluster)
+            SELECT d.*, (SELECT epoch FROM hw_cluster)
             FROM unnest(?::uuid[], ?::text[]) c (hook_id, sink), LATERAL (
-              SELECT redelivered_at, replay, owner, state FROM hw_delivery
+              SELECT * FROM hw_delivery
               WHERE hook_id = c.hook_id AND sink = c.sink OFFSET 0) d
             WHERE owner = {NO_OWNER} AND state = {PENDING} AND redelivered_at > 0""",
             row ->
@@ -95,7 +101,8 @@ final class RedeliveryWatcher {
                     row.getString("sink"),
                     row.getLong("redelivered_at"),
                     row.getObject("replay") == null ? null : Transaction.hookId(row, "replay"),
-                    row.getObject("epoch", UUID.class)),
+                    row.getObject("epoch", UUID.class),
+                    DeliveryRow.read(row).toDelivery(0, 0).isRetriedDeadLetter()),
             candidates.stream().map(Candidate::hook).toArray(HookId[]::new),
             candidates.stream().map(Candidate::sink).toArray(String[]::new));
     tx.afterCommit(() -> queued.forEach(this::offer));
@@ -197,7 +204,9 @@ final class RedeliveryWatcher {
         replay == null ? List.of() : ReplayJobTable.readableWhere(tx, "id = ? FOR UPDATE", replay);
     Set<HookId> stored = hooks.lockExisting(tx, lost.stream().map(Watched::hook).toList());
     List<Candidate> candidates = lost.stream().map(Watched::candidate).toList();
-    int requeued = requeuer.requeue(tx, candidates, EnumSet.allOf(PriorOutcome.class), replay);
+    int requeued =
+        requeuer.requeue(
+            tx, candidates, EnumSet.allOf(PriorOutcome.class), replay, /* isRetry= */ false);
     restoreVersions(tx, lost);
     watch(tx, candidates);
     long withoutHook = lost.stream().filter(one -> !stored.contains(one.hook())).count();
@@ -217,15 +226,22 @@ final class RedeliveryWatcher {
 
   /** A member that returns late may have claimed one after all, and its outcome must count. */
   private static void restoreVersions(Transaction tx, List<Watched> lost) throws SQLException {
-    tx.update(
-        """
+    List<DeliveryRow> retried =
+        tx.query(
+            """
+        WITH restored AS (
         UPDATE hw_delivery d SET redelivered_at = w.redelivered_at
-        FROM unnest(?::uuid[], ?::text[], ?::bigint[]) w (hook_id, sink, redelivered_at)
+        FROM unnest(?::uuid[], ?::text[], ?::bigint[], ?::boolean[]) w (hook_id, sink, redelivered_at, is_retry)
         WHERE d.hook_id = w.hook_id AND d.sink = w.sink
-          AND d.owner + 0 = {NO_OWNER} AND d.state + 0 = {PENDING}""",
-        lost.stream().map(Watched::hook).toArray(HookId[]::new),
-        lost.stream().map(Watched::sink).toArray(String[]::new),
-        lost.stream().mapToLong(Watched::redeliveredAt).toArray());
+          AND d.owner + 0 = {NO_OWNER} AND d.state + 0 = {PENDING}
+        RETURNING d.*, w.is_retry)
+        SELECT * FROM restored WHERE is_retry""",
+            DeliveryRow::read,
+            lost.stream().map(Watched::hook).toArray(HookId[]::new),
+            lost.stream().map(Watched::sink).toArray(String[]::new),
+            lost.stream().mapToLong(Watched::redeliveredAt).toArray(),
+            lost.stream().map(one -> Boolean.toString(one.isRetry())).toArray(String[]::new));
+    DeliveryRequeuer.markAsRetried(tx, retried);
   }
 
   private static ReplayJob withLossNote(ReplayJob job) {

@@ -29,11 +29,7 @@ final class ReplayJobTable {
   private static final String SELECT =
       "SELECT id, job, progress, delivered, dead, dead_in_a_row FROM hw_replay WHERE ";
 
-  private record Outcome(long number, HookId replay, String sink, boolean delivered) {
-    ReplayOutcomeCounts addTo(ReplayOutcomeCounts counts) {
-      return delivered ? counts.plusDelivered() : counts.plusDead();
-    }
-  }
+  private record Outcome(long number, HookId replay, String sink, boolean delivered) {}
 
   private ReplayJobTable() {}
 
@@ -64,7 +60,7 @@ final class ReplayJobTable {
         withProgress(
             ReplayJobCodec.decode(Transaction.hookId(row, "id"), row.getBytes("job")),
             row.getBytes("progress")),
-        new ReplayOutcomeCounts(
+        ReplayOutcomeCounts.ofStored(
             row.getLong("delivered"), row.getLong("dead"), row.getLong("dead_in_a_row")));
   }
 
@@ -114,7 +110,7 @@ final class ReplayJobTable {
         ReplayJobCodec.encode(job),
         counts.delivered(),
         counts.dead(),
-        counts.deadInARow());
+        counts.storedSuperseded());
   }
 
   /** Stores a job's next version. One that stops running loses its runner. */
@@ -182,30 +178,27 @@ final class ReplayJobTable {
 
   private static void addOutcomes(Transaction tx, HookId id, List<Outcome> outcomes)
       throws SQLException {
-    ReplayOutcomeCounts added = ReplayOutcomeCounts.NONE;
-    Map<String, ReplayOutcomeCounts> bySink = new TreeMap<>();
+    Map<String, Long> inARow = new TreeMap<>();
+    Map<String, Long> successes = new TreeMap<>();
     for (Outcome outcome : outcomes) {
-      added = outcome.addTo(added);
-      bySink.put(
-          outcome.sink(),
-          outcome.addTo(bySink.getOrDefault(outcome.sink(), ReplayOutcomeCounts.NONE)));
+      inARow.put(
+          outcome.sink(), outcome.delivered() ? 0 : inARow.getOrDefault(outcome.sink(), 0L) + 1);
+      successes.merge(outcome.sink(), outcome.delivered() ? 1L : 0L, Long::sum);
     }
+    long delivered = outcomes.stream().filter(Outcome::delivered).count();
     tx.update(
         """
         UPDATE hw_replay SET delivered = delivered + ?, dead = dead + ?,
-          dead_in_a_row = ? + CASE WHEN ? THEN dead_in_a_row ELSE 0 END,
           sink_dead_in_a_row = sink_dead_in_a_row || (
             SELECT jsonb_object_agg(s.name, s.in_a_row
               + CASE WHEN s.successes = 0 THEN coalesce((sink_dead_in_a_row ->> s.name)::bigint, 0) ELSE 0 END)
             FROM unnest(?::text[], ?::bigint[], ?::bigint[]) s (name, in_a_row, successes))
         WHERE id = ?""",
-        added.delivered(),
-        added.dead(),
-        added.deadInARow(),
-        added.delivered() == 0,
-        bySink.keySet().toArray(String[]::new),
-        bySink.values().stream().mapToLong(ReplayOutcomeCounts::deadInARow).toArray(),
-        bySink.values().stream().mapToLong(ReplayOutcomeCounts::delivered).toArray(),
+        delivered,
+        outcomes.size() - delivered,
+        inARow.keySet().toArray(String[]::new),
+        inARow.values().stream().mapToLong(Long::longValue).toArray(),
+        successes.values().stream().mapToLong(Long::longValue).toArray(),
         id);
   }
 

@@ -1,6 +1,7 @@
 package dev.highwater.cluster.rows;
 
 import dev.highwater.cluster.database.Transaction;
+import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.HookId;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -51,6 +52,17 @@ public final class DeliveryTable {
             ELSE (n.redelivered_at, n.state, n.attempts) > (d.redelivered_at, d.state, d.attempts)
               AND (d.owner = n.owner OR n.state = {DELIVERED}) END""";
 
+  /**
+   * See {@link dev.highwater.hook.ReplayOutcomeCounts#storedSuperseded}. A repeated report finds
+   * nothing pending.
+   */
+  private static final String COUNT_SUPERSEDED =
+      """
+      UPDATE hw_replay r SET dead_in_a_row = least(r.dead_in_a_row, 0) - ended.count
+      FROM (SELECT n.replay, count(*) FROM n JOIN hw_delivery d USING (hook_id, sink, redelivered_at)
+        WHERE d.state + 0 = {PENDING} GROUP BY n.replay) ended
+      WHERE r.id = ended.replay""";
+
   private static final String MERGE_NEWER =
       UPDATE.formatted("n.due")
           + "AND (n.redelivered_at, n.state, n.attempts) > (d.redelivered_at, d.state, d.attempts)";
@@ -90,7 +102,17 @@ public final class DeliveryTable {
   /** Applies a member's outcomes, which are in the order that it recorded them. */
   public static void merge(Transaction transaction, List<DeliveryRow> rows, long position)
       throws SQLException {
+    // Before the merge, which ends them. A replay's step, too, locks its job before any delivery.
+    run(
+        transaction,
+        COUNT_SUPERSEDED,
+        rows.stream().filter(DeliveryTable::isSupersededReplay).toList(),
+        position);
     run(transaction, MERGE_OUTCOMES, rows, position);
+  }
+
+  private static boolean isSupersededReplay(DeliveryRow row) {
+    return row.replay() != null && DeliveryNote.supersessionOf(row.toDelivery(0, 0)) != null;
   }
 
   /** Updates older rows, and inserts the missing ones of hooks that the database has. */

@@ -280,7 +280,7 @@ public final class OutcomeWriter {
         case DeliveryStateChange.Held s -> {}
         case DeliveryStateChange.Parked s -> {}
         case DeliveryStateChange.Requeued s -> {}
-        case DeliveryStateChange.Superseded s -> counters.delivered(replay, sinkId);
+        case DeliveryStateChange.Superseded s -> counters.superseded(replay, sinkId);
         case DeliveryStateChange.Waiting _, DeliveryStateChange.WaitingInPlace _ -> {}
         case DeliveryStateChange.Sorted s -> {}
       }

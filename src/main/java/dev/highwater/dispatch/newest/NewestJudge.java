@@ -109,6 +109,17 @@ public final class NewestJudge {
     RememberedVersion known =
         key == null || own == null ? null : compare(row, key, sink, own, hook, now);
     if (delivery.isReplay()) {
+      if (delivery.isRetriedDeadLetter()
+          && known != null
+          && own != null
+          && own.isOlderThan(known.version())
+          && (rule != null || wasDeliveredAfterArrival(known, hook))
+          && state.maySkip()) {
+        return superseded(
+            hook,
+            rule == null ? DeliveryNote.Rule.DEBOUNCE : DeliveryNote.Rule.VERSION,
+            known.hook());
+      }
       confirmRaise(row, sink, hook);
       return null;
     }
@@ -148,6 +159,11 @@ public final class NewestJudge {
     return policy.delay() > 0 && until > now && delivery.lastAttemptAt() == 0 && !isRequested
         ? new DeliveryStateChange.Waiting(until, DeliveryNote.Rule.DELAY)
         : null;
+  }
+
+  /** Otherwise its arrival only seems later, because the clock has stepped back since. */
+  private boolean wasDeliveredAfterArrival(RememberedVersion known, Hook hook) {
+    return known.expiresAt() - RememberedVersion.LIFETIME.toMillis() > gate.arrivalOf(hook);
   }
 
   /** An operator's retry ends the waits of a delivery, but a newer hook may still replace it. */

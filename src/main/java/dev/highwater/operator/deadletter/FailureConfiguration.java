@@ -13,6 +13,7 @@ import dev.highwater.store.ReadBudget;
 import dev.highwater.task.BackgroundTask;
 import dev.highwater.task.Phase;
 import java.time.Clock;
+import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -34,8 +35,15 @@ class FailureConfiguration {
       FailedDeliveryReader deliveries,
       FailedHookReader hooks,
       DeadLetterService letters,
+      DeliveryRetrier retrier,
       SourceDirectory sources) {
-    return new FailureGroupService(deliveries, hooks, letters, sources);
+    return new FailureGroupService(deliveries, hooks, letters, retrier, sources);
+  }
+
+  @Bean
+  DeliveryRetrier deliveryRetrier(
+      DeadLetterService letters, HookSearch hooks, SourceDirectory sources) {
+    return new DeliveryRetrier(letters, hooks, sources, Duration.ofSeconds(3));
   }
 
   @Bean

@@ -34,6 +34,7 @@ record FailureGroupService(
     FailedDeliveryReader deliveries,
     FailedHookReader hooks,
     DeadLetterService letters,
+    DeliveryRetrier retrier,
     SourceDirectory sources) {
 
   /** A list covers 10,000 rows. */
@@ -123,7 +124,7 @@ record FailureGroupService(
     List<DeadLetterActionResult> results = new ArrayList<>();
     for (int i = 0; i < ids.size(); i += DeadLetterService.MAX_PAGE_SIZE) {
       int end = Math.min(ids.size(), i + DeadLetterService.MAX_PAGE_SIZE);
-      results.addAll(apply(state, action, ids.subList(i, end), sink));
+      results.addAll(apply(state, action, source, ids.subList(i, end), sink));
     }
     return progressOf(results, next);
   }
@@ -141,9 +142,10 @@ record FailureGroupService(
   }
 
   private List<DeadLetterActionResult> apply(
-      FailureState state, Action action, List<HookId> ids, String sink) throws StoreException {
+      FailureState state, Action action, SourceRef source, List<HookId> ids, String sink)
+      throws StoreException {
     if (action == Action.RETRY) {
-      return letters.retry(ids, sink);
+      return retrier.retry(source, ids, sink);
     }
     if (state == FailureState.FAILING) {
       return letters.giveUp(ids, sink);

@@ -14,12 +14,13 @@ final class HookActionViews {
   private HookActionViews() {}
 
   /**
-   * Pending deliveries to one sink that were not changed at once or, with the reason whole-batch,
-   * deliveries of batches that also hold events that the search did not match.
+   * Pending deliveries to one sink that were not changed at once, retried ones that were superseded
+   * or, with the reason whole-batch, deliveries of batches that also hold events that the search
+   * did not match.
    *
    * @param sink absent for whole-batch
    * @param reason after-attempt, not-pending, running, queued, behind, unclaimed, older-release,
-   *     sink-removed, unavailable, unknown or whole-batch
+   *     sink-removed, superseded, unavailable, unknown or whole-batch
    * @param detail the reason as a sentence
    * @param otherEvents for whole-batch, the events in the changed hooks that do not match the
    *     search's event id or type

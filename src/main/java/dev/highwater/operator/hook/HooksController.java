@@ -5,7 +5,9 @@ import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.EnvelopeIds;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.deadletter.DeadLetterErrorMapper;
+import dev.highwater.operator.deadletter.DeliveryRetrier;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
@@ -41,6 +43,7 @@ import org.springframework.web.bind.annotation.RestController;
 final class HooksController {
   private final HookSearch hooks;
   private final DeadLetterService letters;
+  private final DeliveryRetrier retrier;
   private final HookRedactor secrets;
   private final WriteQueueStatusReader queue;
   private final PullViewReader pulls;
@@ -48,6 +51,7 @@ final class HooksController {
   HooksController(
       HookSearch hooks,
       DeadLetterService letters,
+      DeliveryRetrier retrier,
       HookRedactor secrets,
       WriteQueueStatusReader queue,
       PullSinks pullSinks,
@@ -56,6 +60,7 @@ final class HooksController {
     this.pulls = new PullViewReader(pullSinks, leases, clock, queue);
     this.hooks = hooks;
     this.letters = letters;
+    this.retrier = retrier;
     this.secrets = secrets;
     this.queue = queue;
   }
@@ -148,6 +153,25 @@ final class HooksController {
       @PathVariable HookId id, @RequestParam(required = false) @Nullable String sink)
       throws StoreException {
     DeadLetterActionResult.Done done = DeadLetterErrorMapper.orThrow(letters.redeliver(id, sink));
+    return new RedeliveryResult(done.deliveries(), HookActionViews.notesOf(List.of(done)));
+  }
+
+  /**
+   * Retries a hook's pending delivery or dead letter at one sink. Unlike a redelivery, it repeats
+   * no success and puts no old state over new. The note superseded says so if that is known within
+   * 3 s.
+   */
+  @OpenApiName("retryHook")
+  @PostMapping("/{id}/retry")
+  @RequiresRole(Role.OPERATOR)
+  @ResponseStatus(HttpStatus.ACCEPTED)
+  RedeliveryResult retry(@PathVariable HookId id, @RequestParam String sink) throws StoreException {
+    SourceRef source = orNotFound(id, hooks.findHead(id)).hook().content().source();
+    DeadLetterActionResult result = retrier.retry(source, List.of(id), sink).getFirst();
+    if (result instanceof DeadLetterActionResult.NothingToRedeliver) {
+      throw ApiException.conflict("The hook has no pending delivery or dead letter at that sink.");
+    }
+    DeadLetterActionResult.Done done = DeadLetterErrorMapper.orThrow(result);
     return new RedeliveryResult(done.deliveries(), HookActionViews.notesOf(List.of(done)));
   }
 

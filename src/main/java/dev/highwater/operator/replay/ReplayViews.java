@@ -60,7 +60,8 @@ final class ReplayViews {
    * @param due deliveries queued by this replay
    * @param skipped items skipped because their state had changed, and quarantined requests that
    *     still fail verification or were dropped as handshakes
-   * @param delivered queued deliveries that succeeded
+   * @param delivered queued deliveries that succeeded or were superseded
+   * @param superseded those of the delivered that were not sent, because the sink has newer state
    * @param dead queued deliveries that were dead-lettered
    */
   @OpenApiName("Replay.Shown")
@@ -84,6 +85,7 @@ final class ReplayViews {
       long due,
       long skipped,
       long delivered,
+      long superseded,
       long dead) {
     static JobView of(ReplayStatus view, ClockHistory history, EventRule events) {
       ReplayJob job = view.job();
@@ -108,6 +110,7 @@ final class ReplayViews {
           job.cursor().moved(),
           job.cursor().skipped(),
           view.tally().delivered(),
+          view.tally().superseded(),
           view.tally().dead());
     }
 

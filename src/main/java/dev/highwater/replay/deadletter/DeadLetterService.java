@@ -1,9 +1,11 @@
 package dev.highwater.replay.deadletter;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.store.StoreException;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,9 @@ public interface DeadLetterService {
 
   /** Maximum dead letters discarded per call. */
   int MAX_DISCARD_BATCH = 256;
+
+  /** What {@link #retry} makes pending. A redelivery always selects more. */
+  Set<PriorOutcome> RETRIED = Set.of(PriorOutcome.DEAD);
 
   /**
    * Lists dead letters newest first, including those of removed sinks. Concurrent changes do not
@@ -67,7 +72,8 @@ public interface DeadLetterService {
 
   /**
    * Like {@link #redeliver}, but only where the delivery is still pending or a dead letter, so that
-   * one that has succeeded since it was selected is not repeated.
+   * one that has succeeded since it was selected is not repeated. A dead letter gives way to newer
+   * state, as in a replay of dead letters.
    */
   List<DeadLetterActionResult> retry(List<HookId> ids, String sink) throws StoreException;
 

@@ -186,7 +186,7 @@ public final class LocalDeadLetterService implements DeadLetterService {
 
   @Override
   public List<DeadLetterActionResult> retry(List<HookId> ids, String sink) throws StoreException {
-    return actions.apply(DeliveryRequest.Action.RETRY, ids, sink, EnumSet.of(PriorOutcome.DEAD));
+    return actions.apply(DeliveryRequest.Action.RETRY, ids, sink, RETRIED);
   }
 
   @Override

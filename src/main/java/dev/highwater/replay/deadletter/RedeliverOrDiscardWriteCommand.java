@@ -81,7 +81,8 @@ public final class RedeliverOrDiscardWriteCommand
     for (Target one : targets) {
       if (eligible.isEmpty()
           ? batch.discard(one.candidate(), one.id(), one.source())
-          : batch.makeDue(one.candidate(), eligible, null)) {
+          : batch.makeDue(
+              one.candidate(), eligible, null, eligible.equals(DeadLetterService.RETRIED))) {
         affected++;
         if (removal != null) {
           removals.add(removal.apply(one));

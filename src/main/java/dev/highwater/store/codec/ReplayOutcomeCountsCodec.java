@@ -3,7 +3,7 @@ package dev.highwater.store.codec;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayOutcomeCounts;
 
-/** Encodes the outcome counts of a replay, format 1: delivered(8) dead(8) dead-in-a-row(8). */
+/** Encodes the outcome counts of a replay, format 1: delivered(8) dead(8) negated-superseded(8). */
 public final class ReplayOutcomeCountsCodec {
   private static final int VERSION = 1;
 
@@ -14,7 +14,7 @@ public final class ReplayOutcomeCountsCodec {
         .u8(VERSION)
         .i64(tally.delivered())
         .i64(tally.dead())
-        .i64(tally.deadInARow())
+        .i64(tally.storedSuperseded())
         .toBytesWithChecksum();
   }
 
@@ -25,7 +25,7 @@ public final class ReplayOutcomeCountsCodec {
    */
   public static ReplayOutcomeCounts decode(HookId id, byte[] value) {
     var reader = ByteReader.value("the outcome row of replay " + id, value, VERSION);
-    var tally = new ReplayOutcomeCounts(reader.i64(), reader.i64(), reader.i64());
+    var tally = ReplayOutcomeCounts.ofStored(reader.i64(), reader.i64(), reader.i64());
     reader.expectEnd();
     return tally;
   }

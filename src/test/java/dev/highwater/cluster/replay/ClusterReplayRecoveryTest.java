@@ -138,6 +138,30 @@ class ClusterReplayRecoveryTest {
   }
 
   @Test
+  void aRetriedDeadLetterThatTheDatabaseLostStillGivesWayToANewerVersion() {
+    a.set(
+            "highwater.sources.once.sinks[0].order-by=source",
+            "highwater.sources.once.sinks[0].version=body:v")
+        .start();
+    cluster.consumer().respondWith("once", 410);
+    String old = a.send("once", "{\"v\":1}");
+    awaitState(a.api(), old, "dead");
+    cluster.consumer().respondWith("once", 204);
+    awaitState(a.api(), a.send("once", "{\"v\":2}"), "delivered");
+    a.stop();
+    TestDatabase backup = cluster.database().backUp();
+    cluster.database().execute("DELETE FROM hw_lease");
+    holdBackClaims("once");
+    a.start();
+
+    a.api().post("/api/v1/hooks/" + old + "/retry?sink=out", null).is(202);
+    cluster.database().restore(backup);
+
+    awaitState(a.api(), old, "delivered");
+    assertThat(cluster.consumer().deliveriesOf(old)).isEmpty();
+  }
+
+  @Test
   void aFinishedJobSaysThatTheDatabaseLostWhatItTookFromTheArchive(
       @TempDir Path archive, @TempDir Path peersArchive) {
     a.set("highwater.archive.to=" + archive, "highwater.archive.segment-age=1s").start();
