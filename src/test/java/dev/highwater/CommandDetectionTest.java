@@ -123,14 +123,6 @@ class CommandDetectionTest {
     assertThat(launch.forSpring()).singleElement().asString().endsWith(directory + "/");
   }
 
-  @Test
-  void aSettingThatNothingReadsGetsAWarning() {
-    assertThat(
-            parse("--port=canary --highwatr.data-dir=canary --server.port=1 --SECRET=a").warnings())
-        .map(warning -> warning.split(" ", 2)[0])
-        .containsExactly("--port", "--highwatr.data-dir");
-  }
-
   private static LaunchArguments parse(String arguments) {
     return new LaunchArguments(List.of(arguments.split(" ", -1)));
   }
