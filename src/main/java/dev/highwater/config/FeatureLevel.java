@@ -26,7 +26,7 @@ public enum FeatureLevel {
    */
   COMPUTED_KEYS(3),
 
-  /** Hooks that are stored without their credential, and the types that hand over their secret. */
+  /** The source types that hand over their secret. */
   SAFE_DEFAULTS(4);
 
   /** The level of this release. */

@@ -129,7 +129,10 @@ public enum TroubleKind {
   FLAWED_SOURCE("source_flawed", WARNING, "source.flawed", "source.corrected"),
   /** A sender has handed over a signing secret, which an admin must check and set. */
   OFFERED_SECRET("secret_offered", WARNING, "secret.offered", null),
-  /** An unverified source has a catch URL, but requests still come to its usual URL. */
+  /**
+   * An unverified source has a catch URL, but its usual URL is open, or requests to it wait in the
+   * quarantine.
+   */
   USUAL_URL("usual_url", WARNING, "usual_url.used", null),
   /**
    * A node or source lacks what a sink needs, such as an SSL bundle, or the egress policy refuses

@@ -61,11 +61,12 @@ class ReleasedDedupeKeysTest {
           String body = new String(hook.content().body(), UTF_8);
           types.add(type);
 
-          assertThat(DedupeLookup.originalOf(handle, resent(hook.content(), body), hook.at()))
+          DedupeValue original =
+              DedupeLookup.originalOf(handle, resent(hook.content(), body), hook.at());
+          // Different events can share Mailgun's stored key, so it is not looked up.
+          assertThat(original == null ? null : original.id())
               .as(type)
-              .isNotNull()
-              .extracting(DedupeValue::id)
-              .isEqualTo(hook.content().id());
+              .isEqualTo(type.equals("mailgun") ? null : hook.content().id());
           assertThat(
                   DedupeLookup.originalOf(
                       handle,
