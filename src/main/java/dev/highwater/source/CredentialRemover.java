@@ -8,6 +8,7 @@ import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.redaction.RequestTokens;
 import dev.highwater.redaction.SecretLocations;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -46,11 +47,15 @@ public final class CredentialRemover {
   private static boolean isReadLater(Source source, Hook.Content hook, Hook.Content removed) {
     Predicate<String> changes =
         name -> !hook.headers().all(name).equals(removed.headers().all(name));
-    SignatureRenewer renewer = source.verifier().renewer();
-    if (renewer.obstacle() == null
-        && (!hook.target().equals(removed.target())
-            || renewer.headers().stream().anyMatch(changes))) {
-      return true;
+    SecretLocations locations = source.secretLocations();
+    // A signature may cover a handshake's verify token, but not a token that is a proof itself.
+    if (Collections.disjoint(locations.headers(), locations.signatureHeaders())) {
+      SignatureRenewer renewer = source.verifier().renewer();
+      if (renewer.obstacle() == null
+          && (!hook.target().equals(removed.target())
+              || renewer.headers().stream().anyMatch(changes))) {
+        return true;
+      }
     }
     return EventField.of(source.dedupe().configuredKey()).headerNames().stream().anyMatch(changes)
         || source.sinks().stream().anyMatch(sink -> readsHeader(sink, changes));

@@ -40,6 +40,8 @@ class CredentialRemoverTest {
   @CsvSource({
     "type=bearer, Authorization, 'Bearer ',",
     "type=gitlab, X-Gitlab-Token, '',",
+    "type=gitlab secrets[1]=whsec_a2tra2tra2tra2tra2tra2tra2tra2tr, X-Gitlab-Token, '',",
+    "type=azure-event-grid, Authorization, 'Bearer ',",
     "type=telegram, X-Telegram-Bot-Api-Secret-Token, '',",
     "type=okta, Authorization, '',",
     "type=cloudevents, , , access_token",
