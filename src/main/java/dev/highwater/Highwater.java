@@ -103,14 +103,13 @@ public class Highwater {
       System.err.println("Warning: " + noTrust);
     }
     var launch = new LaunchArguments(arguments);
-    launch.warnings().forEach(warning -> System.err.println("Warning: " + warning));
     if (launch.check() != null) {
       int status = checkAndReport(launch, arguments.contains(LaunchArguments.JSON));
       System.exit(StandardOutput.checked(status, System.out, System.err));
     }
     if (launch.mistake() != null) {
-      // Only a warning: a command line that started the first release must still start a node.
-      System.err.println("Warning: " + launch.mistake() + " It is ignored; see --help.");
+      System.err.println("highwater cannot start: " + launch.mistake() + " See --help.");
+      System.exit(2);
     }
     String[] settings = settingsOf(launch);
     if (settings == null) {

@@ -26,11 +26,6 @@ final class LaunchArguments {
   private static final Pattern FILE_SETTING =
       Pattern.compile("(?i)--spring\\.config\\.(additional[-_]?location|location|import)");
 
-  /** Upper-case names are taken to be meant for placeholders. */
-  private static final Pattern READ_SETTING =
-      Pattern.compile(
-          "--([A-Z].*|debug|trace|(highwater|spring|server|management|logging|info)\\..*)");
-
   private static final Pattern BARE_SETTING = Pattern.compile("--[^=]+\\.[^=]+");
   private static final Pattern WITH_ONE_DASH =
       Pattern.compile("-D?(highwater|spring|server|management|logging)\\..*");
@@ -39,7 +34,6 @@ final class LaunchArguments {
   private final List<String> files = new ArrayList<>();
   private final List<String> settings = new ArrayList<>();
   private final List<String> mistakes = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
 
   LaunchArguments(List<String> arguments) {
     boolean isCheck = hasCheck(arguments);
@@ -132,10 +126,6 @@ final class LaunchArguments {
         && !name.matches("--(highwater|logging)\\..*")
         && !FILE_SETTING.matcher(name).matches()) {
       mistakes.add(name + " does not name a settings file; use --config=FILE.");
-    } else if (name.startsWith("--") && !READ_SETTING.matcher(name).matches()) {
-      warnings.add(
-          SettingsErrorMasker.maskName(name)
-              + " is not a setting. It has no effect unless a placeholder refers to it.");
     }
   }
 
@@ -147,10 +137,6 @@ final class LaunchArguments {
   /** Describes the first argument that cannot have an effect, such as {@code --chek}. */
   @Nullable String mistake() {
     return mistakes.isEmpty() ? null : mistakes.getFirst();
-  }
-
-  List<String> warnings() {
-    return warnings;
   }
 
   /**
