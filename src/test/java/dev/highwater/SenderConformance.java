@@ -220,7 +220,7 @@ abstract class SenderConformance {
 
   @Test
   void getIsRefusedWhereItsQueryWouldBeUnsignedOrDropped() {
-    assertThat(define(TWILIO, "").is(400).body()).contains("forward: [query]");
+    assertThat(define(TWILIO, ",'forward':['method']").is(400).body()).contains("forward: [query]");
     assertThat(
             define("'type':'github','secrets':['s'],'methods':['GET']", ",'forward':['query']")
                 .is(400)

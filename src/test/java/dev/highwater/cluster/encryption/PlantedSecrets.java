@@ -45,7 +45,7 @@ record PlantedSecrets(String token, String catchPath, String hookId, List<String
             "x".repeat(2000),
             "Authorization",
             "Bearer " + token,
-            "Cookie",
+            "X-Session",
             all.get(3));
     node.post("guarded", "{}", "Authorization", all.get(4)).is(200);
     cluster.consumer().awaitDelivery(id);
