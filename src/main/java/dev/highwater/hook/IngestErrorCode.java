@@ -22,7 +22,10 @@ public enum IngestErrorCode {
       "verification_failed", 401, "The request is not signed as this source requires."),
   /** Check {@code allow-from}, and behind a proxy {@code trusted-proxies}. */
   CLIENT_REFUSED("client_refused", 403, "This source does not accept requests from this address."),
-  /** The {@code verify-token} is wrong, or the source has {@code handshake: off}. */
+  /**
+   * The {@code verify-token} is wrong, or the source has {@code handshake: off} or takes no more
+   * offered secrets.
+   */
   HANDSHAKE_REFUSED("handshake_refused", 403, "This source rejected the handshake."),
   /** Check the tenant and source in the URL, or the catch URL. */
   UNKNOWN_SOURCE("unknown_source", 404, "There is no such source."),

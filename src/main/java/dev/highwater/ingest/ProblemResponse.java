@@ -180,7 +180,8 @@ public record ProblemResponse(
       case VERIFICATION_FAILED ->
           "Check the signature or token. The operator can see the cause under Rejections.";
       case CLIENT_REFUSED -> "Ask the operator to add the address to the source's allow list.";
-      case HANDSHAKE_REFUSED -> "Check the verify token and that the handshake is enabled.";
+      case HANDSHAKE_REFUSED ->
+          "Check the verify token and that the handshake is enabled. A secret is taken only until one has verified a hook, and while fewer than 20 wait.";
       case UNKNOWN_SOURCE, NOT_FOUND ->
           "Send hooks to /webhooks/{source}, /webhooks/{tenant}/{source} or /in/{token}. "
               + "Paths are case-sensitive. A sub-path needs the tenant, as in /webhooks/default/{source}/{path}.";
