@@ -1,6 +1,5 @@
 package dev.highwater.cli;
 
-import dev.highwater.hook.RawQuery;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.net.PlainHttpClients;
 import dev.highwater.net.ProxyRouter;
@@ -305,7 +304,7 @@ final class HookForwarder implements AutoCloseable {
 
   private String targetOf(JsonNode hook) {
     String query =
-        Stream.of(RawQuery.of(hook.path("target").asString()).split("&", -1))
+        Stream.of(hook.path("target").asString().replaceFirst("^[^?]*\\??", "").split("&", -1))
             .filter(parameter -> !parameter.endsWith("(hidden)"))
             .collect(Collectors.joining("&"));
     return ForwardedTarget.of(

@@ -197,7 +197,10 @@ final class PullClient implements AutoCloseable {
   /** The node's own words refer to a header and a route, which the command's user does not set. */
   private String explain(int status, String detail) {
     return switch (status) {
-      case 401 -> "The token was refused. It is wrong, or " + sink + " is not a pull sink.";
+      case 401 ->
+          "The token was refused. It is wrong, or "
+              + sink
+              + " is not a pull sink. Use the public port, which takes hooks.";
       case 404 -> "There is no pull sink at " + sink + ". Use the public port, which takes hooks.";
       default -> detail;
     };
