@@ -92,7 +92,7 @@ function part(sink, refresh) {
         { class: 'row' },
         h('h2', {}, sinkName(sink)),
         badges(subjectOf(sink)),
-        breaker.state === 'open' && h('span', { class: 'soft small' }, 'next probe ', breaker.nextProbe ? time(breaker.nextProbe) : 'soon'),
+        breaker.state === 'open' && h('span', { class: 'soft small' }, breaker.nextProbe ? ['next probe ', time(breaker.nextProbe)] : 'waits for a retry or a new hook'),
       ),
       h(
         'div',

@@ -171,8 +171,8 @@ public final class SinkTroubleDetector implements TroubleDetector {
                 + nameOf(sink)
                 + (breaker.answering() ? " has refused its latest hooks" : " is down"),
             causeOf(sink),
-            "Repair the consumer, or correct the sink's settings. It is probed automatically, and"
-                + " Try now probes it at once.")
+            "Repair the consumer, or correct the sink's settings. Then press Try now, or wait for"
+                + " the next probe or retry.")
         .withSince(timeOfStamp.apply(breaker.since()))
         .withCount(sink.pending())
         .withLink(pageOf(sink));

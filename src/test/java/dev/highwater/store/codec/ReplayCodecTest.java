@@ -137,8 +137,13 @@ class ReplayCodecTest {
     var tally = new ReplayOutcomeCounts(1, 2, 3);
     byte[] value = ReplayOutcomeCountsCodec.encode(tally);
     assertThat(HEX.formatHex(value))
-        .startsWith("01" + "0000000000000001" + "0000000000000002" + "0000000000000003");
+        .startsWith("01" + "0000000000000001" + "0000000000000002" + "fffffffffffffffd");
     assertThat(ReplayOutcomeCountsCodec.decode(ID, value)).isEqualTo(tally);
+  }
+
+  @Test
+  void deadLettersInARowOfAnOlderReleaseAreNotTakenForSupersededOnes() {
+    assertThat(ReplayOutcomeCounts.ofStored(1, 2, 2)).isEqualTo(new ReplayOutcomeCounts(1, 2, 0));
   }
 
   @Test
