@@ -40,6 +40,11 @@ class ConsoleRecoveryTest extends ConsoleFixture {
       browser.awaitText("1 compared, 1 missing. Nothing was requested.");
       browser.awaitText("evt_old");
       browser.screenshotOfWholePage("recovery", 1280);
+      browser.awaitText(": 1 missing");
+      browser.press("Dismiss");
+      browser.awaitText("stop counting as missing");
+      browser.pressWithin("dialog", "Dismiss");
+      browser.awaitText("nothing missing since");
       assertThat(browser.browserErrors()).isEmpty();
     }
   }
