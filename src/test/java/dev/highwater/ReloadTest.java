@@ -213,10 +213,10 @@ class ReloadTest extends ReloadingNodeFixture {
     configure(source);
     await().until(() -> api.get("/api/v1/tenants/default/sources/kept").status() == 200);
     String catchUrls = "/api/v1/tenants/default/sources/kept/catch-urls";
-    assertThat(api.call("POST", catchUrls, "{}").status()).isEqualTo(201);
     configure();
     awaitState("held");
     List<String> ids = List.of(send("kept"), send("kept"), send("kept"));
+    assertThat(api.call("POST", catchUrls, "{}").status()).isEqualTo(201);
 
     assertThat(reload().json().at("/nodes/0/removed/0").asString()).isEqualTo("default/kept");
     assertThat(post("kept").status()).isEqualTo(404);

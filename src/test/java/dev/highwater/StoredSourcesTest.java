@@ -372,12 +372,12 @@ class StoredSourcesTest {
         assertThat(post(context, "/webhooks/acme/shop").statusCode()).isEqualTo(404);
         var created = context.getBean(StoredSourceService.class).create(SHOP, document(service));
         revision = ((SourceChangeOutcome.Done) created).revision();
+        assertThat(post(context, "/webhooks/acme/shop").statusCode()).isEqualTo(201);
         var minted =
             (CatchUrlChangeResult.Created) context.getBean(CatchUrlService.class).create(SHOP, "");
         path = "/in/" + minted.token();
         assertThat(minted.toString() + created).doesNotContain(minted.token());
         assertThat(post(context, path).statusCode()).isEqualTo(201);
-        assertThat(post(context, "/webhooks/acme/shop").statusCode()).isEqualTo(201);
         await().until(() -> service.deliveries().size() == 2);
       }
       try (var context = start()) {

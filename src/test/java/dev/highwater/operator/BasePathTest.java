@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
@@ -25,6 +26,12 @@ class BasePathTest extends OperatorApiFixture {
   private static final String SHOP = "/api/v1/tenants/default/sources/shop";
 
   @Autowired ClaimUrlFactory claims;
+
+  /** A catch URL closes it, and the tests share the source. */
+  @AfterEach
+  void openUsualUrl() {
+    api.delete(SHOP + "/catch-urls/0");
+  }
 
   private String post(String path) {
     return provider.post(path, "{}").is(201).json().path("id").asString();

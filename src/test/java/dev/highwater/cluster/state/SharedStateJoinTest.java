@@ -38,6 +38,7 @@ class SharedStateJoinTest {
   void storesAreMergedUnlessTheirSourcesDiffer() {
     a.set(LOCAL).start();
     b.set(LOCAL).start();
+    HookId hook = HookId.parse(a.send("shop", "{\"n\":1}"));
     JsonNode urlOfA = shop.createUrl(a);
     JsonNode urlOfB = shop.createUrl(b);
     assertThat(urlOfA.path("id")).isEqualTo(urlOfB.path("id"));
@@ -46,7 +47,6 @@ class SharedStateJoinTest {
     own.create(b, "out").is(201);
     shop.setPaused(b, "out", true);
     b.api().call("PUT", LIMIT, "{\"hooks-per-second\": 7}").is(200);
-    HookId hook = HookId.parse(a.send("shop", "{\"n\":1}"));
     String claim =
         Objects.requireNonNull(b.bean(ClaimUrlFactory.class).of(hook))
             .substring(EXTERNAL_URL.length());

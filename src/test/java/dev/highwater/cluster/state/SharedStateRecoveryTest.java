@@ -60,12 +60,12 @@ class SharedStateRecoveryTest {
     var changed = new StoredSourceClient(cluster, "changed");
     deleted.create(a, "out").is(201);
     String tag = changed.create(a, "out", "kept").is(201).tag();
-    JsonNode url = changed.createUrl(a);
     deleted.setPaused(a, "out", true);
     changed.setPaused(a, "out", true);
     changed.setPaused(a, "kept", true);
     b.send("deleted", "{}");
     String id = b.send("changed", "{}");
+    JsonNode url = changed.createUrl(a);
     cutOff(b);
 
     assertThat(unconfirmed(changed.revoke(a, url))).contains("b");
