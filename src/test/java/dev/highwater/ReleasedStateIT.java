@@ -9,15 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What a killed node and a killed member of 1.1.0 stored is read whole: pull offers, split parts,
@@ -30,12 +26,6 @@ class ReleasedStateIT {
   private static final Path NODE = ReleaseBaseline.DIRECTORY.resolve(RELEASE + "node.zip");
   private static final Path MEMBER = ReleaseBaseline.DIRECTORY.resolve(RELEASE + "member.zip");
   private static final Path DUMP = ReleaseBaseline.DIRECTORY.resolve(RELEASE + "member.sql");
-
-  /** The variables of the writing steps, and the time of the kill. */
-  private static final String SAVED = "saved/variables.json";
-
-  /** Between the short waits of the fixtures, which take minutes, and the long ones of a day. */
-  private static final Duration DOWNTIME = Duration.ofMinutes(20);
 
   /** Counts are flushed every ten seconds, and a backup follows within ten more. */
   private static final Duration UNTIL_FLUSHED = Duration.ofSeconds(25);
@@ -171,23 +161,17 @@ class ReleasedStateIT {
           scenario.play(RELEASE + "write-log.yml", node, new ReleaseBaseline());
         }
       }
-      var saved = new TreeMap<>(scenario.saved());
-      saved.put("killed", Instant.now().toString());
-      Files.createDirectories(home.resolve(SAVED).getParent());
-      JsonMapper.shared().writeValue(home.resolve(SAVED), saved);
+      ReleaseRecording.save(home, scenario.saved());
     }
   }
 
   private ReleaseBaseline read(
       String kind, String settings, @Nullable TestDatabase database, String... topics)
       throws Exception {
-    Instant killed = Instant.parse(saved().getOrDefault("killed", ""));
-    // The node's clock can be set only in whole seconds.
-    Duration skew =
-        Duration.ofSeconds(Duration.between(Instant.now(), killed.plus(DOWNTIME)).toSeconds());
+    Duration skew = ReleaseRecording.skew(home);
     try (var scenario = new ReleaseScenario(home)) {
       if (database != null) {
-        skewEveryClock(database, skew);
+        ReleaseRecording.skewEveryClock(database, skew);
         scenario.use(database);
       }
       configure(scenario, home, kind, settings);
@@ -195,25 +179,10 @@ class ReleasedStateIT {
     }
   }
 
-  /** {@link TestDatabase#skewClock} leaves out the clock that a starting node reads first. */
-  private static void skewEveryClock(TestDatabase database, Duration skew) {
-    database.execute("CREATE SCHEMA skewed");
-    for (String clock : List.of("now", "clock_timestamp")) {
-      database.execute(
-          """
-          CREATE FUNCTION skewed.%s() RETURNS timestamptz LANGUAGE sql
-          AS 'SELECT pg_catalog.%s() + make_interval(secs => %d)'
-          """
-              .formatted(clock, clock, skew.toSeconds()));
-    }
-    database.execute(
-        "ALTER DATABASE " + database.name() + " SET search_path = public, skewed, pg_catalog");
-  }
-
   private ReleaseBaseline play(
       ReleaseScenario scenario, Map<String, String> environment, String... topics)
       throws Exception {
-    scenario.define(saved());
+    scenario.define(ReleaseRecording.saved(home));
     scenario.recordFieldsOnlyIfAsked();
     try (var node = HighwaterProcess.start(home, environment)) {
       var facts = new ReleaseBaseline();
@@ -231,13 +200,5 @@ class ReleasedStateIT {
         scenario.read(RELEASE + "stored-config.yml")
             + scenario.read(RELEASE + kind + "-config.yml")
             + settings);
-  }
-
-  private Map<String, String> saved() {
-    Map<String, String> saved = new TreeMap<>();
-    JsonMapper.shared()
-        .readTree(home.resolve(SAVED))
-        .forEachEntry((name, value) -> saved.put(name, value.asString()));
-    return saved;
   }
 }
