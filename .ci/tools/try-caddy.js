@@ -206,7 +206,8 @@ async function holdsHooksAfterACrash(caddies) {
 
 /** @param {Caddy[]} caddies */
 async function letsConsumersPullFromADrainingNode(caddies) {
-  assert((await fetch(`http://127.0.0.1:${operatorPort}/api/v1/drain`, { method: 'POST' })).ok);
+  const admin = { authorization: `Bearer ${fs.readFileSync(path.join(work, 'data/admin.token'), 'utf8').trim()}` };
+  assert((await fetch(`http://127.0.0.1:${operatorPort}/api/v1/drain`, { method: 'POST', headers: admin })).ok);
   await waitUntil('the node is not ready', node, async () => (await readiness()) === 503);
   // Several health checks, which Caddy does not report in the same way in every version.
   await setTimeout(1000);

@@ -220,7 +220,8 @@ async function serverKeepsHooksOnItsVolume(image, server) {
  */
 async function demoPrintsItsToken(image, demo) {
   const node = await up(image, demo);
-  const token = /console with the token (\w+)/.exec(node.log())?.[1] ?? assert.fail('the demo printed no token');
+  await waitUntil('the demo prints its link', node, () => node.log().includes('#token='));
+  const token = /console\/#token=(\w+)/.exec(node.log())?.[1] ?? assert.fail('the demo printed no token');
   assert.match(await (await me(token)).text(), /"admin"/);
   assert.equal((await post('demo', githubHook())).status, 201);
   await waitUntil('the hook is logged', node, () => node.log().includes('got hook'));
