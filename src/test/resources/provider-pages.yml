@@ -308,7 +308,7 @@ monday:
   setup:
     - >-
       For webhooks that are not signed, use the type [`none`](none.md) with a [custom handshake](../reference/custom-handshakes.md)
-      and a name that cannot be guessed. To accept only one account, name its `accountId` in `jwt.claims`.
+      and a [catch URL](../guides/catch-urls.md). To accept only one account, name its `accountId` in `jwt.claims`.
   limits:
     - *token-only
     - The token contains an API token, so it is not forwarded to your application.

@@ -186,7 +186,8 @@ final class ProviderPage {
       return;
     }
     List<String> samples = SampleEvents.of(type.name()).names();
-    paragraph("Press *Send a test* on the source's page in the console, or run this with the node's [token](../guides/access.md):");
+    paragraph(
+        "Press *Send a test* on the source's page in the console, or run this with the node's [token](../guides/access.md):");
     blocks.add(
         "```sh\ncurl -H \"Authorization: Bearer $HIGHWATER_TOKEN\" \\\n  -X POST 'http://localhost:8081/api/v1/tenants/default/sources/%s/test%s'\n```"
             .formatted(name, samples.isEmpty() ? "" : "?sample=" + samples.getFirst()));
