@@ -30,7 +30,7 @@ public final class TestAttempts {
             id(seq),
             new SourceRef("acme", "stripe"),
             "POST",
-            "/in/acme/stripe?x=1&odd=\"<100%>{|}",
+            "/in/acme/stripe",
             headers,
             body,
             RECEIVED_AT,

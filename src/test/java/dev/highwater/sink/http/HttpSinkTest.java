@@ -81,7 +81,7 @@ class HttpSinkTest {
         .deliver(new DeliveryAttempt(first.hook(), 7, null));
 
     ScriptedHttp1Server.Request request = peer.requests().getFirst();
-    assertThat(request.line()).isEqualTo("POST /hooks?x=1&odd=\"<100%>{|} HTTP/1.1");
+    assertThat(request.line()).isEqualTo("POST /hooks HTTP/1.1");
     assertThat(request.body()).isEqualTo(BODY);
     assertThat(request.headers())
         .containsExactlyInAnyOrder(
@@ -110,13 +110,15 @@ class HttpSinkTest {
     ScriptedHttp1Server peer = peer((request, wire) -> wire.status(200));
     sink(Map.of("url", peer.url() + "/ü%2F?team=日&e=e\u0301")).deliver(attempt());
     assertThat(peer.requests().getFirst().line())
-        .isEqualTo("POST /hooks/%C3%BC%2F?team=%E6%97%A5&e=e%CC%81&x=1&odd=\"<100%>{|} HTTP/1.1");
+        .isEqualTo("POST /hooks/%C3%BC%2F?team=%E6%97%A5&e=e%CC%81 HTTP/1.1");
   }
 
   @Test
-  void theQueryOfTheUrlIsKept() throws Exception {
+  void theHooksQueryFollowsThatOfTheUrlByteForByte() throws Exception {
     ScriptedHttp1Server peer = peer((request, wire) -> wire.status(200));
-    sink(Map.of("url", peer.url() + "/a%2Fb?token=x%20y&z")).deliver(attempt());
+    sink(Map.of("url", peer.url() + "/a%2Fb?token=x%20y&z"))
+        .deliver(
+            attempt().with("/in/acme/stripe?token=theirs&x=1&odd=\"<100%>{|}", Headers.none()));
     assertThat(peer.requests().getFirst().line())
         .isEqualTo("POST /hooks/a%2Fb?token=x%20y&z&x=1&odd=\"<100%>{|} HTTP/1.1");
   }
