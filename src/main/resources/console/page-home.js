@@ -209,9 +209,9 @@ async function latestHooks(filter, signal) {
   if (filter.tenant && filter.source) {
     return empty('No hooks yet. Send a test from the page of ', h('a', { href: sourcePage(filter.tenant, filter.source) }, filter.source), '.');
   }
-  /** @type {{ items: { name: string, settings: { type?: string } }[] }} */
+  /** @type {{ items: { name: string, settings: { type?: string }, usualUrlClosed: boolean }[] }} */
   const { items } = await get('tenants/default/sources', { limit: 200 }, signal);
-  const open = items.find(({ settings }) => settings.type === 'none');
+  const open = items.find(({ settings, usualUrlClosed }) => settings.type === 'none' && !usualUrlClosed);
   if (!open) {
     return empty('No hooks yet. Point a sender at the address of a ', h('a', { href: '#/sources' }, 'source'), ', or send a test from its page.');
   }

@@ -115,7 +115,9 @@ const columns = (signal) => [
   {
     label: 'Address',
     kind: 'acts',
-    cell: ({ tenant, name, settings }) =>
-      h('div', { class: 'row' }, copy(publicAddress() + hookPath(tenant, name, settings), `The address of ${name}`, { text: 'Copy address', label: `Copy the address of ${name}` })),
+    cell: ({ tenant, name, settings, usualUrlClosed }) =>
+      usualUrlClosed
+        ? 'Catch URLs only'
+        : h('div', { class: 'row' }, copy(publicAddress() + hookPath(tenant, name, settings), `The address of ${name}`, { text: 'Copy address', label: `Copy the address of ${name}` })),
   },
 ];

@@ -41,7 +41,7 @@ export async function source(view, values) {
         : found.warning
           ? state('warn', `Needs repair: ${found.warning}`)
           : found.settings.type?.trim().toLowerCase() === 'none'
-            ? 'No verification: anyone who knows the address can send hooks.'
+            ? `No verification: anyone who knows ${found.usualUrlClosed ? 'a catch URL' : 'the address'} can send hooks.`
             : `Verifies every request with the ${found.settings.type} scheme.`,
       liveBadges({ tenant, source: name }, signal),
       canEdit && copy(async () => (await get(`${sourcePath(tenant, name)}/yaml`)).yaml, 'The YAML', { text: 'Copy as YAML', tone: '' }),
@@ -49,7 +49,7 @@ export async function source(view, values) {
     ),
     egress,
     problemList(() => problemsOf({ tenant, source: name }), signal),
-    card(
+    !found.usualUrlClosed && card(
       'Address',
       h(
         'div',

@@ -75,7 +75,9 @@ public abstract class SenderProofConformance extends OperatorConformance {
   @Test
   protected void aCatchUrlClosesTheUsualUrlOfAnUnverifiedSource() {
     define(UNSIGNED, "one");
+    assertThat(b.get(sourcePath()).json().path("usualUrlClosed").asBoolean()).isFalse();
     String url = createCatchUrl().path("path").asString();
+    assertThat(b.get(sourcePath()).json().path("usualUrlClosed").asBoolean()).isTrue();
 
     consumer.awaitDelivery(idOf(nodes.get(1).provider().post(url, "{}")));
     String held = send(1, "{}", "X-Gitlab-Token", TOKEN, "X-Api-Key", "ordinary");

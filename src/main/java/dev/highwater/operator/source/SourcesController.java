@@ -12,6 +12,7 @@ import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.http.UnconfirmedMembersHeader;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.SinkEgressCheck;
 import dev.highwater.source.Source;
@@ -51,18 +52,21 @@ import org.springframework.web.bind.annotation.RestController;
 final class SourcesController {
   private final StoredSourceService sources;
   private final SourceDirectory directory;
+  private final CatchUrlDirectory catchUrls;
   private final RegistryChangeLock changes;
   private final SinkEgressCheck egress;
 
   SourcesController(
       StoredSourceService sources,
       SourceDirectory directory,
+      CatchUrlDirectory catchUrls,
       RegistryChangeLock changes,
       SinkEgressCheck egress) {
     this.egress = egress;
     this.changes = changes;
     this.sources = sources;
     this.directory = directory;
+    this.catchUrls = catchUrls;
   }
 
   /**
@@ -88,6 +92,7 @@ final class SourcesController {
    * @param revision changes on every update; also sent as the {@code ETag}
    * @param problem why it is unusable and its hooks get 503; absent if usable
    * @param warning which settings hold a mask instead of a value; absent if none does
+   * @param usualUrlClosed whether catch URLs have replaced its usual URL
    * @param settings the fields of SourceSettings, with numbers as text, secrets and other sensitive
    *     values replaced by (hidden), and lists of secrets by their size
    * @param pathMisses how often each configured body path found no value
@@ -103,24 +108,26 @@ final class SourcesController {
       @Nullable Instant changedAt,
       @Nullable String problem,
       @Nullable String warning,
+      boolean usualUrlClosed,
       Map<String, Object> settings,
       List<BodyPathMissView> pathMisses,
-      @Nullable EgressView egress) {
-    static SourceResponse of(
-        SourceView view, SourceDirectory directory, @Nullable EgressView egress) {
-      return new SourceResponse(
-          view.ref().tenant(),
-          view.ref().name(),
-          view.stored(),
-          view.revision() == 0 ? null : view.revision(),
-          ApiTimestamps.of(view.createdAt()),
-          ApiTimestamps.of(view.changedAt()),
-          view.problem(),
-          view.warning(),
-          view.document(),
-          BodyPathMissView.of(directory.find(view.ref())),
-          egress);
-    }
+      @Nullable EgressView egress) {}
+
+  private SourceResponse responseOf(SourceView view, @Nullable EgressView refusals) {
+    Source source = directory.find(view.ref());
+    return new SourceResponse(
+        view.ref().tenant(),
+        view.ref().name(),
+        view.stored(),
+        view.revision() == 0 ? null : view.revision(),
+        ApiTimestamps.of(view.createdAt()),
+        ApiTimestamps.of(view.changedAt()),
+        view.problem(),
+        view.warning(),
+        source != null && catchUrls.closesUsualUrl(source),
+        view.document(),
+        BodyPathMissView.of(source),
+        refusals);
   }
 
   /** Lists tenants by name. */
@@ -148,8 +155,7 @@ final class SourcesController {
       @RequestParam(required = false) @Nullable String cursor) {
     SourcePage page = sources.list(tenant, cursor, ApiPage.limit(limit));
     return new ApiPage<>(
-        page.sources().stream().map(view -> SourceResponse.of(view, directory, null)).toList(),
-        page.next());
+        page.sources().stream().map(view -> responseOf(view, null)).toList(), page.next());
   }
 
   /** Returns a source. */
@@ -211,7 +217,7 @@ final class SourcesController {
     }
     return ResponseEntity.status(status)
         .headers(headers -> addRevision(headers, view.revision()))
-        .body(SourceResponse.of(view, directory, refusals));
+        .body(responseOf(view, refusals));
   }
 
   private static void addRevision(HttpHeaders headers, long revision) {
