@@ -17,7 +17,6 @@ import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.NettyCustomizer;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.EOFException;
@@ -112,37 +111,7 @@ final class RedisConnection implements AutoCloseable {
    * @return the reply; fails with an {@link IOException} if the connection ends
    */
   CompletableFuture<RedisReply> send(CommandType type, CommandArgs<byte[], byte[]> arguments) {
-    return send(new Command<>(type, new RedisReplyOutput(guard), arguments));
-  }
-
-  /**
-   * Announces an argument of that length and never sends it. A server that refuses the length
-   * replies at once, and any other keeps waiting, so the connection is of no further use.
-   */
-  CompletableFuture<RedisReply> announce(int bytes) {
-    return send(
-        new Command<>(CommandType.ECHO, new RedisReplyOutput(guard)) {
-          @Override
-          public void encode(ByteBuf buffer) {
-            buffer.writeCharSequence("*2\r\n$4\r\nECHO\r\n$" + bytes + "\r\n", UTF_8);
-          }
-        });
-  }
-
-  /** Sends an argument of that length in a command that the server reads whole and then refuses. */
-  CompletableFuture<RedisReply> sendFiller(int bytes) {
-    return send(
-        new Command<>(CommandType.XADD, new RedisReplyOutput(guard)) {
-          @Override
-          public void encode(ByteBuf buffer) {
-            buffer.writeCharSequence("*2\r\n$4\r\nXADD\r\n$" + bytes + "\r\n", UTF_8);
-            buffer.ensureWritable(bytes + 2).writeZero(bytes).writeCharSequence("\r\n", UTF_8);
-          }
-        });
-  }
-
-  private CompletableFuture<RedisReply> send(Command<byte[], byte[], RedisReply> plain) {
-    var command = new AsyncCommand<>(plain);
+    var command = new AsyncCommand<>(new Command<>(type, new RedisReplyOutput(guard), arguments));
     var reply = new CompletableFuture<RedisReply>();
     var _ =
         command.whenComplete(

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param clientsBytes the memory that all clients share, or 0 for no limit
  */
 record RedisServerLimits(long maxBytes, String setting, long clientsBytes) {
-  static final String BULK = "proto-max-bulk-len";
-  static final String BUFFER = "client-query-buffer-limit";
+  private static final String BULK = "proto-max-bulk-len";
+  private static final String BUFFER = "client-query-buffer-limit";
 
-  static final String CLIENTS = "maxmemory-clients";
+  private static final String CLIENTS = "maxmemory-clients";
 
   /**
    * The limits for one client cannot be below 1 MiB. The buffer also holds the start of the next
    * command.
    */
-  static final int ALWAYS_ACCEPTED_BYTES = 1_000_000;
+  private static final int ALWAYS_ACCEPTED_BYTES = 1_000_000;
 
   /** The server raises a lower {@code maxmemory-clients} to this. */
   private static final int MIN_CLIENTS_BYTES = 128 * 1024;
@@ -76,8 +76,8 @@ record RedisServerLimits(long maxBytes, String setting, long clientsBytes) {
     return maxBytes < Long.MAX_VALUE && clientsBytes == 0;
   }
 
-  /** What a loss without an error points to. */
-  String silentSetting() {
-    return clientsBytes > 0 ? CLIENTS : BUFFER + " and " + CLIENTS;
+  /** What a connection that is lost on a large body points to. */
+  String suspectSettings() {
+    return clientsBytes > 0 ? CLIENTS : BULK + ", " + BUFFER + " and " + CLIENTS;
   }
 }

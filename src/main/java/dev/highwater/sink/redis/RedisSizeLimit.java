@@ -1,9 +1,5 @@
 package dev.highwater.sink.redis;
 
-import static dev.highwater.sink.redis.RedisServerLimits.ALWAYS_ACCEPTED_BYTES;
-import static dev.highwater.sink.redis.RedisServerLimits.BUFFER;
-import static dev.highwater.sink.redis.RedisServerLimits.BULK;
-import static dev.highwater.sink.redis.RedisServerLimits.CLIENTS;
 
 import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryOutcome;
@@ -18,24 +14,20 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The largest body that a server takes. A server closes the connection on a larger one, which would
- * fail every command behind it. If the user may not read the limits, a body above the largest so
- * far is therefore tried on a connection of its own, one body at a time. Thread-safe.
+ * Keeps a body that the server may not take off the shared connection. A server closes the
+ * connection on such a body, which would fail every command behind it. Unless the server's limits
+ * settle the matter, a body above the largest so far gets a connection of its own, one body at a
+ * time. Thread-safe.
  */
 final class RedisSizeLimit {
   private static final String THREAD = "highwater-redis-large";
-
-  /** A refusal takes one round trip. */
-  private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(2);
-
-  private static final int CONFIRMATIONS = 3;
 
   /** Opens another connection to the same server and database. */
   interface Opener {
     RedisConnection open() throws IOException, InterruptedException;
   }
 
-  /** The server did not take a body, because of its size. */
+  /** The server did not take a large body. */
   static final class RefusedSizeException extends IOException {
     private final transient DeliveryOutcome outcome;
 
@@ -49,7 +41,6 @@ final class RedisSizeLimit {
     }
   }
 
-  /** Has neither if the connection was lost. */
   private record Trial(@Nullable RedisReply reply, @Nullable IOException failure) {}
 
   private final Opener opener;
@@ -107,19 +98,10 @@ final class RedisSizeLimit {
     } finally {
       trials.release();
     }
-    if (trial.reply() != null) {
-      return trial.reply();
-    }
     if (trial.failure() != null) {
       throw trial.failure();
     }
-    // This takes seconds, for which other large bodies must not wait.
-    try {
-      throw DeadlineRunner.run(
-          THREAD, () -> causeOfLoss(bytes), Duration.ofNanos(deadline - System.nanoTime()));
-    } catch (TimeoutException e) {
-      throw dropped(bytes);
-    }
+    return trial.reply();
   }
 
   /** An operator who has raised a limit expects a redelivery to pass. */
@@ -142,62 +124,15 @@ final class RedisSizeLimit {
       throws InterruptedException {
     try (RedisConnection own = opener.open()) {
       RedisReply reply = own.send(CommandType.XADD, arguments).get();
-      return isLengthError(reply) ? new Trial(null, tooLarge(bytes, BULK)) : new Trial(reply, null);
+      return isLengthError(reply) ? new Trial(null, dropped(bytes)) : new Trial(reply, null);
     } catch (ExecutionException lost) {
-      return new Trial(null, null);
+      return new Trial(null, dropped(bytes));
     } catch (IOException e) {
       return new Trial(null, e);
     }
   }
 
-  /** The server's reset often overtakes its error reply, so ask again without the body. */
-  private IOException causeOfLoss(int bytes) throws InterruptedException {
-    if (limits.clientsBytes() > 0) {
-      // The server rounds a buffer up by as much as a quarter. A smaller body would fit alone.
-      return bytes > limits.clientsBytes() / 4 * 3 ? tooLarge(bytes, CLIENTS) : dropped(bytes);
-    }
-    try (RedisConnection own = opener.open()) {
-      RedisReply reply = own.announce(bytes).get(REFUSAL_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-      return isLengthError(reply) ? tooLarge(bytes, BULK) : dropped(bytes);
-    } catch (ExecutionException e) {
-      return dropped(bytes);
-    } catch (TimeoutException lengthIsAllowed) {
-      return exceedsBuffer(bytes) ? tooLarge(bytes, BUFFER) : dropped(bytes);
-    } catch (IOException e) {
-      return e;
-    }
-  }
-
-  /**
-   * A server at its buffer limit sends no error, just like a broken network. But only the limit
-   * lets as many bytes pass in pieces, and then ends the connection on a single argument. Repeated,
-   * so that a flaky network cannot look the same by chance.
-   */
-  private boolean exceedsBuffer(int bytes) throws InterruptedException {
-    for (int round = 0; round < CONFIRMATIONS; round++) {
-      if (!passesOnlyInPieces(bytes)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private boolean passesOnlyInPieces(int bytes) throws InterruptedException {
-    try (RedisConnection own = opener.open()) {
-      for (long sent = 0; sent < bytes; sent += ALWAYS_ACCEPTED_BYTES) {
-        own.sendFiller(ALWAYS_ACCEPTED_BYTES).get();
-      }
-      try {
-        own.sendFiller(bytes).get();
-        return false;
-      } catch (ExecutionException lostAgain) {
-        return true;
-      }
-    } catch (ExecutionException | IOException e) {
-      return false;
-    }
-  }
-
+  /** The server's reset often overtakes this reply, so both count as the same failure. */
   private static boolean isLengthError(RedisReply reply) {
     return reply instanceof RedisReply.ErrorReply error
         && error.message().contains("invalid bulk length");
@@ -216,6 +151,6 @@ final class RedisSizeLimit {
             "connection lost on a body of "
                 + bytes
                 + " bytes; check the server's "
-                + limits.silentSetting()));
+                + limits.suspectSettings()));
   }
 }

@@ -32,18 +32,14 @@ class RedisSizeLimitTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '"',
-      textBlock =
-          """
-          -config | proto-max-bulk-len        | the body of 9000000 bytes exceeds the server's proto-max-bulk-len
-          +config | proto-max-bulk-len        | the body of 9000000 bytes exceeds the server's proto-max-bulk-len
-          +config | client-query-buffer-limit | the body of 9000000 bytes exceeds the server's client-query-buffer-limit
-          +config | maxmemory-clients         | the body of 9000000 bytes exceeds the server's maxmemory-clients
-          -config | client-query-buffer-limit | the body of 9000000 bytes exceeds the server's client-query-buffer-limit
-          """)
-  void anOversizedBodyIsNamedAndSparesTheOthers(String permission, String limit, String detail)
+  @CsvSource({
+    "+config, proto-max-bulk-len",
+    "+config, client-query-buffer-limit",
+    "+config, maxmemory-clients",
+    "-config, proto-max-bulk-len",
+    "-config, client-query-buffer-limit"
+  })
+  void anOversizedBodySparesTheOthersAndIsFinalOnlyOverAKnownLimit(String permission, String limit)
       throws Exception {
     try (var server =
             new ServerProcess(
@@ -67,7 +63,14 @@ class RedisSizeLimitTest {
 
       List<DeliveryOutcome> outcomes = TestAttempts.deliverAtOnce(sink, sizes);
 
-      assertThat(outcomes.remove(20)).isEqualTo(DeliveryOutcome.Permanent.tooLarge(detail));
+      assertThat(outcomes.remove(20))
+          .isEqualTo(
+              permission.equals("+config")
+                  ? DeliveryOutcome.Permanent.tooLarge(
+                      "the body of 9000000 bytes exceeds the server's " + limit)
+                  : DeliveryOutcome.Transient.refusal(
+                      "connection lost on a body of 9000000 bytes; check the server's"
+                          + " proto-max-bulk-len, client-query-buffer-limit and maxmemory-clients"));
       assertThat(outcomes).hasOnlyElementsOfType(DeliveryOutcome.Delivered.class);
       admin.execute("SELECT", "2");
       assertThat(admin.execute("XLEN", "hooks")).isEqualTo(39L);
@@ -139,7 +142,8 @@ class RedisSizeLimitTest {
       admin.execute("CONFIG", "SET", "maxmemory-clients", "500000");
 
       assertThat(sink.deliver(TestAttempts.of(1, new byte[499_000])))
-          .isInstanceOf(DeliveryOutcome.Permanent.class);
+          .isInstanceOfSatisfying(
+              DeliveryOutcome.Transient.class, lost -> assertThat(lost.isRefusal()).isTrue());
       assertThat(sink.deliver(TestAttempts.of(2, new byte[990_000])))
           .isInstanceOf(DeliveryOutcome.Permanent.class);
     }
@@ -163,7 +167,7 @@ class RedisSizeLimitTest {
           .isEqualTo(
               DeliveryOutcome.Transient.refusal(
                   "connection lost on a body of 3000000 bytes; check the server's"
-                      + " client-query-buffer-limit and maxmemory-clients"));
+                      + " proto-max-bulk-len, client-query-buffer-limit and maxmemory-clients"));
 
       link.breakAfter(Long.MAX_VALUE);
       assertThat(sink.deliver(TestAttempts.of(1, new byte[3_000_000])))
@@ -199,34 +203,6 @@ class RedisSizeLimitTest {
               DeliveryOutcome.Transient.class, full -> assertThat(full.isRefusal()).isTrue());
       assertThat(sink.deliver(TestAttempts.of(3, new byte[10])))
           .isInstanceOf(DeliveryOutcome.Delivered.class);
-    }
-  }
-
-  /** Each takes 2 s to diagnose, so in turns they would outlast the sink's timeout. */
-  @Test
-  void manyBodiesOverAnUnknownBufferLimitAreAllNamed() throws Exception {
-    try (var server =
-            new ServerProcess(
-                directory,
-                "redis-server",
-                "--bind",
-                "127.0.0.1",
-                "--port",
-                "PORT",
-                "--client-query-buffer-limit",
-                "1mb");
-        var admin =
-            new RedisTestClient(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
-        Sink sink = sink(server.port())) {
-      admin.execute("ACL", "SETUSER", "hooks", "on", ">right", "~*", "+@all", "-config");
-      List<Integer> sizes =
-          IntStream.range(0, 64).mapToObj(n -> n == 63 ? 1_010_000 : 1_100_000).toList();
-
-      List<DeliveryOutcome> outcomes = TestAttempts.deliverAtOnce(sink, sizes);
-
-      assertThat(outcomes.removeLast()).isInstanceOf(DeliveryOutcome.Delivered.class);
-      assertThat(outcomes).allMatch(one -> one.detail().contains("body of 1100000 bytes exceeds"));
     }
   }
 
