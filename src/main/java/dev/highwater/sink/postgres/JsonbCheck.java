@@ -1,12 +1,25 @@
 package dev.highwater.sink.postgres;
 
-import java.util.BitSet;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStreamReader;
+import java.util.Arrays;
 import java.util.HexFormat;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Decides whether a body is offered to {@code jsonb}: strict JSON in UTF-8, without an escaped NUL
- * or half a surrogate pair. It copies nothing. The server has the last word, since the limits of
- * numbers and nesting are its own, but each body that it rejects costs a batch several statements.
+ * or half a surrogate pair. It copies no string value. The server has the last word, since the
+ * limits of numbers and nesting are its own, but each body that it rejects costs a batch several
+ * statements.
  */
 final class JsonbCheck {
   static final int NOT_JSON = -1;
@@ -19,168 +32,72 @@ final class JsonbCheck {
    */
   static final int MAX_ADDED_DIGITS = 16_000_000;
 
-  private final byte[] text;
-  private int at;
-  private long addedDigits;
+  private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(UTF_8);
 
-  private JsonbCheck(byte[] text) {
-    this.text = text;
-  }
+  /** The limits are beyond the server's, and only bound the parser's memory. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(100_000)
+                  .maxNumberLength(200_000)
+                  .maxNameLength(Integer.MAX_VALUE)
+                  .maxStringLength(Integer.MAX_VALUE)
+                  .build())
+          .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          .build();
+
+  private JsonbCheck() {}
 
   /** Returns the offset of the JSON text, which follows a byte order mark, or {@link #NOT_JSON}. */
   static int startOf(byte[] body) {
-    var check = new JsonbCheck(body);
-    int start = check.take("\u00ef\u00bb\u00bf") ? check.at : 0;
-    return check.document() ? start : NOT_JSON;
+    int mark = BYTE_ORDER_MARK.length;
+    int start =
+        Arrays.equals(body, 0, Math.min(mark, body.length), BYTE_ORDER_MARK, 0, mark) ? mark : 0;
+    // Given bytes, Jackson would also take UTF-16 and overlong UTF-8.
+    var text =
+        new InputStreamReader(
+            new ByteArrayInputStream(body, start, body.length - start), UTF_8.newDecoder());
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
+      return isOneBoundedValue(json) && hasStorableEscapes(body) ? start : NOT_JSON;
+    } catch (JacksonException | NumberFormatException _) {
+      return NOT_JSON;
+    }
   }
 
-  private boolean document() {
-    var isObject = new BitSet();
-    int depth = 0;
-    for (int values = 0; values < MAX_VALUES; values++) {
-      if (depth > 0 && isObject.get(depth) && !(token('"') && string() && token(':'))) {
+  private static boolean isOneBoundedValue(JsonParser json) {
+    int values = 0;
+    double addedDigits = 0;
+    do {
+      JsonToken token = json.nextToken();
+      if (token == JsonToken.VALUE_NUMBER_FLOAT) {
+        String number = json.getString();
+        int exponent = Math.max(number.indexOf('e'), number.indexOf('E')) + 1;
+        addedDigits += exponent == 0 ? 0 : Math.abs(Double.parseDouble(number.substring(exponent)));
+      }
+      if (token == null
+          || addedDigits > MAX_ADDED_DIGITS
+          || ((token.isScalarValue() || token.isStructStart()) && ++values > MAX_VALUES)) {
         return false;
       }
-      boolean opensObject = token('{');
-      if (opensObject || token('[')) {
-        if (!token(opensObject ? '}' : ']')) {
-          isObject.set(++depth, opensObject);
-          continue;
-        }
-      } else if (!scalar()) {
+    } while (!json.streamReadContext().inRoot());
+    return json.nextToken() == null;
+  }
+
+  /** Takes valid JSON, in which every backslash starts an escape. */
+  private static boolean hasStorableEscapes(byte[] json) {
+    char previous = ' ';
+    for (int i = 0; i < json.length; i++) {
+      char unit = ' ';
+      if (json[i] == '\\' && json[++i] == 'u') {
+        unit = (char) HexFormat.fromHexDigits(new String(json, i + 1, 4, US_ASCII));
+        i += 4;
+      }
+      if (unit == 0 || Character.isHighSurrogate(previous) != Character.isLowSurrogate(unit)) {
         return false;
       }
-      while (depth > 0 && token(isObject.get(depth) ? '}' : ']')) {
-        depth--;
-      }
-      if (depth == 0) {
-        skipSpace();
-        return at == text.length;
-      }
-      if (!token(',')) {
-        return false;
-      }
-    }
-    return false;
-  }
-
-  private boolean scalar() {
-    return take('"') ? string() : take("true") || take("false") || take("null") || number();
-  }
-
-  private boolean number() {
-    take('-');
-    if (!(take('0') || digits()) || (take('.') && !digits())) {
-      return false;
-    }
-    if (!take('e') && !take('E')) {
-      return true;
-    }
-    if (!take('+')) {
-      take('-');
-    }
-    int start = at;
-    if (!digits()) {
-      return false;
-    }
-    long exponent = 0;
-    for (int i = start; i < at && exponent <= MAX_ADDED_DIGITS; i++) {
-      exponent = 10 * exponent + text[i] - '0';
-    }
-    addedDigits += exponent;
-    return addedDigits <= MAX_ADDED_DIGITS;
-  }
-
-  private boolean digits() {
-    int start = at;
-    while (peek() >= '0' && peek() <= '9') {
-      at++;
-    }
-    return at > start;
-  }
-
-  /** Reads from after the opening quote. */
-  private boolean string() {
-    while (true) {
-      int next = peek();
-      at++;
-      if (next == '"') {
-        return true;
-      }
-      if (next < ' ' || (next == '\\' && !escape()) || (next > 0x7F && !multibyte(next))) {
-        return false;
-      }
-    }
-  }
-
-  private boolean escape() {
-    if (!take('u')) {
-      int escaped = peek();
-      at++;
-      return "\"\\/bfnrt".indexOf(escaped) >= 0;
-    }
-    char unit = hex();
-    return Character.isHighSurrogate(unit)
-        ? take("\\u") && Character.isLowSurrogate(hex())
-        : unit != 0 && !Character.isLowSurrogate(unit);
-  }
-
-  /** Reads four hexadecimal digits; 0 if they are not there. */
-  private char hex() {
-    int unit = 0;
-    for (int i = 0; i < 4; i++) {
-      if (!HexFormat.isHexDigit(peek())) {
-        return 0;
-      }
-      unit = unit << 4 | HexFormat.fromHexDigit(text[at++]);
-    }
-    return (char) unit;
-  }
-
-  /** Reads the rest of a character by RFC 3629, which excludes overlong forms and surrogates. */
-  private boolean multibyte(int first) {
-    int min = first == 0xE0 ? 0xA0 : first == 0xF0 ? 0x90 : 0x80;
-    int max = first == 0xED ? 0x9F : first == 0xF4 ? 0x8F : 0xBF;
-    return first >= 0xC2
-        && first <= 0xF4
-        && takeBetween(min, max)
-        && (first < 0xE0 || takeBetween(0x80, 0xBF))
-        && (first < 0xF0 || takeBetween(0x80, 0xBF));
-  }
-
-  private boolean token(char expected) {
-    skipSpace();
-    return take(expected);
-  }
-
-  private void skipSpace() {
-    while (peek() == ' ' || peek() == '\n' || peek() == '\r' || peek() == '\t') {
-      at++;
-    }
-  }
-
-  private boolean take(String expected) {
-    int start = at;
-    for (int i = 0; i < expected.length(); i++) {
-      if (!take(expected.charAt(i))) {
-        at = start;
-        return false;
-      }
+      previous = unit;
     }
     return true;
-  }
-
-  private boolean take(char expected) {
-    return takeBetween(expected, expected);
-  }
-
-  private boolean takeBetween(int min, int max) {
-    boolean found = peek() >= min && peek() <= max;
-    at += found ? 1 : 0;
-    return found;
-  }
-
-  private int peek() {
-    return at < text.length ? text[at] & 0xFF : -1;
   }
 }

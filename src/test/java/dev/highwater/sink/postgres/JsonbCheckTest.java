@@ -61,6 +61,23 @@ class JsonbCheckTest {
   }
 
   @Test
+  void takesWhatTheServerTakesBeyondJacksonsDefaultLimits() {
+    for (String json :
+        List.of(
+            "[".repeat(5_000) + "]".repeat(5_000),
+            "9".repeat(100_000),
+            "{\"" + "k".repeat(100_000) + "\":\"\\\\u0000\"}")) {
+      assertThat(JsonbCheck.startOf(json.getBytes(UTF_8))).isZero();
+    }
+  }
+
+  @Test
+  void theTextStartsAfterOneByteOrderMark() {
+    assertThat(JsonbCheck.startOf("\ufeff{}".getBytes(UTF_8))).isEqualTo(3);
+    assertThat(JsonbCheck.startOf("\ufeff\ufeff{}".getBytes(UTF_8))).isEqualTo(JsonbCheck.NOT_JSON);
+  }
+
+  @Test
   void boundsTheNumberOfValues() {
     String values = "0,".repeat(JsonbCheck.MAX_VALUES - 2);
 
