@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,9 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/**
- * A hook with a slightly wrong URL gets 404, and is listed under the source that it was meant for.
- */
+/** A hook with a wrong URL gets 404, and is listed under a source only if the URL names it. */
 class MistypedUrlTest {
   private static TestConsumer consumer;
   private static ConfigurableApplicationContext context;
@@ -78,84 +75,33 @@ class MistypedUrlTest {
     assertThat(api.get("/api/v1/rejections?tenant=shop").body()).doesNotContain("orders");
   }
 
-  @Test
-  void aUrlWithoutItsTenantIsListedUnderTheOnlySourceOfThatName() {
-    String document =
-"""
-{"type": "none", "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
-            .formatted(consumer.url("out"));
-    for (String source :
-        List.of("north/sources/only", "north/sources/both", "south/sources/both")) {
-      api.post("/api/v1/tenants/" + source, document).is(201);
-    }
-    provider.post("/webhooks/only", "{}").is(404);
-    provider.post("/webhooks/both", "{}").is(404);
-
-    assertThat(api.get("/api/v1/rejections?tenant=north").body())
-        .contains("mistyped_url", "/webhooks/north/only")
-        .doesNotContain("both");
-  }
-
   @ParameterizedTest
   @CsvSource({
-    "space,%20",
-    "extension,.json",
-    "newline,%0D%0A",
-    "query,&a=1/2",
-    "escaped,%3Fa=1",
-    "session,;jsessionid=1"
+    "a, /webhooks/a",
+    "b, /webhooks/typos/B",
+    "c, /webhooks/typos/c.json",
+    "d, /webhook/typos/d",
+    "e, /in/TOKEN%20",
+    "f, /proxy/in/TOKEN",
+    "g, /webhooks/in/TOKEN",
+    "h, /in/in/TOKEN"
   })
-  void aUrlWithAStrayEndIsListedUnderItsSourceWithoutItsToken(String name, String end) {
-    String source = "/api/v1/tenants/stray/sources/" + name;
-    api.post(
-            source,
-"""
-{"type": "none", "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
-                .formatted(consumer.url("out")))
-        .is(201);
-    String catchUrl = api.post(source + "/catch-urls", "{}").is(201).json().path("path").asString();
-
-    provider.post(catchUrl + end, "{}").is(404);
-    provider.post("/webhooks/stray/" + name + end, "{}").is(404);
-
-    assertThat(api.get("/api/v1/rejections?tenant=stray&source=" + name).body())
-        .contains("should end with its token", "should end in /webhooks/stray/" + name)
-        .doesNotContain(catchUrl.substring("/in/".length()));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "a, none, /webhook/prefix/a, true",
-    "b, none, /api/Webhooks/prefix/b/, true",
-    "c, github, /proxy/IN/TOKEN, true",
-    "d, none, /api/prefix/d, false",
-    "e, github, /webhook/prefix/e, false",
-    "f, github, /webhooks/webhooks/prefix/f, true",
-    "g, none, /in/prefix/g, true",
-    "h, none, /webhooks/in/TOKEN, true",
-    "i, none, /in/in/TOKEN, true",
-    "j, none, /webhooks/other/prefix/j, false",
-    "k, none, /api/webhooks/prefix/k/orders/shop, true",
-    "l, github, /proxy/in/TOKEN/orders, true"
-  })
-  void aPathWithAWrongStartIsListedUnderItsSourceUnlessAScannerMaySendIt(
-      String name, String type, String path, boolean isListed) {
-    String source = "/api/v1/tenants/prefix/sources/" + name;
-    String secrets = type.equals("none") ? "" : "\"secrets\": [\"a-long-enough-secret\"],";
+  void aMistypedUrlIsListedWithoutItsSourceOrToken(String name, String path) {
+    String source = "/api/v1/tenants/typos/sources/" + name;
     String document =
         """
-        {"type": "%s", %s "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
-            .formatted(type, secrets, consumer.url("out"));
+        {"type": "none", "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
+            .formatted(consumer.url("out"));
     api.post(source, document).is(201);
     String catchUrl = api.post(source + "/catch-urls", "{}").is(201).json().path("path").asString();
     String token = catchUrl.substring("/in/".length());
+    String before = api.get("/api/v1/rejections").body();
 
-    assertThat(provider.post(path.replace("TOKEN", token), "{}").is(404).body())
-        .contains(path.matches("/(webhooks|in)/.*") ? "unknown_source" : "not_found");
+    provider.post(path.replace("TOKEN", token), "{}").is(404);
 
-    String listed = api.get("/api/v1/rejections?tenant=prefix&source=" + name).body();
-    assertThat(listed).doesNotContain(token);
-    assertThat(listed.contains("as /webhooks/prefix/" + name)).isEqualTo(isListed);
+    assertThat(api.get("/api/v1/rejections").body()).isNotEqualTo(before).doesNotContain(token);
+    assertThat(api.get("/api/v1/rejections?tenant=typos&source=" + name).json().path("items"))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -163,10 +109,7 @@ class MistypedUrlTest {
     "a, GET, /webhooks/methods/a?text=hello world, true",
     "b, GET, /webhooks/methods/b?text=order#7, true",
     "c, DELETE, /webhooks/methods/c#top, true",
-    "d, GET, /webhook/methods/d?text=hello, true",
-    "h, GET, /webhook/methods/h?text=hello world, true",
     "e, GET, /webhooks/methods/e#top, false",
-    "f, GET, /webhook/methods/f, false",
     "g, OPTIONS, /webhooks/methods/g?text=hello world, false"
   })
   void aFlawedUrlIsListedForEveryMethodThatItsSourceTakes(

@@ -223,24 +223,6 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
   }
 
   @Test
-  void hooksWithAMistypedUrlAreAProblemOfTheirSource() throws IOException {
-    apply(source("typed", "type: none", ""));
-    provider.get("/webhooks/Typed").is(404);
-    post("other/typed").is(404);
-    for (String name : List.of("Typed", "Default/typed", "typed%20", "typed%0D%0A", "typed.")) {
-      post(name).is(404);
-      post(name).is(404);
-    }
-
-    JsonNode problem = awaitProblem("typed", "rejections");
-    assertThat(problem.path("count").asLong()).isEqualTo(10);
-    assertThat(problem.path("cause").asString()).contains("end in /webhooks/default/typed");
-    assertThat(problem.path("action").asString()).startsWith("Correct the URL");
-    send("typed");
-    await().until(() -> problemsOf("typed").isEmpty());
-  }
-
-  @Test
   void aTestHookEndsNoRunOfRejections() throws IOException {
     apply(source("tested", "type: none", ""), source("later", "type: none", ""));
     for (int i = 0; i < 10; i++) {

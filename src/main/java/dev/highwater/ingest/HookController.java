@@ -182,7 +182,8 @@ final class HookController implements HttpRequestHandler {
     SourceRef meant = refusals.record(request, ref, null, problem);
     send(problem, response);
     // Only a source that exists may label a metric, or senders could create series.
-    boolean countsForSource = isUnusable || MistypedUrls.mayBeHookFor(meant, request, sources);
+    boolean countsForSource =
+        isUnusable || HookRefusalRecorder.mayBeHookFor(meant, request, sources);
     observer.responded(
         countsForSource ? meant : null, problem.outcome(), 0, System.nanoTime() - startNanos);
   }

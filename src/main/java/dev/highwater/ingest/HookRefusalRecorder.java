@@ -10,12 +10,8 @@ import dev.highwater.source.SourceDirectory;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists and counts the requests that {@link HookController} refuses. One with a slightly wrong URL
- * is listed under the source for which it was meant, where its operator will look. Thread-safe.
- */
+/** Lists and counts the requests that {@link HookController} refuses. Thread-safe. */
 record HookRefusalRecorder(
-    HookRouteResolver routes,
     SourceDirectory sources,
     RejectionRecorder rejections,
     ArrivalObserver arrivals,
@@ -46,10 +42,7 @@ record HookRefusalRecorder(
     return meant;
   }
 
-  /**
-   * Lists {@code /webhooks/shop/orders} and {@code /webhooks/Shop} under the source {@code shop},
-   * if only that exists.
-   */
+  /** Lists {@code /webhooks/shop/orders} under the source {@code shop}, if only that exists. */
   private @Nullable SourceRef list(
       HttpServletRequest request, @Nullable SourceRef ref, ProblemResponse problem) {
     if (problem.code() == IngestErrorCode.UNKNOWN_SOURCE
@@ -59,22 +52,6 @@ record HookRefusalRecorder(
       if (meant != null && sources.find(meant) != null) {
         RejectionRecorder.diagnoseSubPathWithoutTenant(request, meant);
         rejections.record(request, meant, problem);
-        return meant;
-      }
-      meant = MistypedUrls.behindOwnPrefix(path, routes, sources);
-      if (meant != null && MistypedUrls.mayBeHookFor(meant, request, sources)) {
-        rejections.diagnoseWrongPrefix(request, meant);
-        rejections.record(request, meant, problem);
-        return meant;
-      }
-      meant = MistypedUrls.intendedSource(path, routes, sources);
-      if (meant != null && MistypedUrls.mayBeHookFor(meant, request, sources)) {
-        RejectionRecorder.diagnoseMistypedUrl(request, meant);
-        rejections.record(request, meant, problem);
-        if (ref != null) {
-          // The source may have been moved to a tenant, which is reported from the first hook.
-          rejections.countUnshown(request, ref);
-        }
         return meant;
       }
       if (ref != null
@@ -87,6 +64,17 @@ record HookRefusalRecorder(
     }
     rejections.record(request, ref, problem);
     return ref;
+  }
+
+  /** A crawler that tries paths must not raise a problem. Its requests have no query. */
+  static boolean mayBeHookFor(
+      @Nullable SourceRef ref, HttpServletRequest request, SourceDirectory sources) {
+    Source source = ref == null ? null : sources.find(ref);
+    String method = request.getMethod();
+    return source != null
+        && (method.equals("POST")
+            || (source.methods().contains(method)
+                && (!method.equals("GET") || request.getQueryString() != null)));
   }
 
   /** Crawlers and link checkers send no body, no query and no signature. */

@@ -126,22 +126,17 @@ class IngestConfiguration {
   }
 
   @Bean
-  RejectionRecorder rejectionRecorder(
-      RejectionLog log, IntakeProperties properties, Environment environment) {
-    return new RejectionRecorder(
-        log,
-        new ClientAddressResolver(properties.trustedRanges()),
-        BasePath.of(environment::getProperty));
+  RejectionRecorder rejectionRecorder(RejectionLog log, IntakeProperties properties) {
+    return new RejectionRecorder(log, new ClientAddressResolver(properties.trustedRanges()));
   }
 
   @Bean
   HookRefusalRecorder hookRefusalRecorder(
-      HookRouteResolver routes,
       SourceDirectory sources,
       RejectionRecorder rejections,
       ArrivalObserver arrivals,
       IngestObserver observer) {
-    return new HookRefusalRecorder(routes, sources, rejections, arrivals, observer);
+    return new HookRefusalRecorder(sources, rejections, arrivals, observer);
   }
 
   @Bean

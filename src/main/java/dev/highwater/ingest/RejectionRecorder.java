@@ -34,14 +34,12 @@ final class RejectionRecorder {
 
   private final RejectionLog log;
   private final ClientAddressResolver clients;
-  private final String basePath;
 
   private record Diagnosis(String reason, @Nullable String hint) {}
 
-  RejectionRecorder(RejectionLog log, ClientAddressResolver clients, String basePath) {
+  RejectionRecorder(RejectionLog log, ClientAddressResolver clients) {
     this.log = log;
     this.clients = clients;
-    this.basePath = basePath;
   }
 
   /** Notes for {@link #record} why verification failed, while the body is still in memory. */
@@ -82,30 +80,6 @@ final class RejectionRecorder {
                 + ", so that was read as a tenant. Shorten it, or use /webhooks/"
                 + source
                 + "/PATH with sub-paths: true."));
-  }
-
-  /** Notes that the URL is nearly that of {@code source}. */
-  static void diagnoseMistypedUrl(HttpServletRequest request, SourceRef source) {
-    request.setAttribute(
-        DIAGNOSIS,
-        new Diagnosis(
-            Rejection.MISTYPED_URL,
-            (HookPathParser.matches(NormalizedRequestPath.of(request))
-                    ? "The URL should end in /webhooks/"
-                        + source
-                        + ". Names are lower case, and only the default tenant may be left out."
-                    : "The catch URL should end with its token.")
-                + " No space or punctuation may follow, and a query starts with a question mark."));
-  }
-
-  /** Notes that the URL only ends like that of {@code source}. Its start may hold a secret. */
-  void diagnoseWrongPrefix(HttpServletRequest request, SourceRef source) {
-    request.setAttribute(
-        DIAGNOSIS,
-        new Diagnosis(
-            Rejection.MISTYPED_URL,
-            "The path starts wrongly. It must reach this node as %1$s/webhooks/%2$s or %1$s/in/TOKEN."
-                .formatted(basePath, source)));
   }
 
   /** The server's own message is of no use, since it quotes the request. */

@@ -43,16 +43,18 @@ record ServerRefusalRecorder(
     if (path == null || HookRouteResolver.matches(path)) {
       return recordOnHookRoute(request, path == null ? null : sourceOf(path), problem);
     }
-    // Other refusals also meet the routes of pull sinks, which name a source too.
-    return (problem.code() == IngestErrorCode.NOT_FOUND
-            || problem.code() == IngestErrorCode.BAD_REQUEST)
-        && recordWrongPrefix(request, problem);
+    boolean isListed =
+        request.getMethod().equals("POST") && problem.code() == IngestErrorCode.NOT_FOUND;
+    if (isListed) {
+      record(request, null, problem);
+    }
+    return isListed;
   }
 
   private boolean recordOnHookRoute(
       HttpServletRequest request, @Nullable SourceRef source, ProblemResponse problem) {
     if (!METHODS.contains(request.getMethod())
-        && !MistypedUrls.mayBeHookFor(source, request, sources)) {
+        && !HookRefusalRecorder.mayBeHookFor(source, request, sources)) {
       return false;
     }
     if (problem.code() == IngestErrorCode.BAD_REQUEST) {
@@ -60,23 +62,6 @@ record ServerRefusalRecorder(
     }
     record(request, source, problem);
     return true;
-  }
-
-  private boolean recordWrongPrefix(HttpServletRequest request, ProblemResponse problem) {
-    SourceRef meant =
-        MistypedUrls.behindWrongPrefix(
-            request.getRequestURI(), name -> request.getHeader(name) != null, routes, sources);
-    if (meant != null && MistypedUrls.mayBeHookFor(meant, request, sources)) {
-      rejections.diagnoseWrongPrefix(request, meant);
-      record(request, meant, problem);
-      return true;
-    }
-    boolean isListed =
-        request.getMethod().equals("POST") && problem.code() == IngestErrorCode.NOT_FOUND;
-    if (isListed) {
-      record(request, null, problem);
-    }
-    return isListed;
   }
 
   private void record(
@@ -114,8 +99,7 @@ record ServerRefusalRecorder(
   private @Nullable SourceRef sourceOf(String path) {
     return Stream.of(
             routes.sourceOf(path.substring(0, HookRouteResolver.endOfAddress(path))),
-            HookPathParser.parseWithoutTenant(path),
-            MistypedUrls.intendedSource(path, routes, sources))
+            HookPathParser.parseWithoutTenant(path))
         .filter(ref -> ref != null && (sources.find(ref) != null || sources.isBroken(ref)))
         .findFirst()
         .orElse(null);

@@ -197,9 +197,7 @@ final class RejectionAdvice {
       case HANDSHAKE_REFUSED, INVALID_HANDSHAKE ->
           "Check the source's type and verify-token against the provider's settings. Notion's and Asana's is refused once a secret has verified a hook, and while 20 offers are in the quarantine.";
       case UNKNOWN_SOURCE ->
-          reason.equals(Rejection.MISTYPED_URL)
-              ? "Correct the URL at the provider."
-              : "Shorten the URL at the provider, or set sub-paths: true and name the tenant in the URL.";
+          "Shorten the URL at the provider, or set sub-paths: true and name the tenant in the URL.";
       case CLIENT_REFUSED -> "Correct the source's allow-from, or the node's trusted-proxies.";
       case PAYLOAD_TOO_LARGE ->
           "Raise the source's max-body, or the heap if the rejection names it.";

@@ -164,11 +164,6 @@ public interface SourceDirectory {
     return source == null ? SecretLocations.NONE : source.secretLocations();
   }
 
-  /** Returns the usable sources of that name in all tenants. */
-  default List<SourceRef> named(String name) {
-    return all().stream().map(Source::ref).filter(ref -> ref.name().equals(name)).toList();
-  }
-
   /** Returns all sources, ordered by tenant and name. */
   Collection<Source> all();
 }

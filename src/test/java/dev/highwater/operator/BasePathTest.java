@@ -59,33 +59,6 @@ class BasePathTest extends OperatorApiFixture {
   }
 
   @Test
-  void aHookWithoutTheBasePathIsListedUnderItsSource() {
-    String path = api.post(SHOP + "/catch-urls", null).json().path("path").asString();
-    String withoutBase = path.substring("/hooks".length());
-    int before = mistypedUrls();
-
-    for (String sent :
-        List.of("/webhooks/shop", "/webhooks/default/shop/a/b", "/in/shop", withoutBase)) {
-      provider.post(sent, "{}").problem(404, "not_found");
-    }
-
-    assertThat(mistypedUrls()).isEqualTo(before + 4);
-    assertThat(api.get("/api/v1/rejections?source=shop").body())
-        .contains("as /hooks/webhooks/default/shop")
-        .doesNotContain(withoutBase);
-  }
-
-  private int mistypedUrls() {
-    return api.get("/api/v1/rejections?source=shop")
-        .json()
-        .path("items")
-        .valueStream()
-        .filter(item -> item.path("reason").asString().equals("mistyped_url"))
-        .mapToInt(item -> item.path("count").asInt())
-        .sum();
-  }
-
-  @Test
   void aTestHookUsesTheBasePath() {
     assertThat(api.post(SHOP + "/test", null).json().path("status").asInt()).isEqualTo(201);
   }

@@ -19,14 +19,12 @@ public record Rejection(
 
   public static final String TOO_LARGE_FOR_QUARANTINE = "too_large_for_quarantine";
 
-  public static final String MISTYPED_URL = "mistyped_url";
-
   /**
    * What repeats have in common. Holds no body, query or secret.
    *
    * @param source the source that the URL names, which may not exist
    * @param code the response's error code
-   * @param reason why verification failed, {@code sub_path_refused}, {@code mistyped_url} or {@code
+   * @param reason why verification failed, {@code sub_path_refused} or {@code
    *     too_large_for_quarantine}; otherwise the code
    */
   public record Details(

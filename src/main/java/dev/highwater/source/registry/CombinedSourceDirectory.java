@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -50,10 +49,6 @@ public final class CombinedSourceDirectory implements SourceDirectory {
   private volatile Supplier<SecretIndex> secrets = unbuiltSecrets();
 
   private volatile SingletonSupplier<List<Source>> sorted = SingletonSupplier.of(this::sort);
-
-  /** Anybody can ask for an unknown name, which must not cost a pass over all sources. */
-  private volatile SingletonSupplier<Map<String, List<SourceRef>>> namesakes =
-      SingletonSupplier.of(this::groupByName);
 
   private long bytes;
 
@@ -180,20 +175,8 @@ public final class CombinedSourceDirectory implements SourceDirectory {
     return sorted.obtain();
   }
 
-  @Override
-  public List<SourceRef> named(String name) {
-    return namesakes.obtain().getOrDefault(name, List.of());
-  }
-
-  private Map<String, List<SourceRef>> groupByName() {
-    return all().stream()
-        .map(Source::ref)
-        .collect(Collectors.groupingBy(SourceRef::name, Collectors.toUnmodifiableList()));
-  }
-
   private void changed() {
     sorted = SingletonSupplier.of(this::sort);
-    namesakes = SingletonSupplier.of(this::groupByName);
     secrets = unbuiltSecrets();
   }
 
