@@ -1,0 +1,30 @@
+-- Keeps releases before 1.2.0 (feature level 3) out of the cluster, because nothing holds back what
+-- they would misread. A level counts only while feature_incarnation equals incarnation.
+
+CREATE OR REPLACE FUNCTION hw_refuse_old_release() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  RAISE 'node % runs a release before 1.2.0, which cannot join this cluster; upgrade it and keep its data directory, which may hold the only copy of some hooks', NEW.name;
+END $$;
+
+-- Every join and every heartbeat sets this column. A revocation does not, and the member may
+-- return under a newer release.
+CREATE TRIGGER old_release AFTER UPDATE OF heartbeat ON hw_member FOR EACH ROW
+  WHEN (NEW.incarnation IS NOT NULL
+    AND (NEW.feature_incarnation IS DISTINCT FROM NEW.incarnation OR NEW.feature_level < 3))
+  EXECUTE FUNCTION hw_refuse_old_release();
+
+-- Creating the trigger has locked the table, so no member joins between this check and the commit.
+-- A running member is not cut off. A heartbeat far in the future is from before a step of the clock.
+DO $$
+DECLARE
+  running record;
+BEGIN
+  SELECT string_agg(DISTINCT name, ', ' ORDER BY name) AS names, ceil(max(takeover_after) / 1000.0) AS seconds
+  INTO running FROM hw_member
+  WHERE incarnation IS NOT NULL
+    AND (feature_incarnation IS DISTINCT FROM incarnation OR feature_level < 3)
+    AND abs(extract(epoch FROM clock_timestamp()) * 1000 - seen_at) < takeover_after;
+  IF running.names IS NOT NULL THEN
+    RAISE 'these nodes run a release before 1.2.0, which cannot run beside this one: %. Upgrade them to 1.2.0 first, or stop them and wait % s. Keep each node''s data directory, which may hold the only copy of some hooks', running.names, running.seconds;
+  END IF;
+END $$;
