@@ -148,14 +148,14 @@ For a group of settings, some text if any of them is set.
 {{- and (eq (include "highwater.publicScheme" .) "HTTPS") (eq (lower (include "highwater.setting" (list .Values.config "server.ssl.client-auth"))) "need") -}}
 {{- end }}
 
-{{/* Settings from `cluster` and `encryption`. Both are absent after `helm upgrade --reuse-values` from an older chart. */}}
+{{/* Settings from `cluster` and `encryption`. */}}
 {{- define "highwater.clusterConfig" -}}
-{{- $cluster := .Values.cluster | default dict -}}
-{{- $encryption := .Values.encryption | default dict -}}
+{{- $cluster := .Values.cluster -}}
+{{- $encryption := .Values.encryption -}}
 {{- if $encryption.secret }}
 encryption:
   keys:
-    {{- range $encryption.keys | default (list "key") }}
+    {{- range $encryption.keys }}
     - file:/etc/highwater/encryption/{{ . }}
     {{- end }}
 {{- end }}

@@ -1,7 +1,4 @@
-{{/*
-Reads values. Any value that is newer than the first chart may be absent, because
-`helm upgrade --reuse-values` keeps the old chart's defaults.
-*/}}
+{{/* Reads values. */}}
 
 {{/* (list NAME VALUE): a scalar as text. YAML has already turned 1.10 into 1.1, so fractions are refused. */}}
 {{- define "highwater.text" -}}

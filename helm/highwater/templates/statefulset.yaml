@@ -5,7 +5,7 @@
 {{- $operatorScheme := include "highwater.operatorScheme" . -}}
 {{- $operatorPath := include "highwater.operatorPath" . -}}
 {{- $shutdown := include "highwater.shutdown" . | fromYaml -}}
-{{- $secrets := dict "database" (.Values.cluster).secret "encryption" (.Values.encryption).secret -}}
+{{- $secrets := dict "database" .Values.cluster.secret "encryption" .Values.encryption.secret -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -113,6 +113,8 @@ class ChartValuesTest {
           readinessProbe: {period: 5}               | period
           ingress:                                  | ingress
           image: {repository: }                     | repository
+          cluster: null                             | cluster
+          encryption: {secret: a, keys: null}       | keys
           """)
   void valueThatCannotWorkIsRejectedWithItsCause(String values, String message) {
     assertThatThrownBy(() -> render(chart, values)).hasMessageContaining(message);
