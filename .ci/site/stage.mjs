@@ -107,10 +107,7 @@ const pictures = filesIn('docs').filter((file) => !file.endsWith('.md'));
 const published = new Set([...pages, ...pictures]);
 
 for (const file of filesIn('docs').filter((each) => !published.has(each))) {
-  // Such a stub serves the messages of old releases, which name files of the repository.
-  if (!fs.readFileSync(file, 'utf8').startsWith('Moved to ')) {
-    fail(`${file} is not listed in ${INDEX}`);
-  }
+  fail(`${file} is not listed in ${INDEX}`);
 }
 
 fs.rmSync(path.join(book, 'src'), { recursive: true, force: true });

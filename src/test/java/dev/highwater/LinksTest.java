@@ -49,15 +49,6 @@ class LinksTest {
   }
 
   @Test
-  void whatReleasesPointToStillResolves() throws IOException {
-    List<String> targets =
-        Files.readAllLines(Path.of("src/test/resources/release/doc-links.txt")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .toList();
-    assertThat(unresolved(targets)).isEmpty();
-  }
-
-  @Test
   void whatMessagesAlertsAndTheChartPointToResolves() throws IOException {
     Set<String> targets = new TreeSet<>();
     for (String directory : List.of("src/main", "helm", "release", "image")) {

@@ -55,7 +55,6 @@ final class ReleaseScenario implements AutoCloseable {
   private final Deque<Delivery> deliveries = new ConcurrentLinkedDeque<>();
   private final Map<String, String> variables = new HashMap<>();
   private final Map<String, String> saved = new TreeMap<>();
-  private final Map<String, HighwaterProcess> started = new HashMap<>();
   private final Path home;
   private final HttpServer sink;
   private @Nullable TestDatabase database;
@@ -166,11 +165,9 @@ final class ReleaseScenario implements AutoCloseable {
       String name = entry.getKey();
       JsonNode step = entry.getValue();
       boolean repeatable =
-          Stream.of("delivery", "output", "sql", "repeat").anyMatch(step::has)
+          Stream.of("delivery", "sql", "repeat").anyMatch(step::has)
               || text(step, "api").startsWith("GET");
-      if (step.has("start")) {
-        started.put(name, launch(step, "start"));
-      } else if (repeatable) {
+      if (repeatable) {
         await(name)
             .pollInSameThread()
             .pollDelay(Duration.ZERO)
@@ -178,23 +175,6 @@ final class ReleaseScenario implements AutoCloseable {
       } else {
         check(name, step, perform(step, node), facts);
       }
-    }
-  }
-
-  /** GETs a path of the operator port as an admin; returns as soon as the headers arrive. */
-  Stream<String> lines(HighwaterProcess node, String path) throws Exception {
-    var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.operatorPort() + path))
-            .header("Authorization", "Bearer " + TOKEN)
-            .timeout(TestTimeout.DEFAULT_TIMEOUT);
-    var response = client.send(request.build(), BodyHandlers.ofLines());
-    assertThat(response.statusCode()).as(path).isEqualTo(200);
-    return response.body();
-  }
-
-  JsonNode json(HighwaterProcess node, String path) throws Exception {
-    try (var lines = lines(node, path)) {
-      return JsonMapper.shared().readTree(String.join("\n", lines.toList()));
     }
   }
 
@@ -234,9 +214,6 @@ final class ReleaseScenario implements AutoCloseable {
     if (step.has("command")) {
       return run(step);
     }
-    if (step.has("output")) {
-      return Message.ofLines(Objects.requireNonNull(started.get(text(step, "output"))).log());
-    }
     if (step.has("sql")) {
       String rows = "SELECT row_to_json(found) FROM (" + text(step, "sql") + ") found";
       return Message.ofLines(String.join("\n", Objects.requireNonNull(database).strings(rows)));
@@ -272,19 +249,14 @@ final class ReleaseScenario implements AutoCloseable {
   }
 
   private Message run(JsonNode step) throws IOException, InterruptedException {
-    try (var command = launch(step, "command")) {
+    try (var command =
+        HighwaterProcess.launch(home, map(step, "env"), text(step, "command").split(" ", -1))) {
       assertThat(command.hasEndedWithin(TestTimeout.DEFAULT_TIMEOUT.multipliedBy(2)))
           .as("%s has ended:%n%s", step, command.log())
           .isTrue();
-      assertThat(command.exitCode())
-          .as("exit status of %s:%n%s", step, command.log())
-          .isEqualTo(step.path("exit").asInt(0));
+      assertThat(command.exitCode()).as("exit status of %s:%n%s", step, command.log()).isZero();
       return Message.ofLines(command.log());
     }
-  }
-
-  private HighwaterProcess launch(JsonNode step, String key) throws IOException {
-    return HighwaterProcess.launch(home, map(step, "env"), text(step, key).split(" ", -1));
   }
 
   private void receive(HttpExchange exchange) throws IOException {
@@ -323,7 +295,6 @@ final class ReleaseScenario implements AutoCloseable {
 
   @Override
   public void close() {
-    started.values().forEach(HighwaterProcess::close);
     client.shutdownNow();
     sink.stop(0);
   }
