@@ -69,7 +69,7 @@ export async function askForReplay({ kind = 'dead-letters', tenant, source, sink
         options: [
           ['dead-letters', 'Dead letters'],
           ['stored', 'Stored hooks, including delivered ones'],
-          ['pen', 'Quarantined requests that now pass verification'],
+          ['quarantine', 'Quarantined requests that now pass verification'],
           ['archived', 'Archived hooks'],
         ],
       },

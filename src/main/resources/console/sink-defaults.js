@@ -14,12 +14,7 @@ const RENEW = 'renew-signature';
  * @param {Setting[]} settings those of the sink's type
  * @returns {Setting[]}
  */
-export function offeredSettings({ types, awaitingUpgrade }, source, sink, settings) {
+export function offeredSettings({ types }, source, sink, settings) {
   const provider = types.find(({ name }) => name === source.field('type').keyword);
-  return settings
-    .filter(({ name }) => name !== RENEW || provider?.renewable || sink.field(RENEW).isSet)
-    .map((setting) => {
-      const members = awaitingUpgrade[setting.name];
-      return members ? { ...setting, help: `Available once these members are upgraded: ${members.join(', ')}. ${setting.help}` } : setting;
-    });
+  return settings.filter(({ name }) => name !== RENEW || provider?.renewable || sink.field(RENEW).isSet);
 }

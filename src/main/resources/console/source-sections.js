@@ -29,7 +29,6 @@ import { Draft } from './source-draft.js';
  * @property {Setting[]} settings
  * @property {Setting[]} sinkSettings
  * @property {Setting[]} sinkTypes
- * @property {Record<string, string[]>} awaitingUpgrade sink settings that cannot be stored yet, with the members to upgrade
  * @property {Record<string, string[] | undefined>} eventTypes examples for each provider whose hooks state their type
  */
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.body.PathSteps;
 import dev.highwater.cluster.TestCluster;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.DebounceSettings;
@@ -235,21 +234,6 @@ class ConsoleSourceFormTest {
     CommonSinkSettings edited = sourceOnB("form-newest").sinks().getFirst().common();
     assertThat(edited.debounce()).isNull();
     assertThat(edited.version()).isEqualTo(saved.version());
-  }
-
-  @Test
-  void renewalStaysOffWhileAMemberRunsAnOlderRelease() {
-    cluster.database().execute("UPDATE hw_member SET feature_level = 0 WHERE name = 'b'");
-    try {
-      browser.go("sources/new", "Deliver to");
-      form.choose("Provider", "stripe");
-      browser.awaitText("Available once these members are upgraded: b.");
-      assertThat(form.valueOf(RENEW)).isEmpty();
-    } finally {
-      cluster
-          .database()
-          .execute("UPDATE hw_member SET feature_level = ?", FeatureLevel.CURRENT.number());
-    }
   }
 
   @Test

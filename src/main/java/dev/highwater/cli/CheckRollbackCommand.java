@@ -6,16 +6,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Lists what must leave the stored sources before an older release can serve them. */
+/** Lists what must leave the stored sources before the previous release can serve them. */
 @Command(
     name = "check-rollback",
-    description = "List what an older release cannot read in the stored sources.",
-    footer = "%nFor the sources in your settings, run the older release with --check.")
+    description = "List what the previous release cannot read in the stored sources.",
+    footer = "%nFor the sources in your settings, run that release with --check.")
 final class CheckRollbackCommand implements Callable<Integer> {
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
 
-  @Parameters(paramLabel = "RELEASE", description = "The older release, such as 1.1.0.")
+  @Parameters(paramLabel = "RELEASE", description = "The previous release, 1.2.0.")
   private String release = "";
 
   /** Returns 0 if nothing needs to be removed. */

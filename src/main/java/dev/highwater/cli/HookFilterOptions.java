@@ -127,10 +127,8 @@ final class HookFilterOptions {
     return eventId.contains(",") || eventId.contains("*");
   }
 
-  /** An older node does not tell its time. */
-  private Instant currentTimeOf(OperatorApiClient node) {
-    return Instant.parse(
-        node.get("/api/v1/queue").path("time").asString(times.clock().instant().toString()));
+  private static Instant currentTimeOf(OperatorApiClient node) {
+    return Instant.parse(node.get("/api/v1/queue").path("time").asString());
   }
 
   ApiQuery applyTo(String route) {

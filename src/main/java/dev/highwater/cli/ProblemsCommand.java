@@ -75,16 +75,6 @@ final class ProblemsCommand implements Runnable {
       throw usage("ID must be an id from the list, such as rejections.default.stripe.");
     }
     SourceOrSink scope = id == null && sourceOrAction != null ? scopeOf(sourceOrAction) : null;
-    // Also tells an older node from an unknown id, which both give 404.
-    JsonNode list = list(scope == null ? null : scope.source());
-    String sink = scope == null ? null : scope.sink();
-    if (sink != null) {
-      // Its source's problems keep hooks from the sink too, so they stay.
-      list.withArrayProperty("items")
-          .removeIf(
-              problem ->
-                  problem.hasNonNull("sink") && !sink.equals(problem.path("sink").asString()));
-    }
     if (mute) {
       JsonNode muted =
           node.put(PATH + "/" + id + "/mute", Map.of("for", duration == null ? "1h" : duration));
@@ -94,6 +84,7 @@ final class ProblemsCommand implements Runnable {
       node.delete(PATH + "/" + id + "/mute");
       out.println("Unmuted " + id + ".");
     } else {
+      JsonNode list = list(scope);
       list.path("items").forEach(out::json);
       new ProblemPrinter(out, now()).print(list);
       if (scope != null && list.path("items").isEmpty()) {
@@ -110,18 +101,17 @@ final class ProblemsCommand implements Runnable {
     }
   }
 
-  private JsonNode list(@Nullable SourceName source) {
-    try {
-      return node.get(new ApiQuery(PATH).with(source));
-    } catch (ApiClientException e) {
-      if (e.status() != 404) {
-        throw e;
-      }
-      // Fails in its own words if the URL is not an operator port's.
-      node.get("/api/v1/node");
-      throw new ApiClientException(
-          "This node's release has no list of problems. Use the command status, or upgrade it.", e);
+  private JsonNode list(@Nullable SourceOrSink scope) {
+    JsonNode list = node.get(new ApiQuery(PATH).with(scope == null ? null : scope.source()));
+    String sink = scope == null ? null : scope.sink();
+    if (sink != null) {
+      // Its source's problems keep hooks from the sink too, so they stay.
+      list.withArrayProperty("items")
+          .removeIf(
+              problem ->
+                  problem.hasNonNull("sink") && !sink.equals(problem.path("sink").asString()));
     }
+    return list;
   }
 
   /** A cluster dates everything by its database's clock. */

@@ -234,7 +234,7 @@ final class ReplayCommand implements Callable<Integer> {
                   .with("since", since == null ? null : replay.path("since").asString())
                   .with("until", until == null ? null : replay.path("until").asString()));
     } catch (ApiClientException e) {
-      // An older node lacks the route, which takes nothing from the replay's result.
+      // A failure here takes nothing from the replay's result.
       out.note("Could not check for dead letters of removed sinks: " + e.getMessage());
       return;
     }
@@ -275,10 +275,10 @@ final class ReplayCommand implements Callable<Integer> {
     try {
       return reader.apply(typed).toString();
     } catch (TypeConversionException e) {
-      // An older node would read no text as no bound, and 14.30 or 2026 as seconds since 1970.
       if (typed.isBlank()) {
         throw new ParameterException(spec.commandLine(), "--since and --until must not be empty.");
       }
+      // A mistyped age or time. The node would read 1 as a second after the start of 1970.
       if (typed.strip().matches("(?!0$)[-+]?\\d{0,8}(\\.\\d*)?|[-+]\\d+[a-z]+")
           || PastedTime.isDigitsOfDateAndTime(typed)) {
         throw new ApiClientException(typed + " is not a time; " + e.getMessage() + ".", e);

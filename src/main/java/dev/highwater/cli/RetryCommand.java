@@ -136,7 +136,7 @@ final class RetryCommand implements Callable<Integer> {
         }
       }
     } catch (ApiClientException _) {
-      // The retry stands, also if the node is busy or of release 1.0.0.
+      // The retry stands, also if the node is busy.
     }
   }
 

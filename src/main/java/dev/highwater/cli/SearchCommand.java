@@ -187,7 +187,6 @@ final class SearchCommand implements Runnable {
         : hook.path("state").asString();
   }
 
-  /** An older node does not tell it. */
   private static String progressOf(JsonNode hook) {
     var text = new StringBuilder(hook.path("progress").asString("-"));
     JsonNode failure = hook.path("lastFailure");

@@ -87,15 +87,13 @@ final class StatusCommand implements Callable<Integer> {
             ? Instant.parse(cluster.path("time").asString())
             : clock.instant();
     JsonNode problems = problems();
-    if (problems != null) {
-      new ProblemPrinter(out, now).printBriefly(problems);
-    }
+    new ProblemPrinter(out, now).printBriefly(problems);
     if (cluster != null) {
       new ClusterStatusPrinter(out, now).print(cluster);
     }
     List<JsonNode> sinks = sinks();
-    List<JsonNode> listed = problems == null ? List.of() : ProblemPrinter.withoutParts(problems);
-    boolean isComplete = problems != null && !ProblemPrinter.isPartial(problems);
+    List<JsonNode> listed = ProblemPrinter.withoutParts(problems);
+    boolean isComplete = !ProblemPrinter.isPartial(problems);
     TextTable.print(
         out,
         COLUMNS,
@@ -115,23 +113,17 @@ final class StatusCommand implements Callable<Integer> {
         JsonMapper.shared().createObjectNode().put("accepting", accepting && !outage);
     status.put("kept", kept);
     status.putArray("recovery").addAll(recovery);
-    if (problems != null) {
-      status.set("problems", problems.path("items"));
-      status.put("problemsPartial", problems.path("partial").asBoolean(false));
-    }
+    status.set("problems", problems.path("items"));
+    status.put("problemsPartial", problems.path("partial").asBoolean(false));
     status.set("queue", queue).putArray("sinks").addAll(sinks);
     out.json(cluster == null ? status : status.set("cluster", cluster));
     return accepting && !outage ? 0 : 1;
   }
 
-  /** Null from an older node, which has no such list. */
-  private @Nullable JsonNode problems() {
+  private JsonNode problems() {
     try {
       return node.get(ProblemsCommand.PATH);
     } catch (ApiClientException e) {
-      if (e.status() == 404) {
-        return null;
-      }
       // The exit status must not depend on this call, but saying nothing would read as healthy.
       ObjectNode unknown = JsonMapper.shared().createObjectNode().put("partial", true);
       unknown.putArray("items");
@@ -148,7 +140,7 @@ final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  /** Empty from an older node, and while the store cannot be read. */
+  /** Empty while the store cannot be read. */
   private List<JsonNode> recovery() {
     try {
       return node.get("/api/v1/recovery").path("items").valueStream().toList();

@@ -72,11 +72,6 @@ public final class RecoveryService implements SourceChangeListener, MonitoredTas
     return store.get().runner(source);
   }
 
-  /** The cluster's live members whose release cannot run a job. */
-  public List<String> olderMembers() throws StoreException {
-    return store.get().olderMembers();
-  }
-
   /** Replaces the source's request for a job, and returns once that is durable. */
   public void submit(SourceRef source, RecoveryRequestValue request) throws StoreException {
     store.get().save(source, RecoveryStore.Row.REQUEST, request.encode());

@@ -4,7 +4,6 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.RecoveryKeyCodec;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps each source's recovery state, and decides which node works on it. Thread-safe. */
@@ -60,11 +59,6 @@ public interface RecoveryStore extends EventTraces {
 
   /** Leaves a request for the holder of the lease. */
   void request(SourceRef source, CheckRequest request) throws StoreException;
-
-  /** The live members of a release that runs no job, and marks no erased event of Stripe. */
-  default List<String> olderMembers() throws StoreException {
-    return List.of();
-  }
 
   /** Whether the source's state, and so its hooks, would have outlasted this node's disk. */
   default boolean isKeptElsewhere(SourceRef source) throws StoreException {

@@ -186,9 +186,7 @@ final class RecoveryWorker {
   }
 
   private void renew() throws StoreException {
-    // An older member marks no event of Stripe that it erases, so that event would come back.
-    boolean waits = settings().isStripe() && !store.olderMembers().isEmpty();
-    RecoveryStore.Lease lease = waits ? null : store.lease(source);
+    RecoveryStore.Lease lease = store.lease(source);
     if (lease == null || lease.acquired()) {
       recovery = null;
     }

@@ -15,9 +15,6 @@ public enum RequestOutcome {
   UNCLAIMED(
       "the delivery is already queued, but no node has claimed it; check that a running node "
           + "has the sink and is below its backlog limit"),
-  OLDER_RELEASE(
-      "the node that holds the delivery runs an older release, which cannot do this; upgrade or "
-          + "drain that node"),
   UNAVAILABLE("the node that holds the delivery did not take the request; try again"),
   UNKNOWN("the request was not confirmed in time, and may have been applied"),
   SINK_REMOVED(

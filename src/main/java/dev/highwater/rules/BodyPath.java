@@ -37,9 +37,6 @@ public final class BodyPath {
 
   private static final Pattern QUOTED = Pattern.compile("\\[(['\"]).*?\\1]", Pattern.DOTALL);
 
-  private static final Pattern NON_ASCII_INDEX =
-      Pattern.compile("\\[[\\w -]*+[\\p{L}&&\\P{ASCII}]");
-
   /** One step in the normalised form that the library prints. */
   private static final Pattern STEP =
       Pattern.compile("\\[(?:(['\"])(.*?)\\1|(-?[0-9]+))](?=\\[|$)", Pattern.DOTALL);
@@ -130,12 +127,6 @@ public final class BodyPath {
       }
       return dotted;
     }
-  }
-
-  /** Whether release 1.0.0 refuses a path that {@link #parse} accepts. */
-  public static boolean hasNewerSyntax(String text) {
-    String unquoted = QUOTED.matcher(text).replaceAll("");
-    return text.contains("(") ? !unquoted.contains("(") : NON_ASCII_INDEX.matcher(unquoted).find();
   }
 
   private static @Nullable BodyPath dotted(String text) {

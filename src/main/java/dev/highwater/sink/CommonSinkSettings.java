@@ -4,7 +4,6 @@ import static dev.highwater.sink.SinkSettingsBinder.require;
 
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.ExactBinder;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.config.SettingValueParser;
@@ -54,8 +53,7 @@ public record CommonSinkSettings(
                     + " `body:PATH`, `header:NAME` or `cel:EXPRESSION` gives a number or a"
                     + " timestamp.",
             example = "body:order.updated_at",
-            group = "Ordering and large bodies",
-            since = FeatureLevel.DELIVERY_REQUESTS)
+            group = "Ordering and large bodies")
         @Nullable String version,
     @Setting(
             title = "Delay after arrival",
@@ -63,15 +61,13 @@ public record CommonSinkSettings(
             example = "5s",
             min = "0s",
             max = "7d",
-            group = "Ordering and large bodies",
-            since = FeatureLevel.DELIVERY_REQUESTS)
+            group = "Ordering and large bodies")
         @Nullable Duration delay,
     @Setting(
             title = "Debounce",
             help =
                 "Delivers only the newest hook of a burst with one `order-by` key. For snapshots of"
-                    + " state, not for events that must each be seen.",
-            since = FeatureLevel.DELIVERY_REQUESTS)
+                    + " state, not for events that must each be seen.")
         @Nullable DebounceSettings debounce,
     @Setting(
             title = "Decompress up to",

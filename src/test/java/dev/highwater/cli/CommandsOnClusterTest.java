@@ -388,16 +388,16 @@ class CommandsOnClusterTest {
   }
 
   @Test
-  void aRollbackCheckNamesWhatOnlyALaterReleaseKnows() {
-    createSource("\"type\":\"none\",\"expect-every\":\"30d\"");
+  void aRollbackCheckNamesWhatThePreviousReleaseDoesNotKnow() {
+    createSource("\"type\":\"none\",\"methods\":[\"GET\",\"POST\"]");
 
-    assertThat(run(b.operatorPort(), "check-rollback 1.0.0")).isOne();
-    assertThat(out.toString()).contains(source + ": remove the setting expect-every");
+    assertThat(run(b.operatorPort(), "check-rollback 1.2.0")).isOne();
+    assertThat(out.toString()).contains(source + ": remove GET beside an http sink");
     out.getBuffer().setLength(0);
-    run(b.operatorPort(), "check-rollback v1.1");
-    assertThat(out.toString()).isNotEmpty().doesNotContain(source);
-    assertThat(run(b.operatorPort(), "check-rollback 9")).isOne();
-    assertThat(err.toString()).contains("such as 1.1.0");
+    assertThat(run(b.operatorPort(), "check-rollback v1.2")).isOne();
+    assertThat(out.toString()).contains(source);
+    assertThat(run(b.operatorPort(), "check-rollback 1.1.0")).isOne();
+    assertThat(err.toString()).contains("the previous release, 1.2.0");
   }
 
   @Test

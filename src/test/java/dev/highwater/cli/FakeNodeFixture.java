@@ -72,6 +72,7 @@ abstract class FakeNodeFixture {
 
   void queueIs(boolean accepting) {
     responses.put("GET /api/v1/node", "{}");
+    responses.put("GET /api/v1/problems", "{\"items\":[]}");
     responses.put(
         "GET /api/v1/queue",
         """

@@ -19,8 +19,8 @@ class ReplayCommandTest extends FakeNodeFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"14.30", "-30", "1.5", "20261302"})
-  void aReplayIsNotStartedFromANumberThatAnOlderNodeWouldReadAs1970(String time) {
+  @ValueSource(strings = {"14.30", "-30", "1", "1.5", "20261302"})
+  void aReplayIsNotStartedFromANumberThatIsNoTime(String time) {
     assertThat(run("replay", "shop", "--since=" + time)).isEqualTo(1);
     assertThat(err.toString()).contains(time + " is not a time");
     assertThat(requests).isEmpty();

@@ -63,6 +63,7 @@ class StatusCommandTest extends FakeNodeFixture {
   @Test
   void statusSaysSoIfTheProblemsCannotBeFetched() {
     queueIs(true);
+    responses.remove("GET /api/v1/problems");
     errorStatus = 503;
 
     assertThat(run("status")).isZero();
@@ -86,15 +87,6 @@ class StatusCommandTest extends FakeNodeFixture {
         .contains(
             "PUT /api/v1/problems/backup/mute {\"for\":\"4h\"}",
             "DELETE /api/v1/problems/backup/mute ");
-  }
-
-  @Test
-  void anOlderNodeHasAStatusButNoProblems() {
-    queueIs(true);
-
-    assertThat(run("status")).isZero();
-    assertThat(run("problems")).isEqualTo(1);
-    assertThat(err.toString()).contains("no list of problems");
   }
 
   @Test

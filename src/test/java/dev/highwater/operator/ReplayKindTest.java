@@ -8,17 +8,13 @@ import java.io.StringWriter;
 import java.time.Clock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests both spellings of the quarantine replay kinds, through the CLI and the API behind it. */
+/** Tests the quarantine replay kinds, through the CLI and the API behind it. */
 class ReplayKindTest extends OperatorApiFixture {
   @ParameterizedTest
-  @CsvSource({
-    "quarantine, pen, 200",
-    "pen, pen, 200",
-    "quarantine-unverified, pen-unverified, 404",
-    "pen-unverified, pen-unverified, 404"
-  })
-  void acceptsBothSpellingsAndReportsTheReleasedOne(
+  @CsvSource({"quarantine, pen, 200", "quarantine-unverified, pen-unverified, 404"})
+  void aQuarantineReplayIsReportedUnderItsStoredName(
       String kind, String reported, int quarantineStatus) {
     String unsigned = send("guarded", "{}");
     var output = new StringWriter();
@@ -33,5 +29,14 @@ class ReplayKindTest extends OperatorApiFixture {
     assertThat(api.get("/api/v1/replays").json().at("/items/0/kind").asString())
         .isEqualTo(reported);
     api.get("/api/v1/quarantine/" + unsigned).is(quarantineStatus);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pen", "pen-unverified"})
+  void aStoredNameIsRefusedWithTheKindsThatARequestTakes(String kind) {
+    String request = "{\"source\":\"guarded\",\"kind\":\"%s\"}".formatted(kind);
+
+    assertThat(api.post("/api/v1/replays", request).is(400).body())
+        .contains("quarantine-unverified");
   }
 }

@@ -114,7 +114,6 @@ class StripeClusterRecoveryTest {
     String elsewhere = document(cluster, cluster.consumer().url(""), "(hidden)");
     assertThat(a.api().call("PUT", SOURCE, elsewhere, "If-Match", shown.tag()).body())
         .contains("recovery.api-key", "must be given again");
-    assertThat(run(a, 1, "check-rollback 1.1.0")).contains("recovery.api-key");
     await()
         .until(
             () ->

@@ -1,10 +1,8 @@
 package dev.highwater.cluster.recovery;
 
 import dev.highwater.cluster.database.Database;
-import dev.highwater.cluster.member.MemberFeatureLevels;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.DedupeKeyTable;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.recovery.LocalRecoveryStore;
 import dev.highwater.recovery.RecoveryStore;
@@ -101,12 +99,6 @@ record ClusterRecoveryStore(
         ON CONFLICT (source) DO UPDATE SET request = greatest(r.request, excluded.request)""",
         key(source),
         REQUESTS.indexOf(request));
-  }
-
-  @Override
-  public List<String> olderMembers() throws StoreException {
-    return database.transaction(
-        transaction -> MemberFeatureLevels.membersBelow(transaction, FeatureLevel.COMPUTED_KEYS));
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.highwater.cluster.rows.DeliveryRequestTable;
 import dev.highwater.cluster.rows.DeliveryRequestTable.Request;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.SinkPath;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.dispatch.DeliveryRequest.Action;
 import dev.highwater.dispatch.OutcomeObserver;
 import dev.highwater.hook.DeadLetterCause;
@@ -14,45 +13,35 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.replay.RequestOutcome;
 import dev.highwater.store.codec.DeliveryCodec;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 /**
- * Settles in the database the requests that no member will take, because the delivery has ended,
- * has no live owner, or belongs to a node of an older release.
+ * Settles in the database the requests that no member will take, because the delivery has ended or
+ * has no live owner.
  */
 final class UnhandledRequests {
-  /** An older release may already hold a retry that is this close, and would send it twice. */
-  private static final Duration OLDER_RELEASE_LOOKAHEAD = Duration.ofSeconds(10);
-
   private static final String HAS_OWNER =
       "EXISTS (SELECT FROM hw_member WHERE number = d.owner AND incarnation IS NOT NULL)";
-
-  private static final String HAS_HANDLER =
-      """
-      EXISTS (SELECT FROM hw_member
-        WHERE number = d.owner AND feature_incarnation = incarnation AND feature_level >= %d)"""
-          .formatted(FeatureLevel.DELIVERY_REQUESTS.number());
 
   /** A retry waits for a claim, because only an owner can get it past an open breaker. */
   private static final String UNHANDLED =
       """
       SELECT * FROM hw_delivery_request r WHERE batch = ? AND NOT taken AND (
-        SELECT d.state = {PENDING} AND (%s OR (? AND r.action = 'RETRY' AND NOT %s))
+        SELECT d.state = {PENDING} AND (%s OR (? AND r.action = 'RETRY'))
         FROM hw_delivery d WHERE d.hook_id = r.hook_id AND d.sink = r.sink) IS NOT TRUE
       ORDER BY hook_id, sink FOR UPDATE"""
-          .formatted(HAS_HANDLER, HAS_OWNER);
+          .formatted(HAS_OWNER);
 
   private static final String LOCK =
       """
-      SELECT %s, %s AS has_owner, %s AS has_handler, hw_now() AS now
+      SELECT %s, %s AS has_owner, hw_now() AS now
       FROM hw_delivery d WHERE hook_id = ? AND sink = ? FOR UPDATE"""
-          .formatted(DeliveryRow.COLUMNS, HAS_OWNER, HAS_HANDLER);
+          .formatted(DeliveryRow.COLUMNS, HAS_OWNER);
 
-  private record Locked(DeliveryRow row, boolean hasOwner, boolean hasHandler, long now) {}
+  private record Locked(DeliveryRow row, boolean hasOwner, long now) {}
 
   private UnhandledRequests() {}
 
@@ -71,16 +60,13 @@ final class UnhandledRequests {
                   LOCK,
                   row ->
                       new Locked(
-                          DeliveryRow.read(row),
-                          row.getBoolean("has_owner"),
-                          row.getBoolean("has_handler"),
-                          row.getLong("now")),
+                          DeliveryRow.read(row), row.getBoolean("has_owner"), row.getLong("now")),
                   request.hookId(),
                   request.sink())
               .orElse(null);
       if (delivery == null || delivery.row().state() != SqlConstants.PENDING) {
         outcomes.put(request, RequestOutcome.NOT_PENDING);
-      } else if (!delivery.hasHandler()) {
+      } else if (!delivery.hasOwner()) {
         outcomes.put(
             request,
             request.action() == Action.RETRY
@@ -93,14 +79,9 @@ final class UnhandledRequests {
     }
   }
 
-  /** Takes the delivery from an older release as that release itself would. */
   private static RequestOutcome retry(Transaction tx, Request request, Locked delivery)
       throws SQLException {
-    long dueIn = delivery.row().due() - delivery.now();
-    if (delivery.hasOwner() && dueIn <= OLDER_RELEASE_LOOKAHEAD.toMillis()) {
-      return RequestOutcome.OLDER_RELEASE;
-    }
-    if (dueIn <= 0) {
+    if (delivery.row().due() <= delivery.now()) {
       return RequestOutcome.UNCLAIMED;
     }
     Delivery resumed = delivery.row().toDelivery(0, 0).resumed(delivery.now(), request.replay());
@@ -120,9 +101,6 @@ final class UnhandledRequests {
 
   private static RequestOutcome giveUp(Transaction tx, Locked delivery, OutcomeObserver observer)
       throws SQLException {
-    if (delivery.hasOwner()) {
-      return RequestOutcome.OLDER_RELEASE;
-    }
     DeliveryRow row = delivery.row();
     Delivery pending = row.toDelivery(0, 0);
     var dead =

@@ -51,7 +51,6 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
 
   private final Store store;
   private final WriteQueueStatusReader queue;
-  private final Database database;
   private final MemberSession session;
   private final LocalSharedState local;
   private final SharedStateTable table;
@@ -75,7 +74,6 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
   SharedStateChangeService(
       Store store,
       WriteQueueStatusReader queue,
-      Database database,
       MemberSession session,
       LocalSharedState local,
       SharedStateTable table,
@@ -84,7 +82,6 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
       MemberConfirmations confirmations) {
     this.store = store;
     this.queue = queue;
-    this.database = database;
     this.session = session;
     this.local = local;
     this.table = table;
@@ -142,18 +139,6 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
     if (rejection != null) {
       outcome.set(rejection);
       throw new RejectedChangeException(byBacklog);
-    }
-  }
-
-  @Override
-  public List<String> membersBelow(FeatureLevel level) {
-    try {
-      session.require();
-      return database.transaction(
-          transaction -> MemberFeatureLevels.membersBelow(transaction, level));
-    } catch (StoreException e) {
-      // No change can be committed now either, and the commit checks again.
-      return List.of();
     }
   }
 

@@ -109,7 +109,6 @@ class SharedStateConfiguration {
     return new SharedStateChangeService(
         store,
         queue,
-        database,
         session,
         local,
         table,

@@ -3,7 +3,6 @@ package dev.highwater.cluster.stats;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.MemberSession;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.stats.StatsStore;
 import dev.highwater.store.RowKind;
@@ -108,17 +107,11 @@ final class ClusterStatsStore implements StatsStore {
           limit);
     }
 
-    /** A member of an older release never writes its hooks here. */
     @Override
     public long reportedUntil() throws StoreException {
       return query(
-              """
-              SELECT coalesce(min(
-                CASE WHEN feature_incarnation = incarnation AND feature_level >= ? THEN seen_at ELSE 0 END), 0)
-              FROM hw_member WHERE incarnation IS NOT NULL\
-              """,
-              row -> row.getLong(1),
-              FeatureLevel.DELIVERY_REQUESTS.number())
+              "SELECT coalesce(min(seen_at), 0) FROM hw_member WHERE incarnation IS NOT NULL",
+              row -> row.getLong(1))
           .getFirst();
     }
 

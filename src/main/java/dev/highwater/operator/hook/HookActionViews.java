@@ -19,8 +19,8 @@ final class HookActionViews {
    * did not match.
    *
    * @param sink absent for whole-batch
-   * @param reason after-attempt, not-pending, running, queued, behind, unclaimed, older-release,
-   *     sink-removed, superseded, unavailable, unknown or whole-batch
+   * @param reason after-attempt, not-pending, running, queued, behind, unclaimed, sink-removed,
+   *     superseded, unavailable, unknown or whole-batch
    * @param detail the reason as a sentence
    * @param otherEvents for whole-batch, the events in the changed hooks that do not match the
    *     search's event id or type

@@ -28,10 +28,8 @@ public record NodeReport(
   public static final NodeReport EMPTY =
       new NodeReport(false, false, 0, 0, 0, 0, 0, null, null, "");
 
-  /** The only release that has clusters and reports no version. */
-  private static final String UNREPORTED_VERSION = "1.0.0";
-
   public NodeReport {
-    version = Objects.requireNonNullElse(version, UNREPORTED_VERSION);
+    // The stored report of a dead member of 1.0.0 has none.
+    version = Objects.requireNonNullElse(version, "");
   }
 }

@@ -26,12 +26,10 @@ final class ReplayViews {
 
   private ReplayViews() {}
 
-  /** The values of {@code kind} in a request: those of responses, plus the quarantine spellings. */
+  /** The values of {@code kind} in a request. Responses name the quarantine kinds differently. */
   enum RequestedKind {
     DEAD_LETTERS(ReplayJob.Kind.DEAD_LETTERS),
     STORED(ReplayJob.Kind.STORED),
-    PEN(ReplayJob.Kind.PEN),
-    PEN_UNVERIFIED(ReplayJob.Kind.PEN_UNVERIFIED),
     ARCHIVED(ReplayJob.Kind.ARCHIVED),
     QUARANTINE(ReplayJob.Kind.PEN),
     QUARANTINE_UNVERIFIED(ReplayJob.Kind.PEN_UNVERIFIED);
@@ -169,8 +167,7 @@ final class ReplayViews {
   /**
    * A request to create a replay.
    *
-   * @param kind what to replay; defaults to {@code dead-letters}. {@code pen} and {@code
-   *     pen-unverified} are aliases of the quarantine kinds
+   * @param kind what to replay; defaults to {@code dead-letters}
    * @param tenant defaults to {@code default}
    * @param sinks the target sinks; defaults to all sinks of the source
    * @param since the earliest time at which a hook arrived or, for dead letters, died; not in the

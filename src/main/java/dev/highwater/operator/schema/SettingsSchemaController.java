@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
-import dev.highwater.source.registry.StoredSourceService;
 import dev.highwater.source.sample.SampleEventTypes;
 import dev.highwater.source.schema.SourceDescription;
 import java.util.List;
@@ -20,22 +19,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class SettingsSchemaController {
 
-  private final StoredSourceService sources;
-
-  SettingsSchemaController(StoredSourceService sources) {
-    this.sources = sources;
-  }
-
   /**
    * What the source form shows.
    *
-   * @param awaitingUpgrade sink settings that cannot be stored yet, with the members to upgrade
    * @param eventTypes examples for each provider whose hooks state their type
    */
   record SourceForm(
-      @JsonUnwrapped SourceDescription description,
-      Map<String, List<String>> awaitingUpgrade,
-      Map<String, List<String>> eventTypes) {}
+      @JsonUnwrapped SourceDescription description, Map<String, List<String>> eventTypes) {}
 
   /** Returns the JSON Schema of the settings file, for editors. */
   @OpenApiName("getSettingsSchema")
@@ -53,9 +43,6 @@ final class SettingsSchemaController {
   @GetMapping("/api/v1/source-form")
   @RequiresRole(Role.VIEWER)
   Object form() {
-    return new SourceForm(
-        SourceDescription.INSTANCE,
-        sources.settingsAwaitingUpgrade(),
-        SampleEventTypes.BY_PROVIDER);
+    return new SourceForm(SourceDescription.INSTANCE, SampleEventTypes.BY_PROVIDER);
   }
 }

@@ -273,10 +273,6 @@ final class RecoveryController {
     SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
     RecoverySettings settings = requireSettings(ref);
     RecoveryRequestValue request = requestOf(body, settings);
-    List<String> older = recovery.olderMembers();
-    if (!older.isEmpty()) {
-      throw ApiException.conflict("Upgrade these members first: " + String.join(", ", older) + ".");
-    }
     requireNoJob(ref, settings);
     recovery.submit(ref, request);
     return RecoveryJobView.of(request, Job.waitingFor(request), null, settings);

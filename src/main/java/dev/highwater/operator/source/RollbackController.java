@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tells what stands in the way of going back to an older release. */
+/** Tells what stands in the way of going back to the previous release. */
 @OpenApiName("Rollback")
 @RestController
 final class RollbackController {
@@ -24,7 +24,7 @@ final class RollbackController {
   }
 
   /**
-   * A stored source whose hooks the older release would answer with 503.
+   * A stored source whose hooks the previous release would answer with 503.
    *
    * @param remove its types, settings and values that the release does not know
    */
@@ -32,17 +32,17 @@ final class RollbackController {
   record ObstacleView(String tenant, String source, List<String> remove) {}
 
   /**
-   * Lists the stored sources that an older release cannot load, in one page.
+   * Lists the stored sources that the previous release cannot load, in one page.
    *
-   * @param release such as 1.1.0
+   * @param release the previous release, 1.2.0
    */
   @OpenApiName("listRollbackObstacles")
   @GetMapping("/api/v1/rollback-obstacles")
   @RequiresRole(Role.VIEWER)
   ApiPage<ObstacleView> list(@RequestParam String release) {
-    FeatureLevel level = FeatureLevel.ofRelease(release);
+    FeatureLevel level = FeatureLevel.ofPreviousRelease(release);
     if (level == null) {
-      throw ApiException.invalid("release must be an older release, such as 1.1.0.");
+      throw ApiException.invalid("release must be the previous release, 1.2.0.");
     }
     return new ApiPage<>(
         sources.settingsAbove(level).entrySet().stream()

@@ -3,7 +3,6 @@ package dev.highwater.sink.http;
 import static dev.highwater.sink.SinkSettingsBinder.require;
 
 import dev.highwater.config.DeclaredSettings;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.config.SettingValueParser;
@@ -46,7 +45,6 @@ public record HttpSinkSettings(
                 "Unless you say no, the console and the API hide the URL's path and query from"
                     + " everyone.",
             defaultValue = "true",
-            since = FeatureLevel.COMPUTED_KEYS,
             main = true)
         Boolean secretUrl,
     @Setting(
@@ -54,7 +52,6 @@ public record HttpSinkSettings(
             help =
                 "By default, the provider's signature is renewed when your application would"
                     + " refuse it. `false` never renews it, and `true` does for every attempt.",
-            since = FeatureLevel.CONSUMER_SETTINGS,
             group = "Authentication")
         @Nullable Boolean renewSignature,
     @Setting(
@@ -107,8 +104,7 @@ public record HttpSinkSettings(
         @Nullable Set<Integer> permanentStatuses,
     @Setting(
             title = "Success",
-            help = "Which responses count as delivered. Redirects are never followed.",
-            since = FeatureLevel.CONSUMER_SETTINGS)
+            help = "Which responses count as delivered. Redirects are never followed.")
         SuccessSettings success,
     @SharedSetting.Timeout Duration timeout,
     @Setting(

@@ -3,7 +3,6 @@ package dev.highwater.sink.postgres;
 import static dev.highwater.sink.SinkSettingsBinder.require;
 
 import dev.highwater.config.DeclaredSettings;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.sink.HostRotation;
@@ -32,8 +31,7 @@ record PostgresSinkSettings(
             title = "Table",
             help = "`name` or `schema.name`, in its exact case; created if missing.",
             example = "webhook_inbox",
-            required = true,
-            since = FeatureLevel.DELIVERY_REQUESTS)
+            required = true)
         String table,
     @SharedSetting.Username @Nullable String username,
     @SharedSetting.Password @Nullable String password,

@@ -1,6 +1,5 @@
 package dev.highwater.source.config;
 
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import java.time.Duration;
 import java.util.List;
@@ -124,8 +123,7 @@ public record CustomSchemeProperties(
       @Setting(
               title = "Position",
               help = "Its entry in a signature list without labels.",
-              values = {"first", "last"},
-              since = FeatureLevel.DELIVERY_REQUESTS)
+              values = {"first", "last"})
           @Nullable String position,
       @Setting(title = "Body path", help = "The field that holds it.") @Nullable String body,
       @Setting(

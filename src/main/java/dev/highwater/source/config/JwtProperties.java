@@ -1,6 +1,5 @@
 package dev.highwater.source.config;
 
-import static dev.highwater.config.FeatureLevel.DELIVERY_REQUESTS;
 import static dev.highwater.config.Setting.Kind.URL;
 
 import dev.highwater.config.Setting;
@@ -25,7 +24,6 @@ public record JwtProperties(
             help =
                 "Required with a secret. All but `HS256`, `HS384` and `HS512` take a public key as"
                     + " the secret.",
-            since = DELIVERY_REQUESTS,
             values = {
               "HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512",
               "ES256", "ES384", "ES512", "EdDSA", "Ed25519"
@@ -75,7 +73,6 @@ public record JwtProperties(
             title = "Token in the body",
             help = "`$` if the body is the token, or the name of its only field.",
             example = "$",
-            since = DELIVERY_REQUESTS,
             sourceTypes = "jwt",
             group = "Further token checks")
         @Nullable String body,
@@ -89,7 +86,6 @@ public record JwtProperties(
             title = "Require an expiry",
             help = "Can be off only if the token is in the body or has its hash.",
             defaultValue = "true",
-            since = DELIVERY_REQUESTS,
             sourceTypes = "jwt",
             group = "Further token checks")
         @Nullable Boolean requireExp,
@@ -97,7 +93,6 @@ public record JwtProperties(
             title = "Secret format",
             help = "How a shared secret is written.",
             defaultValue = "raw",
-            since = DELIVERY_REQUESTS,
             values = {"raw", "hex", "base64"},
             sourceTypes = "jwt",
             group = "Further token checks")

@@ -4,7 +4,6 @@ import static dev.highwater.config.Setting.Kind.SECRET;
 import static dev.highwater.config.Setting.Kind.URL;
 
 import dev.highwater.config.DeclaredSettings;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +15,13 @@ public record RecoveryProperties(
             help =
                 "Stripe's secret key, or a restricted key that may read webhook endpoints, and read and resend events.",
             kind = SECRET,
-            sourceTypes = "stripe",
-            since = FeatureLevel.COMPUTED_KEYS)
+            sourceTypes = "stripe")
         @Nullable String apiKey,
     @Setting(
             title = "Endpoint id",
             help = "Stripe shows it on the endpoint's page.",
             example = "we_1Mr5jULkdIwHu7ix",
-            sourceTypes = "stripe",
-            since = FeatureLevel.COMPUTED_KEYS)
+            sourceTypes = "stripe")
         @Nullable String endpointId,
     @Setting(
             title = "Repository",

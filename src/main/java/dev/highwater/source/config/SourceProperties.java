@@ -3,7 +3,6 @@ package dev.highwater.source.config;
 import static dev.highwater.config.Setting.Kind.SECRET;
 import static dev.highwater.config.Setting.Kind.URL;
 
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingValueParser;
 import dev.highwater.source.HeapBodyLimit;
@@ -156,8 +155,7 @@ public record SourceProperties(
             help =
                 "Makes each element of a JSON list a hook of its own. Give the list's path, `true` for a provider that sends batches, or `false` to deliver them whole.",
             example = "$.alerts",
-            group = "Batches",
-            since = FeatureLevel.DELIVERY_REQUESTS)
+            group = "Batches")
         @Nullable String split,
     @Setting(
             title = "Event id",
@@ -189,8 +187,7 @@ public record SourceProperties(
             example = "1h",
             min = "1s",
             max = "365d",
-            group = "Requests and responses",
-            since = FeatureLevel.DELIVERY_REQUESTS)
+            group = "Requests and responses")
         @Nullable Duration expectEvery,
     @Setting(
             title = "If the cluster's database is down",

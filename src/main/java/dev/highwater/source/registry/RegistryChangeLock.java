@@ -1,6 +1,5 @@
 package dev.highwater.source.registry;
 
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.queue.WriterService;
@@ -67,12 +66,6 @@ public final class RegistryChangeLock {
   public List<String> awaitMembers() {
 
     return replicator.awaitMembers();
-  }
-
-  /** See {@link RegistryReplicator#membersBelow}. */
-  List<String> membersBelow(FeatureLevel level) {
-
-    return replicator.membersBelow(level);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.highwater.source.registry;
 
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.WriteCommandResult;
 import java.util.List;
@@ -12,11 +11,6 @@ public interface RegistryReplicator {
 
   /** Waits briefly for the members to apply this node's changes, and names those that have not. */
   default List<String> awaitMembers() {
-    return List.of();
-  }
-
-  /** Names the live members below a level, for display; none if the database cannot be asked. */
-  default List<String> membersBelow(FeatureLevel level) {
     return List.of();
   }
 

@@ -19,7 +19,6 @@ import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentExce
 import dev.highwater.source.registry.document.SourceSecretMasker;
 import dev.highwater.source.registry.document.SourceYamlWriter;
 import java.time.InstantSource;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -303,19 +302,6 @@ public final class StoredSourceService {
           e);
     }
     removed.sweepIfMany(serializer);
-  }
-
-  /** The sink settings that cannot be stored now, each with the members that do not know it. */
-  public Map<String, List<String>> settingsAwaitingUpgrade() {
-    Map<FeatureLevel, List<String>> byLevel = new EnumMap<>(FeatureLevel.class);
-    Map<String, List<String>> awaiting = new LinkedHashMap<>();
-    for (GatedSetting setting : GatedSetting.ALL) {
-      List<String> members = byLevel.computeIfAbsent(setting.level(), serializer::membersBelow);
-      if (setting.sinkSetting() != null && !members.isEmpty()) {
-        awaiting.put(setting.sinkSetting(), members);
-      }
-    }
-    return awaiting;
   }
 
   /** For each stored source that a release of this level would refuse, what it does not know. */

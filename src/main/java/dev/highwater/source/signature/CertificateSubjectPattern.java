@@ -146,18 +146,6 @@ public final class CertificateSubjectPattern {
             found -> found.group(1) == null ? "$0" : "\\\\20".repeat(found.group(1).length()));
   }
 
-  /** Whether 1.0.0 would refuse or misread it: that knows only Java's names, and OIDs with DER. */
-  public static boolean hasNewerAttributes(String text) {
-    try {
-      var read = new X500Principal(text);
-      return !new X500Principal(withSpacesEscaped(text)).getName().equals(read.getName())
-          || text.toUpperCase(Locale.ROOT).matches("(?s).*\\\\(\\*|2A).*")
-          || WRITTEN_OID.matcher(text).results().anyMatch(oid -> !oid.group(2).equals("#"));
-    } catch (IllegalArgumentException e) {
-      return true;
-    }
-  }
-
   /** Never throws. */
   public boolean matches(X500Principal subject) {
     List<Set<Attribute>> others = partsOf(subject, inDer);

@@ -12,7 +12,6 @@ import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.rows.DeliveryRow;
-import dev.highwater.config.FeatureLevel;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.PullAddress;
 import dev.highwater.dispatch.SinkStats;
@@ -281,32 +280,11 @@ class ClusterRedeliveryTest extends OperatorConformance {
     }
 
     @Test
-    void anOlderReleaseLosesARetryAsBeforeAndCannotGiveUp() {
-      define(NO_BREAKER);
-      consumer.respondWith(this.source, 500);
-      String hook = sendAndAwaitFailure("bad");
-      String member = giveToSilentMember(hook);
-
-      assertThat(act(hook, "give-up").problem(409, "conflict")).contains("older release");
-      consumer.respondWith(this.source, 204);
-      act(hook, "redeliver").is(202);
-
-      awaitState(hook, "delivered");
-      cluster.database().execute("DELETE FROM hw_member WHERE number = " + member);
-    }
-
-    @Test
     void aRequestThatItsOwnerDoesNotTakeIsWithdrawn() {
       define(NO_BREAKER);
       consumer.respondWith(this.source, 500);
       String hook = sendAndAwaitFailure("bad");
       String member = giveToSilentMember(hook);
-      cluster
-          .database()
-          .execute(
-              "UPDATE hw_member SET feature_incarnation = incarnation, feature_level = ? WHERE number = "
-                  + member,
-              FeatureLevel.CURRENT.number());
 
       assertThat(act(hook, "give-up").problem(503, "store_unavailable")).contains("try again");
 
@@ -351,7 +329,7 @@ class ClusterRedeliveryTest extends OperatorConformance {
       awaitState(hook, "delivered");
     }
 
-    /** Returns the number of a live member that never polls and reports no feature level. */
+    /** Returns the number of a live member that never polls. */
     private String giveToSilentMember(String hook) {
       return cluster
           .database()

@@ -22,15 +22,15 @@ class FeatureLevelJoinTest {
   @Test
   void theJoinIsRefusedUntilTheOtherMembersAreUpgraded() {
     cluster.a().start();
-    setLevelOfA(FeatureLevel.INITIAL);
+    setLevelOfA(FeatureLevel.COMPUTED_KEYS);
     b.set(LOCAL).start();
     String document =
-        "{'type':'none','sinks':[{'name':'a','type':'http','url':'%s','success.statuses':[302]}]}"
+        "{'type':'none','methods':['GET'],'sinks':[{'name':'a','type':'http','url':'%s'}]}"
             .formatted(cluster.consumer().url("gated"));
     b.api().post(SOURCE, document.replace('\'', '"')).is(201);
 
     assertThatThrownBy(() -> b.set(DUAL).restart())
-        .hasStackTraceContaining("default/gated has the sink setting success")
+        .hasStackTraceContaining("default/gated has GET beside an http sink")
         .hasStackTraceContaining("older release (a)");
     assertThat(sharedSources()).isZero();
 

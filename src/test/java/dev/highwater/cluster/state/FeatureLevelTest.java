@@ -8,9 +8,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings that release 1.0.0 does not know are not stored while it is a live member. */
+/** Settings that the previous release does not know are not stored while it is a live member. */
 class FeatureLevelTest {
   private static final String SOURCES = "/api/v1/tenants/default/sources/";
 
@@ -21,36 +20,20 @@ class FeatureLevelTest {
     cluster.database().execute("DELETE FROM hw_member WHERE name = 'old'");
   }
 
-  /** Writes only the columns that release 1.0.0 knows. */
-  private void joinAsFirstRelease() {
+  private void joinAsPreviousRelease() {
     cluster
         .database()
         .execute(
             """
-            INSERT INTO hw_member (id, name, incarnation, takeover_after, accepts_work)
-            VALUES (gen_random_uuid(), 'old', gen_random_uuid(), 600000, false)""");
+            INSERT INTO hw_member (id, name, incarnation, feature_incarnation, feature_level, takeover_after, accepts_work)
+            SELECT gen_random_uuid(), 'old', i, i, 3, 600000, false FROM gen_random_uuid() i""");
   }
 
-  private ApiResponse create(String name, String sinkSetting) {
+  private ApiResponse create(String name, String settings) {
     String document =
-        "{'type':'stripe','secrets':['s'],'sinks':[{'name':'a','type':'http','url':'%s',%s}]}"
-            .formatted(cluster.consumer().url(name), sinkSetting);
+        "{%s,'sinks':[{'name':'a','type':'http','url':'%s'}]}"
+            .formatted(settings, cluster.consumer().url(name));
     return cluster.a().api().post(SOURCES + name, document.replace('\'', '"'));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "'renew-signature':true",
-        "'renewSignature':false",
-        "'success':{'statuses':[200,302]}",
-        "'success.when':'response.body.ok'"
-      })
-  void aNewSettingIsRefusedInAnySpelling(String setting) {
-    joinAsFirstRelease();
-
-    assertThat(create("gated", setting).is(409).body()).contains("older release (old)");
-    cluster.b().api().get(SOURCES + "gated").is(404);
   }
 
   @ParameterizedTest
@@ -59,43 +42,39 @@ class FeatureLevelTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'type':'xero','secrets':['s']          | the type xero
-          'type':'none','methods':['GET','POST'] | the value GET of methods
+          'type':'notion','secrets':['s']        | the type notion
+          'type':'none','methods':['GET','POST'] | GET beside an http sink
           """)
   void aNewTypeOrValueIsRefused(String settings, String named) {
-    joinAsFirstRelease();
-    String document =
-        "{%s,'sinks':[{'name':'a','type':'http','url':'%s','forward':['query']}]}"
-            .formatted(settings, cluster.consumer().url("gated"));
+    joinAsPreviousRelease();
 
-    ApiResponse response = cluster.a().api().post(SOURCES + "gated", document.replace('\'', '"'));
-
-    assertThat(response.is(409).body()).contains(named, "older release (old)");
+    assertThat(create("gated", settings).is(409).body()).contains(named, "older release (old)");
+    cluster.b().api().get(SOURCES + "gated").is(404);
   }
 
   @Test
   void releasedSettingsAreStillStored() {
-    joinAsFirstRelease();
+    joinAsPreviousRelease();
 
-    create("ungated", "'timeout':'5s'").is(201);
+    create("ungated", "'type':'xero','secrets':['s'],'expect-every':'30d'").is(201);
   }
 
   @Test
   void aRevokedMemberHoldsNothingBack() {
-    joinAsFirstRelease();
+    joinAsPreviousRelease();
     cluster.database().execute("UPDATE hw_member SET incarnation = NULL WHERE name = 'old'");
 
-    create("after-upgrade", "'renew-signature':true").is(201);
+    create("after-upgrade", "'type':'none','methods':['GET']").is(201);
   }
 
   @Test
-  void aMemberThatWasRolledBackLosesTheLevelOfItsEarlierJoin() {
-    joinAsFirstRelease();
+  void aLevelCountsOnlyForTheJoinThatReportedIt() {
+    joinAsPreviousRelease();
     cluster
         .database()
         .execute(
-            "UPDATE hw_member SET feature_level = 1, feature_incarnation = gen_random_uuid() WHERE name = 'old'");
+            "UPDATE hw_member SET feature_level = 99, feature_incarnation = gen_random_uuid() WHERE name = 'old'");
 
-    create("rolled-back", "'renew-signature':true").is(409);
+    create("rolled-back", "'type':'none','methods':['GET']").is(409);
   }
 }

@@ -3,7 +3,9 @@ package dev.highwater.source.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.FeatureLevel;
+import dev.highwater.config.Setting;
 import dev.highwater.source.ProviderRegistry;
 import dev.highwater.source.registry.document.DocumentSettings;
 import java.util.List;
@@ -16,10 +18,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("fast")
 class GatedSettingTest {
+  private static final String TYPES_OF_PREVIOUS_RELEASE =
+      """
+      adyen app-store aws-sns azure-event-grid basic bearer bitbucket braintree clerk cloudevents
+      discord docusign dropbox forgejo gitea github gitlab google-pubsub http-signature hubspot
+      intercom jira jwt linear mailgun meta monday msgraph msteams mtls netlify none okta openai
+      paddle pagerduty paypal plaid polar quickbooks resend sendgrid sentry shopify slack square
+      standard-webhooks stripe svix telegram trello twilio twitch vonage woocommerce workos x xero
+      zendesk zoom""";
 
-  private static @Nullable String newestIn(String document) {
-    GatedSetting gated = GatedSetting.newestIn(document.replace('\'', '"').getBytes(UTF_8));
-    return gated == null ? null : gated.description();
+  record Outer(@Setting(title = "Group", help = "Old.") @Nullable Inner group) {}
+
+  record Inner(
+      @Setting(title = "Old", help = "Old.") @Nullable String oldOne,
+      @Setting(title = "New", help = "New.", since = FeatureLevel.SAFE_DEFAULTS)
+          @Nullable String newOne) {}
+
+  private static byte[] json(String document) {
+    return document.replace('\'', '"').getBytes(UTF_8);
   }
 
   @ParameterizedTest
@@ -28,118 +44,52 @@ class GatedSettingTest {
       quoteCharacter = '"',
       textBlock =
           """
-          {'type':'acme'}                                   | the type acme
-          {'Type':' Acme ','sinks':[{'success.when':'x'}]}  | the type acme
-          {'methods':['POST','get']}                        | the value GET of methods
-          {'methods':'POST, GET'}                           | the value GET of methods
-          {'jwt':{'algorithm':'HS256'}}                     | the setting jwt.algorithm
-          {'jwt':{'secretForm':'hex'}}                      | the setting jwt.secret-form
-          {'jwt.body':'$'}                                  | the setting jwt.body
-          {'jwt':{'require_exp':true}}                      | the setting jwt.require-exp
-          {'jwt':{'issuer':['*']}}                          | the value * of jwt.issuer
-          {'jwt':{'audience':'*'}}                          | the value * of jwt.audience
-          {'sinks':[{'type':'postgres','table':'inbox'}]}   | the sink setting table
-          {'sinks':[{'headers':{'HOST':'a'}}]}              | Host in a sink's headers
-          {'methods.0':'GET'}                               | the value GET of methods
-          {'type':'Basic','secrets':['a:b','key:']}         | a Basic login that ends in a colon
-          {'type':'svix','secrets':['v1,whsec_YWJj']}       | a secret that starts with v1,whsec_
-          {'type':'basic','secrets':'a:b: '}                | a Basic login that ends in a colon
-          {'sinks':[{'basic':{'Password':''}}]}             | an empty basic.password
-          {'type':'basic','secrets':[':key']}               | a Basic login without a user name
-          {'sinks':[{'basic':{'username':''}}]}             | a Basic login without a user name
-          {'sinks':[{'basic.password':''}]}                 | an empty basic.password
-          {'scheme':{'algorithm':'RSA_SHA256'}}             | a custom scheme's public key without secret-form
-          {'client-certificates':[{'subject':'GN=a'}]}      | a certificate subject with OpenSSL's names or an OID's text
-          {'client-certificates':[{'subject':'2.5.4.17=1'}]}| a certificate subject with OpenSSL's names or an OID's text
-          {'sinks':[{'queueUrl':'https://queue.amazonaws.com/1/q'}]} | a queue-url in the European Sovereign Cloud or without a region
-          {'sinks':[{'queue-url':'https://sqs.a.amazonaws.eu/1/q'}]} | a queue-url in the European Sovereign Cloud or without a region
-          {'sinks':[{'transform':{'body':'.envelope.a'}}]}  | the variable envelope
-          {'sinks':[{'filter':[{'when':'1 in .envelope'}]}]}| the variable envelope
-          {'scheme':{'signature':{'separator':','}}}        | a signature list without labels
-          {'split':true}                                    | the setting split
-          {'sinks':[{'transform':{'body':'envelope.a'}}]}   | the variable envelope
-          {'scheme':{'timestamp.unit':'RFC3339'}}           | the value rfc3339 of scheme.timestamp.unit
-          {'sinks':[{'name':'a'},{'renew_signature':false}]}| the sink setting renew-signature
+          {'type':'notion'}                                   | the type notion
+          {'Type':' Asana '}                                  | the type asana
+          {'sinks':[{'type':'pull','renew_signature':false}]} | renew-signature on a pull sink
+          {'methods':['POST','get'],'sinks':[{'type':'http'}]}| GET beside an http sink without forward
+          {'methods':'POST, GET','sinks':[{'type':'http'}]}   | GET beside an http sink without forward
+          {'methods.0':'GET','sinks':[{'type':'http'}]}       | GET beside an http sink without forward
           """)
   void findsWhatIsNewInAnySpelling(String document, String description) {
-    assertThat(newestIn(document)).isEqualTo(description);
+    assertThat(GatedSetting.newestIn(json(document)))
+        .extracting(GatedSetting::description, GatedSetting::level)
+        .containsExactly(description, FeatureLevel.SAFE_DEFAULTS);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{'type':'GitHub','methods':['POST','PUT'],'sinks':[{'type':'kafka'}]}",
-        "{'type':'custom','scheme':{'timestamp':{'unit':'ms'}}}",
-        "{'scheme':{'signature':{'separator':',','assignment':' ','label':'v1'}}}",
-        "{'type':'none','sinks':[{'headers':{'success':'GET'}}]}",
-        "{'type':'jwt','jwt':{'body-hash-claim':'h','claims':{'body':'*'}}}",
-        "{'type':'github','secrets':['key:'],'sinks':[{'basic':{'password':'a,'}}]}",
-        "{'type':'basic','secrets':['a:,b']}",
-        "{'sinks':[{'transform':{'body':'body .envelope + body[0].?envelope'}}]}",
+        "{'type':'Xero','split':true,'sinks':[{'type':'postgres','order-by':'cel:body.id'}]}",
+        "{'sinks':[{'type':'pull'},{'type':'http','renew-signature':true}]}",
+        "{'methods':['GET'],'sinks':[{'type':'http','forward':['query']}]}",
         "not JSON"
       })
-  void findsNothingInWhatTheReleaseKnows(String document) {
-    assertThat(newestIn(document)).isNull();
+  void findsNothingInWhatThePreviousReleaseKnows(String document) {
+    assertThat(GatedSetting.newestIn(json(document))).isNull();
   }
 
   @ParameterizedTest
   @CsvSource(
       quoteCharacter = '"',
       value = {
-        "fields['Amount (USD)'], true",
-        "data[größe], true",
-        "data['größe'], false",
-        "data.größe[0], false"
+        "{'group':{'new-one':'a'}}, true",
+        "{'group.newOne':'a'}, true",
+        "{'group':{'old-one':'a'}}, false"
       })
-  void findsABodyPathThatTheReleaseRefuses(String path, boolean isNew) {
-    for (String sink : List.of("{'filter':[{'body':'%s'}]}", "{'order_by':'body:%s'}")) {
-      String document = ("{'sinks':[" + sink + "]}").replace('\'', '"').formatted(path);
-      assertThat(GatedSetting.newestIn(document.getBytes(UTF_8)) != null).isEqualTo(isNew);
-    }
-  }
+  void aSettingIsGatedByItsDeclaration(String sink, boolean isUsed) {
+    var settings = DocumentSettings.of(json("{'sinks':[" + sink + "]}"));
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          order-by | cel:string(body.id) | the sink setting order-by with "cel:"
-          orderBy  | ' CEL :body.id'     | the sink setting order-by with "cel:"
-          version  | Cel:[body.v, 1]     | the sink setting version with "cel:"
-          version  | header:X-Time       | the sink setting version with "header:"
-          order-by | header:cel          |
-          order-by | body:cel:x          |
-          """)
-  void computedKeysAndVersionsWaitForTheirLevel(
-      String setting, String value, @Nullable String description) {
-    String document = "{\"sinks\":[{\"%s\":\"%s\"}]}".formatted(setting, value);
-    var settings = DocumentSettings.of(document.getBytes(UTF_8));
-
-    assertThat(GatedSetting.ALL)
-        .filteredOn(gated -> gated.sinkSetting() == null && gated.isUsed().test(settings))
-        .allMatch(gated -> gated.level() == FeatureLevel.COMPUTED_KEYS)
-        .extracting(GatedSetting::description)
-        .isEqualTo(description == null ? List.of() : List.of(description));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{'type':'notion'}",
-        "{'type':'Asana'}",
-        "{'sinks':[{'type':'pull','renew-signature':false}]}",
-        "{'methods':['GET'],'sinks':[{'type':'http'}]}"
-      })
-  void whatTheSafeDefaultsAddWaitsForTheirLevel(String document) {
-    assertThat(GatedSetting.newestIn(document.replace('\'', '"').getBytes(UTF_8)))
-        .extracting(GatedSetting::level)
-        .isEqualTo(FeatureLevel.SAFE_DEFAULTS);
+    assertThat(GatedSetting.declaredIn("sinks.", DeclaredSettings.describe(Outer.class)))
+        .singleElement()
+        .returns("the setting sinks.group.new-one", GatedSetting::description)
+        .returns(isUsed, gated -> gated.isUsed().test(settings));
   }
 
   @Test
-  void everyReleasedTypeStillExists() {
-    assertThat(GatedSetting.INITIAL_TYPES)
-        .filteredOn(type -> ProviderRegistry.find(type) == null)
-        .containsExactly("custom");
+  void everyTypeIsGatedUnlessThePreviousReleaseHasIt() {
+    assertThat(ProviderRegistry.types())
+        .filteredOn(type -> GatedSetting.newestIn(json("{'type':'" + type + "'}")) == null)
+        .containsExactlyInAnyOrderElementsOf(List.of(TYPES_OF_PREVIOUS_RELEASE.split("\\s")));
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,13 +74,6 @@ class CertificateSubjectPatternTest {
     assertThat(matches("O=\\D0\\A2  \\D0\\91,C=UA", "O=Т  Б,C=UA")).isTrue();
     assertThat(matches("CN=p, O= \\C3\\85", "CN=p,O=Å")).isTrue();
     assertThat(matches("CN=CORP\\\\2Admin", "CN=CORP\\\\2Admin")).isTrue();
-  }
-
-  @Test
-  void namesTheEscapesThatAnOlderReleaseMisreads() {
-    assertThat(List.of("O=Bank \\C3\\85", "CN=CORP\\\\2Admin", "O=Bank \\C3\\85s", "O=Bank Å"))
-        .map(CertificateSubjectPattern::hasNewerAttributes)
-        .containsExactly(true, true, false, false);
   }
 
   @Test

@@ -18,12 +18,6 @@ import java.util.stream.Stream;
 public final class DocumentSettings {
   private static final Pattern DELIMITER = Pattern.compile("[.\\[\\]]+");
   private static final Pattern IGNORED = Pattern.compile("[^a-z0-9]");
-  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"|'[^']*+'");
-
-  /** A selection from a value. After an operator, a dot starts a variable's name instead. */
-  private static final Pattern MEMBER =
-      Pattern.compile("(?<=[\\w)\\]}])(?<!\\sin)\\s*+\\.\\??\\s*+\\w++");
-
   private static final Pattern INDEX = Pattern.compile("[0-9]*");
   private static final Pattern SINK = Pattern.compile("(?i)sinks\\W+([0-9]+)");
 
@@ -66,46 +60,12 @@ public final class DocumentSettings {
         .anyMatch(key -> key.equals(wanted) || key.startsWith(wanted + "."));
   }
 
-  /** Whether the setting is this keyword, or is a list that has it. */
+  /** Whether the setting is this keyword, or is a list that has it, also as text with commas. */
   public boolean has(String path, String keyword) {
-    return keywords(path).contains(SettingValueParser.keyword(keyword));
-  }
-
-  /** Whether the setting has this keyword before a colon, as {@code cel:body.id} has "cel". */
-  public boolean hasPrefix(String path, String keyword) {
-    return values(path).stream().anyMatch(value -> startsWith(value, keyword));
-  }
-
-  /** The same for one value. */
-  public static boolean startsWith(String value, String keyword) {
-    int colon = value.indexOf(':');
-    return colon >= 0 && SettingValueParser.keyword(value.substring(0, colon)).equals(keyword);
-  }
-
-  /** Returns the setting's values as written. */
-  public List<String> values(String path) {
-    return valuesByPath.getOrDefault(pathOf(path), List.of());
-  }
-
-  /** Returns the setting's values in lower case. A list may be written as text with commas. */
-  public List<String> keywords(String path) {
-    return values(path).stream()
-        .flatMap(value -> List.of(value.split(",", -1)).stream())
+    return valuesByPath.getOrDefault(pathOf(path), List.of()).stream()
+        .flatMap(value -> Stream.of(value.split(",", -1)))
         .map(SettingValueParser::keyword)
-        .toList();
-  }
-
-  /** Whether a filter or transform of some sink names this variable, outside of quoted text. */
-  public boolean hasExpressionWith(String variable) {
-    Pattern name = Pattern.compile("\\b" + Pattern.quote(variable) + "\\b");
-    return valuesByPath.entrySet().stream()
-        .filter(
-            entry ->
-                entry.getKey().equals("sinks.filter.when")
-                    || entry.getKey().startsWith("sinks.transform."))
-        .flatMap(entry -> entry.getValue().stream())
-        .map(text -> MEMBER.matcher(QUOTED.matcher(text).replaceAll("")).replaceAll(" "))
-        .anyMatch(name.asPredicate());
+        .anyMatch(SettingValueParser.keyword(keyword)::equals);
   }
 
   /** A key in any spelling as lower-case letters, digits and dots, without list indexes. */

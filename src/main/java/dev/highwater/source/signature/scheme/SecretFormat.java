@@ -80,7 +80,7 @@ public enum SecretFormat {
   };
 
   /** How Supabase shows its secrets. */
-  public static final String VERSIONED_WHSEC = "v1,whsec_";
+  private static final String VERSIONED_WHSEC = "v1,whsec_";
 
   private final String expected;
 
