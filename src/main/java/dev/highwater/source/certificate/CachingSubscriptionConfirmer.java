@@ -5,11 +5,7 @@ import dev.highwater.source.handshake.SubscriptionConfirmer;
 import dev.highwater.source.signature.x509.ValidatedProviderUrl;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +14,6 @@ import org.slf4j.LoggerFactory;
  * replayed, so a replay causes no fetch.
  */
 final class CachingSubscriptionConfirmer implements SubscriptionConfirmer {
-  private static final int MAX_CONFIRMED = 64;
   private static final int BURST = 8;
   private static final Duration REFILL_PERIOD = Duration.ofSeconds(10);
 
@@ -43,14 +38,14 @@ final class CachingSubscriptionConfirmer implements SubscriptionConfirmer {
             source,
             "the subscription confirmation",
             limits,
-            new FetchRateLimiter(BURST, REFILL_PERIOD, nanos.getAsLong()),
+            new ProviderFetchCoordinator.Rate(BURST, REFILL_PERIOD),
             nanos,
-            new ConfirmationCache());
+            (_, _) -> CACHE_TTL);
   }
 
   @Override
   public Result confirm(ValidatedProviderUrl url, int heldBytes) {
-    var outcome = fetches.get(url, heldBytes, url.host(), () -> sendConfirmation(url));
+    var outcome = fetches.get(url, false, heldBytes, url.host(), () -> sendConfirmation(url));
     return switch (outcome) {
       case ProviderFetchCoordinator.Fetched<Confirmed>(var confirmed) -> confirmed;
       case ProviderFetchCoordinator.RetryLater<Confirmed>(var after) -> new Unavailable(after);
@@ -61,44 +56,5 @@ final class CachingSubscriptionConfirmer implements SubscriptionConfirmer {
     fetcher.fetch(url);
     log.info("Source {}: subscription confirmed at {}", source, url.host());
     return new Confirmed();
-  }
-
-  /** The most recently confirmed URLs, each at most 4 KiB. */
-  private static final class ConfirmationCache
-      implements FetchCache<ValidatedProviderUrl, Confirmed> {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<ValidatedProviderUrl, Long> until =
-        new LinkedHashMap<>() {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<ValidatedProviderUrl, Long> eldest) {
-            return size() > MAX_CONFIRMED;
-          }
-        };
-
-    @Override
-    public @Nullable Confirmed getIfFresh(ValidatedProviderUrl url, long now) {
-      lock.lock();
-      try {
-        Long end = until.get(url);
-        return end != null && now - end < 0 ? new Confirmed() : null;
-      } finally {
-        lock.unlock();
-      }
-    }
-
-    @Override
-    public boolean isVerified(ValidatedProviderUrl url) {
-      return false;
-    }
-
-    @Override
-    public void put(ValidatedProviderUrl url, Confirmed confirmed, long now) {
-      lock.lock();
-      try {
-        until.put(url, now + CACHE_TTL.toNanos());
-      } finally {
-        lock.unlock();
-      }
-    }
   }
 }

@@ -2,28 +2,17 @@ package dev.highwater.source.certificate;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fetch, running on its own virtual thread. Several requests may wait for it; the first to
- * reach the deadline cancels it for all. Socket timeouts alone would not stop a peer that trickles
- * bytes.
+ * One fetch, running on its own virtual thread, which is interrupted at the deadline. Socket
+ * timeouts alone would not stop a peer that trickles bytes. The thread that starts it awaits it.
  */
-final class FetchTask<T> {
-  private final FutureTask<T> task;
-  private final long deadlineNanos;
-
-  private FetchTask(FutureTask<T> task, long deadlineNanos) {
-    this.task = task;
-    this.deadlineNanos = deadlineNanos;
-  }
-
+record FetchTask<T>(FutureTask<T> task, Thread thread, Duration timeout) {
   /**
    * Starts a fetch.
    *
@@ -31,31 +20,16 @@ final class FetchTask<T> {
    *     published
    */
   static <T> FetchTask<T> start(Callable<T> work, Duration timeout, Runnable onFinish) {
-    var finished = new AtomicBoolean();
-    Runnable finishOnce =
-        () -> {
-          if (finished.compareAndSet(false, true)) {
-            onFinish.run();
-          }
-        };
     var task =
         new FutureTask<>(
             () -> {
               try {
                 return work.call();
               } finally {
-                finishOnce.run();
+                onFinish.run();
               }
             });
-    var fetch = new FetchTask<>(task, System.nanoTime() + timeout.toNanos());
-    Thread.ofVirtual()
-        .name("highwater-fetch")
-        .start(
-            () -> {
-              task.run();
-              finishOnce.run(); // in case it was cancelled before it started
-            });
-    return fetch;
+    return new FetchTask<>(task, Thread.ofVirtual().name("highwater-fetch").start(task), timeout);
   }
 
   /**
@@ -66,18 +40,17 @@ final class FetchTask<T> {
    */
   T await() throws FetchFailedException {
     try {
-      return task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      task.cancel(true);
-      throw new FetchFailedException("timed out");
-    } catch (CancellationException e) {
       throw new FetchFailedException("timed out");
     } catch (InterruptedException e) {
-      task.cancel(true);
       Thread.currentThread().interrupt();
       throw new FetchFailedException("the wait was interrupted");
     } catch (ExecutionException e) {
       throw failure(e.getCause());
+    } finally {
+      // A cancelled task might never start, and so never call onFinish.
+      thread.interrupt();
     }
   }
 

@@ -131,8 +131,9 @@ public final class HttpsProviderClient implements ProviderClientFactory {
             new CachingKeySet(
                 source,
                 limits,
-                url.getRawAuthority(),
-                () -> keyServers.call(new HttpGet(url), configured, KeySetReader::keysIn),
+                CachingKeySet.Server.ofKeySet(
+                    url.getRawAuthority(),
+                    () -> keyServers.call(new HttpGet(url), configured, KeySetReader::keysIn)),
                 keySetFailures,
                 nanos));
   }
@@ -142,10 +143,10 @@ public final class HttpsProviderClient implements ProviderClientFactory {
     return keysInUse.get(
         new KeyOrigin(source, account, configured),
         _ ->
-            new CachingPlaidKeys(
+            new CachingKeySet(
                 source,
                 limits,
-                new PlaidKeyClient(keyServers, account, configured),
+                CachingKeySet.Server.ofPlaid(new PlaidKeyClient(keyServers, account, configured)),
                 keySetFailures,
                 nanos));
   }

@@ -1,13 +1,16 @@
 package dev.highwater.source.certificate;
 
+import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Expiry;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.turns.LargeBodyTurns;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Coordinates one source's fetches of one kind. Coalesces concurrent fetches, backs off after a
  * failure, and rate-limits unknown keys so that forged URLs have a bounded cost.
  *
- * <p>Thread-safe. The lock is never held while waiting. State is in memory only.
+ * <p>Thread-safe. The request that starts a fetch completes its future, and the others join that.
+ * Anybody can cause entries here, so callers keep what must not be evicted in a cache of their own.
  *
  * @param <K> the resource to fetch
  * @param <V> the result
@@ -30,7 +34,7 @@ final class ProviderFetchCoordinator<K, V> {
   static final Duration BUSY_RETRY_AFTER = Duration.ofSeconds(5);
 
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
-  private static final int MAX_FAILURES = 64;
+  private static final int MAX_OUTCOMES = 64;
 
   /** Requests cause the fetches, so a quiet source may meet two unrelated outages in a row. */
   static final int LASTING_FAILURES = 3;
@@ -42,21 +46,16 @@ final class ProviderFetchCoordinator<K, V> {
   private final SourceRef source;
   private final String description;
   private final Limits limits;
-  private final FetchRateLimiter rateLimiter;
   private final LongSupplier nanos;
-  private final FetchCache<K, V> cache;
+  private final Bucket unknownKeys;
+  private final Bucket warnings;
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Map<K, FetchTask<V>> running = new HashMap<>();
-  private final Map<K, Long> failedUntil =
-      new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<K, Long> eldest) {
-          return size() > MAX_FAILURES;
-        }
-      };
-  private @Nullable Long quietUntil;
+  /** Running fetches, which are never evicted, and recent results and failures. */
+  private final AsyncCache<K, Outcome<V>> outcomes;
+
+  /** Guarded by this. */
   private long failuresInARow;
+
   private long firstFailureAt;
 
   /** Written under the lock, read without it. */
@@ -67,22 +66,58 @@ final class ProviderFetchCoordinator<K, V> {
 
   /**
    * @param description names the resource in log lines
-   * @param rateLimiter must not be shared
+   * @param unknownKeys limits the fetches of keys that the caller does not know
    * @param nanos a monotonic clock
+   * @param lifetime how long a result answers further requests
    */
   ProviderFetchCoordinator(
       SourceRef source,
       String description,
       Limits limits,
-      FetchRateLimiter rateLimiter,
+      Rate unknownKeys,
       LongSupplier nanos,
-      FetchCache<K, V> cache) {
+      BiFunction<K, V, Duration> lifetime) {
     this.source = source;
     this.description = description;
     this.limits = limits;
-    this.rateLimiter = rateLimiter;
     this.nanos = nanos;
-    this.cache = cache;
+    this.unknownKeys = unknownKeys.bucket(nanos);
+    this.warnings = new Rate(1, LOG_INTERVAL).bucket(nanos);
+    this.outcomes =
+        Caffeine.newBuilder()
+            .maximumSize(MAX_OUTCOMES)
+            .ticker(nanos::getAsLong)
+            .executor(Runnable::run)
+            .expireAfter(
+                Expiry.<K, Outcome<V>>creating(
+                    (key, outcome) ->
+                        outcome instanceof Fetched<V>(var value)
+                            ? lifetime.apply(key, value)
+                            : BACK_OFF))
+            .buildAsync();
+  }
+
+  /** So many at once, and then one in each period. */
+  record Rate(int burst, Duration period) {
+    private Bucket bucket(LongSupplier nanos) {
+      // Bucket4j compares times, so they must not wrap around.
+      long origin = nanos.getAsLong();
+      return Bucket.builder()
+          .addLimit(limit -> limit.capacity(burst).refillGreedy(1, period))
+          .withCustomTimePrecision(
+              new TimeMeter() {
+                @Override
+                public long currentTimeNanos() {
+                  return nanos.getAsLong() - origin;
+                }
+
+                @Override
+                public boolean isWallClockBased() {
+                  return false;
+                }
+              })
+          .build();
+    }
   }
 
   /**
@@ -103,24 +138,55 @@ final class ProviderFetchCoordinator<K, V> {
   record RetryLater<V>(Duration retryAfter) implements Outcome<V> {}
 
   /**
-   * Returns the cached value or fetches it.
+   * Returns the recent outcome or fetches the value.
    *
+   * @param isKnown whether senders cannot have made the key up, which lifts the rate limit
    * @param heldBytes the size of the request body held while waiting
    * @param host for logging
    */
-  Outcome<V> get(K key, int heldBytes, String host, Callable<V> work) {
-    Outcome<V> cached = cached(key);
-    if (cached != null) {
-      return cached;
+  @SuppressWarnings("ReferenceEquality") // whose future it is
+  Outcome<V> get(K key, boolean isKnown, int heldBytes, String host, Callable<V> work) {
+    Outcome<V> recent = recent(key);
+    if (recent != null) {
+      return recent;
     }
     if (!limits.waiters().enter(source, heldBytes)) {
       return new RetryLater<>(BUSY_RETRY_AFTER);
     }
+    var own = new CompletableFuture<Outcome<V>>();
     try {
-      return awaitFetch(key, host, work);
+      CompletableFuture<Outcome<V>> shared =
+          outcomes.asMap().computeIfAbsent(key, _ -> tryAcquire(isKnown) ? own : null);
+      if (shared == null) {
+        return new RetryLater<>(BUSY_RETRY_AFTER);
+      }
+      if (shared != own) {
+        return LargeBodyTurns.whileWaiting(shared::join);
+      }
+      var task = FetchTask.start(work, limits.timeout(), () -> limits.slots().release(source));
+      LargeBodyTurns.whileWaiting(() -> own.complete(await(task, host)));
+      return own.join();
     } finally {
+      // Otherwise an Error would leave the others waiting.
+      own.complete(new RetryLater<>(BACK_OFF));
       limits.waiters().leave(source, heldBytes);
     }
+  }
+
+  /** The outcome of a fetch that has ended; null if none is kept. */
+  @Nullable Outcome<V> recent(K key) {
+    CompletableFuture<Outcome<V>> kept = outcomes.getIfPresent(key);
+    Outcome<V> outcome = kept != null && kept.isDone() ? kept.join() : null;
+    if (outcome instanceof RetryLater<V>) {
+      // For a moment after its completion, a future still has the expiry of a running one.
+      var expiry = outcomes.synchronous().policy().expireVariably().orElseThrow();
+      return new RetryLater<>(
+          expiry
+              .getExpiresAfter(key)
+              .filter(left -> left.compareTo(BACK_OFF) < 0)
+              .orElse(BACK_OFF));
+    }
+    return outcome;
   }
 
   /** Why the latest fetch failed; null if it did not. */
@@ -133,119 +199,47 @@ final class ProviderFetchCoordinator<K, V> {
     return lastingFailure;
   }
 
-  /** The cached value or failure; null if a fetch is needed. */
-  private @Nullable Outcome<V> cached(K key) {
-    lock.lock();
-    try {
-      long now = nanos.getAsLong();
-      V kept = cache.getIfFresh(key, now);
-      if (kept != null) {
-        return new Fetched<>(kept);
-      }
-      Long until = failedUntil.get(key);
-      return until != null && now - until < 0
-          ? new RetryLater<>(Duration.ofNanos(until - now))
-          : null;
-    } finally {
-      lock.unlock();
+  /** Takes a slot, which the fetch releases. */
+  private boolean tryAcquire(boolean isKnown) {
+    if (!limits.slots().tryAcquire(source)) {
+      return false;
     }
+    boolean isAllowed = isKnown || unknownKeys.tryConsume(1);
+    if (!isAllowed) {
+      limits.slots().release(source);
+    }
+    return isAllowed;
   }
 
-  private Outcome<V> awaitFetch(K key, String host, Callable<V> work) {
-    FetchTask<V> fetch;
-    lock.lock();
+  private Outcome<V> await(FetchTask<V> task, String host) {
     try {
-      Outcome<V> cached = cached(key); // check again under the lock
-      if (cached != null) {
-        return cached;
-      }
-      fetch = joinOrStart(key, work);
-    } finally {
-      lock.unlock();
-    }
-    if (fetch == null) {
-      return new RetryLater<>(BUSY_RETRY_AFTER);
-    }
-    try {
-      V value = LargeBodyTurns.whileWaiting(fetch::await);
-      complete(key, fetch, value);
+      V value = task.await();
+      record(null);
       return new Fetched<>(value);
     } catch (FetchFailedException e) {
-      fail(key, fetch, host, e);
+      record(e.getMessage());
+      if (warnings.tryConsume(1)) {
+        log.warn(
+            "Source {}: fetching {} from {} failed: {}. Requests that need it get 503. "
+                + "Logged at most once a minute",
+            source,
+            description,
+            host,
+            e.getMessage());
+      }
       return new RetryLater<>(BACK_OFF);
     }
   }
 
-  /** The running fetch or a new one; null at a limit. */
-  private @Nullable FetchTask<V> joinOrStart(K key, Callable<V> work) {
-    FetchTask<V> fetch = running.get(key);
-    if (fetch != null) {
-      return fetch;
+  private synchronized void record(@Nullable String failure) {
+    long now = nanos.getAsLong();
+    failuresInARow = failure == null ? 0 : failuresInARow + 1;
+    if (failuresInARow == 1) {
+      firstFailureAt = now;
     }
-    FetchConcurrencyLimiter slots = limits.slots();
-    if (!slots.tryAcquire(source)) {
-      return null;
-    }
-    boolean started = false;
-    try {
-      if (!cache.isVerified(key) && !rateLimiter.tryAcquire(nanos.getAsLong())) {
-        return null;
-      }
-      fetch = FetchTask.start(work, limits.timeout(), () -> slots.release(source));
-      started = true;
-    } finally {
-      if (!started) {
-        slots.release(source);
-      }
-    }
-    running.put(key, fetch);
-    return fetch;
-  }
-
-  private void complete(K key, FetchTask<V> fetch, V value) {
-    lock.lock();
-    try {
-      if (running.remove(key, fetch)) {
-        failedUntil.remove(key);
-        lastFailure = null;
-        lastingFailure = null;
-        failuresInARow = 0;
-        cache.put(key, value, nanos.getAsLong());
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void fail(K key, FetchTask<V> fetch, String host, FetchFailedException e) {
-    lock.lock();
-    try {
-      if (!running.remove(key, fetch)) {
-        return;
-      }
-      long now = nanos.getAsLong();
-      lastFailure = e.getMessage();
-      if (++failuresInARow == 1) {
-        firstFailureAt = now;
-      }
-      if (failuresInARow >= LASTING_FAILURES && now - firstFailureAt >= LASTING_PERIOD.toNanos()) {
-        lastingFailure = lastFailure;
-      }
-      failedUntil.remove(key); // moves the key to the end of the eviction order
-      failedUntil.put(key, now + BACK_OFF.toNanos());
-      if (quietUntil != null && now - quietUntil < 0) {
-        return;
-      }
-      quietUntil = now + LOG_INTERVAL.toNanos();
-    } finally {
-      lock.unlock();
-    }
-    log.warn(
-        "Source {}: fetching {} from {} failed: {}. Requests that need it get 503. "
-            + "Logged at most once a minute",
-        source,
-        description,
-        host,
-        e.getMessage());
+    boolean isLasting =
+        failuresInARow >= LASTING_FAILURES && now - firstFailureAt >= LASTING_PERIOD.toNanos();
+    lastFailure = failure;
+    lastingFailure = isLasting ? failure : null;
   }
 }

@@ -154,6 +154,12 @@ class CachingCertificateSourceTest {
       certificates.find(url("/more-" + i + ".pem"), 100);
     }
     assertThat(requests).hasSize(16 + 12);
+
+    advance(Duration.ofDays(1));
+    for (int i = 0; i < 100; i++) {
+      certificates.find(url("/later-" + i + ".pem"), 100);
+    }
+    assertThat(requests).as("no more than a burst is saved up").hasSize(16 + 12 + 16);
     // The limit is per source.
     serve("/a.pem", SIGNER);
     assertThat(certificates(SourceRef.of("other"), LONG).find(url("/a.pem"), 0))
@@ -222,6 +228,32 @@ class CachingCertificateSourceTest {
   }
 
   @Test
+  void aSlowRequestDoesNotPromoteAReplacedCertificate() {
+    serve("/a.pem", SIGNER);
+    SigningCertificateSource certificates = certificates(SOURCE, LONG);
+    Found replaced = (Found) certificates.find(url("/a.pem"), 0);
+    advance(Duration.ofMinutes(10));
+    serve("/a.pem", RENEWED);
+    certificates.find(url("/a.pem"), 0);
+
+    certificates.markVerified(url("/a.pem"), replaced.certificate());
+
+    assertThat(key(certificates.find(url("/a.pem"), 0))).isEqualTo(RENEWED.keys().getPublic());
+  }
+
+  @Test
+  void requestsOverTheRateLimitDoNotEndABackOff() {
+    SigningCertificateSource certificates = certificates(SOURCE, LONG);
+    certificates.find(url("/a.pem"), 0);
+    for (int i = 0; i < 10_000; i++) {
+      certificates.find(url("/forged-" + i % 200 + ".pem"), 0);
+    }
+
+    assertThat(certificates.find(url("/a.pem"), 0))
+        .isEqualTo(new Unavailable(ProviderFetchCoordinator.BACK_OFF));
+  }
+
+  @Test
   void unchangedCertificateStaysVerified() {
     serve("/a.pem", SIGNER);
     SigningCertificateSource certificates = certificates(SOURCE, LONG);
@@ -264,6 +296,18 @@ class CachingCertificateSourceTest {
     advance(Duration.ofSeconds(1));
     certificates.find(url("/a.pem"), 0);
     assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void cachesAnExpiredCertificateThatVerifiedNothing() {
+    served.put(
+        "/a.pem", TestPki.issue(ROOT, NAME, NOW.minusSeconds(60), NOW.minusSeconds(1)).pem());
+    SigningCertificateSource certificates = certificates(SOURCE, LONG);
+
+    certificates.find(url("/a.pem"), 0);
+    certificates.find(url("/a.pem"), 0);
+
+    assertThat(requests).hasSize(1);
   }
 
   @Test

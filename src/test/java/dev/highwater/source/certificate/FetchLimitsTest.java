@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.SourceRef;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The concurrency, waiter and rate limits on fetches. */
+/** The concurrency and waiter limits on fetches. */
 @Tag("fast")
 class FetchLimitsTest {
   private static final SourceRef SOURCE = SourceRef.of("a");
@@ -65,20 +64,5 @@ class FetchLimitsTest {
     assertThat(waiters.enter(SourceRef.of("late"), 1)).isTrue();
     assertThatThrownBy(() -> waiters.leave(SourceRef.of("late"), 2000))
         .isInstanceOf(IllegalStateException.class);
-  }
-
-  @Test
-  void rateLimitRefillsOverTime() {
-    var limiter = new FetchRateLimiter(2, Duration.ofSeconds(5), 0);
-    assertThat(limiter.tryAcquire(0)).isTrue();
-    assertThat(limiter.tryAcquire(0)).isTrue();
-    assertThat(limiter.tryAcquire(Duration.ofSeconds(4).toNanos())).isFalse();
-    assertThat(limiter.tryAcquire(Duration.ofSeconds(5).toNanos())).isTrue();
-    assertThat(limiter.tryAcquire(Duration.ofSeconds(9).toNanos())).isFalse();
-    // Tokens never accumulate beyond the burst.
-    long later = Duration.ofDays(1).toNanos();
-    assertThat(limiter.tryAcquire(later)).isTrue();
-    assertThat(limiter.tryAcquire(later)).isTrue();
-    assertThat(limiter.tryAcquire(later)).isFalse();
   }
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** On a hook that Plaid's sandbox signed, with the sandbox's public key behind a local server. */
 @Tag("fast")
-class CachingPlaidKeysTest {
+class PlaidKeysTest {
   private static final String KEY_ID = "6c5516e1-92dc-479e-a8ff-5a51992e0001";
   private static final String KEY =
       """
