@@ -122,7 +122,7 @@ public final class WrittenOutcomes {
       var row = new DueDelivery(lane, next.at(), next.seq(), next.length());
       row.orderKey(step.key());
       row.wasParkedFor(lane.policies().newest().longestWait());
-      lane.addFirst(row, reason);
+      lane.rows().addFirst(row, reason);
     } else if (due != null) {
       lane.lowerFloor(due.at());
     }

@@ -8,7 +8,6 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.SinkRateLimit;
 import dev.highwater.sink.pull.PullSinkSettings;
 import java.time.Duration;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * One sink's delivery queue. The store has a <em>due row</em> for each delivery that waits for an
  * attempt, sorted by the time at which it is due. The lane holds the next few in memory.
  *
- * <p>A scan adds rows with {@link #addReady}. A row is <em>ready</em> until {@link #takeReady}
- * gives it a slot, and then <em>in flight</em> until its outcome is written and {@link #drop}
- * forgets it. A retry is a new due row with a later time, which a later scan finds.
+ * <p>A scan adds rows with {@link LaneRows#addScanned}. A row is <em>ready</em> until {@link
+ * #takeReady} gives it a slot, and then <em>in flight</em> until its outcome is written and {@link
+ * #drop} forgets it. A retry is a new due row with a later time, which a later scan finds.
  *
  * <p>The <em>floor</em> is where the next scan starts. Every due row below it is in memory, or was
  * skipped because the cluster holds it back ({@link #gate}). A scan raises the floor to the first
@@ -174,9 +173,8 @@ public final class DeliveryLane implements OrderedLane {
     return gate;
   }
 
-  /** Returns the seq up to which the cluster holds rows back; 0 on a single node. */
-  public long heldUpToSeq() {
-    return gate.heldUpToSeq();
+  public LaneRows rows() {
+    return rows;
   }
 
   /** Counts the rows that are running or have an unwritten change. */
@@ -261,29 +259,12 @@ public final class DeliveryLane implements OrderedLane {
   /** Puts the row back at the front and, if the lane is serial, suspends it until that time. */
   public void hold(DueDelivery row, long until) {
     policies.rowLeft(row);
-    addFirst(row, AttemptReason.DUE);
+    rows.addFirst(row, AttemptReason.DUE);
     headUntil = isSerial() ? until : 0;
     if (isKeyed()) {
       // Attempts end in any order, and a scan restores that of their rows.
       clearReady();
     }
-  }
-
-  public void addFirst(DueDelivery row, AttemptReason reason) {
-    row.reason(reason);
-    rows.addFirst(row);
-  }
-
-  /** Makes a {@linkplain #claim claimed} row ready. */
-  public void addLast(DueDelivery row, AttemptReason reason) {
-    row.reason(reason);
-    rows.addLast(row);
-  }
-
-  /** Adds a {@linkplain #claim claimed} row to the newest untried ones. */
-  public void addNew(DueDelivery row) {
-    row.reason(AttemptReason.NEW);
-    rows.addNew(row);
   }
 
   /**
@@ -298,13 +279,8 @@ public final class DeliveryLane implements OrderedLane {
     if (!isActive() && !isSerial()) {
       lowerFloor(at);
     } else {
-      addLast(new DueDelivery(this, at, row.seq(), row.length()), AttemptReason.REQUESTED);
+      rows.addLast(new DueDelivery(this, at, row.seq(), row.length()), AttemptReason.REQUESTED);
     }
-  }
-
-  /** Returns the ready rows with that reason, the next first. Do not modify. */
-  public Deque<DueDelivery> ready(AttemptReason reason) {
-    return rows.queue(reason);
   }
 
   /** Returns the tenant of the current or last sink. */
@@ -382,7 +358,7 @@ public final class DeliveryLane implements OrderedLane {
     if (!row.isReady()) {
       return null;
     }
-    if (row == ready(AttemptReason.DUE).peek()) {
+    if (row == rows.ready(AttemptReason.DUE).peek()) {
       headUntil = 0;
     }
     policies.rowLeft(row);
@@ -442,18 +418,9 @@ public final class DeliveryLane implements OrderedLane {
     return state instanceof LaneState.Removed && (floorAt != END || hasReady());
   }
 
-  /** Returns the in-memory row with that seq, or null. */
-  public @Nullable DueDelivery inMemory(long seq) {
-    return rows.get(seq);
-  }
-
-  public void addReady(List<DueDelivery> scanned) {
-    scanned.forEach(rows::addLast);
-  }
-
   /** Counts the scanned rows that wait for their turn. */
   public int readyCount() {
-    return ready(AttemptReason.DUE).size();
+    return rows.ready(AttemptReason.DUE).size();
   }
 
   /** The same without large rows that wait for memory, which must not keep smaller ones unread. */
@@ -471,10 +438,6 @@ public final class DeliveryLane implements OrderedLane {
         && firstReady().reason() == AttemptReason.DUE
         && usage.running() + 1 < stats.concurrencyLimit()
         && rows.overtake(largeBytes, fits);
-  }
-
-  public boolean isOvertaken(DueDelivery row) {
-    return rows.isOvertaken(row);
   }
 
   public boolean hasReady() {
@@ -540,17 +503,6 @@ public final class DeliveryLane implements OrderedLane {
     return row;
   }
 
-  public void slotReleased(DueDelivery row) {
-    rows.countSlot(row, -1);
-  }
-
-  /** Takes the next scanned row, which gets no slot. */
-  public DueDelivery takeDue() {
-    DueDelivery row = ready(AttemptReason.DUE).element();
-    rows.take(row);
-    return row;
-  }
-
   /** Returns unattempted rows to the front, in order. */
   public void putBack(List<DueDelivery> unattempted) {
     for (DueDelivery row : unattempted.reversed()) {
@@ -575,7 +527,7 @@ public final class DeliveryLane implements OrderedLane {
 
   /** Drops the ready rows so that they are scanned again. */
   public void clearReady() {
-    boolean hasCatchUps = !ready(AttemptReason.CATCH_UP).isEmpty();
+    boolean hasCatchUps = !rows.ready(AttemptReason.CATCH_UP).isEmpty();
     for (AttemptReason reason : AttemptReason.values()) {
       dropReady(reason, _ -> true);
     }

@@ -4,6 +4,7 @@ import dev.highwater.dispatch.retry.AttemptReason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * sink's slots ahead of the backlog, so that none starves the others. Probes and requests pass the
  * breaker.
  */
-final class LaneRows {
+public final class LaneRows {
   private static final int MAX_OVERTAKEN = 64;
   private static final Comparator<DueDelivery> BY_AGE =
       Comparator.comparingLong(DueDelivery::overdueFrom).thenComparingLong(DueDelivery::seq);
@@ -49,7 +50,7 @@ final class LaneRows {
   private boolean isDueTurn;
 
   /** Returns the ready rows with that reason, the next first. Do not modify. */
-  ArrayDeque<DueDelivery> queue(AttemptReason reason) {
+  public Deque<DueDelivery> ready(AttemptReason reason) {
     return switch (reason) {
       case DUE -> due;
       case NEW -> newest;
@@ -59,7 +60,8 @@ final class LaneRows {
     };
   }
 
-  @Nullable DueDelivery get(long seq) {
+  /** Returns the row with that seq, whether it is ready or in flight. */
+  public @Nullable DueDelivery get(long seq) {
     return held.get(seq);
   }
 
@@ -74,30 +76,48 @@ final class LaneRows {
   void addFirst(DueDelivery row) {
     add(row);
     row.isReady(true);
-    queue(row.reason()).addFirst(row);
+    ready(row.reason()).addFirst(row);
   }
 
-  void addLast(DueDelivery row) {
+  public void addFirst(DueDelivery row, AttemptReason reason) {
+    row.reason(reason);
+    addFirst(row);
+  }
+
+  public void addScanned(List<DueDelivery> scanned) {
+    scanned.forEach(row -> addLast(row, row.reason()));
+  }
+
+  /** Makes a new or {@linkplain DeliveryLane#claim claimed} row ready. */
+  public void addLast(DueDelivery row, AttemptReason reason) {
+    row.reason(reason);
     add(row);
     row.isReady(true);
-    queue(row.reason()).addLast(row);
+    ready(row.reason()).addLast(row);
   }
 
-  /** Adds a {@link AttemptReason#NEW} row behind those with higher seqs. */
-  void addNew(DueDelivery row) {
+  /** Adds a claimed row as {@link AttemptReason#NEW}, behind those with higher seqs. */
+  public void addNew(DueDelivery row) {
     List<DueDelivery> newer = new ArrayList<>();
     while (!newest.isEmpty() && newest.element().seq() > row.seq()) {
       newer.add(newest.remove());
     }
-    addFirst(row);
+    addFirst(row, AttemptReason.NEW);
     newer.reversed().forEach(newest::addFirst);
   }
 
   /** Takes a ready row out of its queue, which leaves it in flight. */
   void take(DueDelivery row) {
-    queue(row.reason()).remove(row);
+    ready(row.reason()).remove(row);
     overtaken.remove(row);
     row.isReady(false);
+  }
+
+  /** Takes the next scanned row, which gets no slot. */
+  public DueDelivery takeDue() {
+    DueDelivery row = due.element();
+    take(row);
+    return row;
   }
 
   void drop(DueDelivery row) {
@@ -113,7 +133,7 @@ final class LaneRows {
   /** Removes the matching ready rows from memory and returns them. */
   List<DueDelivery> dropReady(AttemptReason reason, Predicate<DueDelivery> which) {
     List<DueDelivery> dropped = new ArrayList<>();
-    queue(reason).removeIf(row -> which.test(row) && dropped.add(row));
+    ready(reason).removeIf(row -> which.test(row) && dropped.add(row));
     dropped.forEach(this::drop);
     overtaken.removeAll(dropped);
     return dropped;
@@ -172,12 +192,12 @@ final class LaneRows {
     return overtaken.size();
   }
 
-  boolean isOvertaken(DueDelivery row) {
+  public boolean isOvertaken(DueDelivery row) {
     return overtaken.contains(row);
   }
 
   /** Records that the row took (1) or returned (-1) a slot. */
-  void countSlot(DueDelivery row, int change) {
+  public void countSlot(DueDelivery row, int change) {
     runningRequested += row.reason() == AttemptReason.REQUESTED ? change : 0;
     runningNew += row.reason() == AttemptReason.NEW ? change : 0;
     runningCatchUp += row.reason() == AttemptReason.CATCH_UP ? change : 0;

@@ -35,7 +35,7 @@ public final class FailingHeadWaker {
       return;
     }
     long seq = lane.policies().keyOrder().headOf(key);
-    DueDelivery held = lane.inMemory(seq);
+    DueDelivery held = lane.rows().get(seq);
     if (held != null) {
       // The change that moves it to its retry may be waiting for its write.
       held.wakeBeforeRetry(parked.at());

@@ -38,7 +38,7 @@ final class CatchUpScanner {
   boolean step(DeliveryLane lane, boolean followsSuccess, long now) throws StoreException {
     LanePlan plan = lane.policies().plan();
     CatchUpPass pass = plan.catchUp == null ? begin(lane, now) : plan.catchUp;
-    if (pass == null || lane.ready(AttemptReason.CATCH_UP).size() >= READY_LOW) {
+    if (pass == null || lane.rows().ready(AttemptReason.CATCH_UP).size() >= READY_LOW) {
       return false;
     }
     PendingRowReader.Page page = reader.from(lane, pass.from);
@@ -80,7 +80,7 @@ final class CatchUpScanner {
     RetryState retry = found.delivery().retryState();
     if (found.isDue(now)
         || !found.wasTried()
-        || lane.inMemory(found.seq()) != null
+        || lane.rows().get(found.seq()) != null
         || (retry.isCaughtUp() && !pass.includesCaughtUp)) {
       return;
     }
@@ -94,7 +94,7 @@ final class CatchUpScanner {
     }
     DueDelivery row = found.claim(lane);
     if (row != null) {
-      lane.addLast(row, AttemptReason.CATCH_UP);
+      lane.rows().addLast(row, AttemptReason.CATCH_UP);
     }
   }
 }

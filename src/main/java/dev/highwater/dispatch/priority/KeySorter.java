@@ -116,7 +116,7 @@ final class KeySorter {
 
   /** A row in flight has been admitted, and one that was chosen out of turn is a head. */
   private static boolean needsSorting(DeliveryLane lane, PendingRow row) {
-    DueDelivery held = lane.inMemory(row.seq());
+    DueDelivery held = lane.rows().get(row.seq());
     return held == null || (held.isReady() && held.reason() == AttemptReason.DUE);
   }
 

@@ -1,21 +1,13 @@
 package dev.highwater.dispatch.priority;
 
-import dev.highwater.dispatch.DispatchWritePathAccess;
-import dev.highwater.dispatch.attempt.BreakerUpdater;
-import dev.highwater.dispatch.attempt.OfferTracker;
-import dev.highwater.dispatch.attempt.OutcomeWriter;
+import dev.highwater.dispatch.attempt.DispatchParts;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.key.OrderRule;
 import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.LanePlan;
 import dev.highwater.dispatch.newest.FailingHeadWaker;
 import dev.highwater.dispatch.ordering.OrderRowReader;
-import dev.highwater.dispatch.reading.DeliveryGateEnforcer;
-import dev.highwater.dispatch.reading.DispatchFenceCount;
-import dev.highwater.dispatch.reading.DueHookLoader;
 import dev.highwater.dispatch.reading.LaneScanner;
-import dev.highwater.dispatch.reading.ParsingPauses;
-import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
 import java.util.LinkedHashSet;
@@ -40,34 +32,26 @@ public final class LanePlanner {
   private final CatchUpScanner catchUp;
   private final SequencedSet<DeliveryLane> lanes = new LinkedHashSet<>();
 
-  public LanePlanner(
-      Store store,
-      DispatchWritePathAccess queue,
-      DispatchFenceCount fenceCount,
-      LaneScanner scans,
-      DueHookLoader loader,
-      OutcomeWriter outcomes,
-      DeliveryGateEnforcer gate,
-      BreakerUpdater breakers,
-      OfferTracker offers,
-      ParsingPauses pauses,
-      RandomGenerator random) {
-    var reader = new PendingRowReader(store, queue, fenceCount);
-    var orderReader = new OrderRowReader(store);
-    this.stamp = queue.stamp();
-    this.scans = scans;
-    this.requests = new RequestHandler(reader, loader, orderReader, outcomes, gate, offers);
+  public LanePlanner(DispatchParts parts, RandomGenerator random) {
+    var reader = new PendingRowReader(parts.store(), parts.queue(), parts.fenceCount());
+    var orderReader = new OrderRowReader(parts.store());
+    this.stamp = parts.queue().stamp();
+    this.scans = parts.scans();
+    this.requests =
+        new RequestHandler(
+            reader, parts.loader(), orderReader, parts.outcomes(), parts.gate(), parts.offers());
     this.sorter =
         new KeySorter(
-            loader,
+            parts.loader(),
             orderReader,
-            new FailingHeadWaker(store, outcomes),
+            new FailingHeadWaker(parts.store(), parts.outcomes()),
             reader,
-            outcomes,
-            gate,
-            pauses);
+            parts.outcomes(),
+            parts.gate(),
+            parts.pauses());
     this.newHooks = new NewHookScanner(reader);
-    this.probes = new ProbeSelector(reader, newHooks, breakers, gate.probeTurns(), random);
+    this.probes =
+        new ProbeSelector(reader, newHooks, parts.breakers(), parts.gate().probeTurns(), random);
     this.catchUp = new CatchUpScanner(reader);
   }
 

@@ -40,10 +40,10 @@ final class NewHookScanner {
       plan.troubledUntil = 0;
       return false;
     }
-    DueDelivery next = lane.ready(AttemptReason.DUE).peek();
+    DueDelivery next = lane.rows().ready(AttemptReason.DUE).peek();
     return next != null
         && now - next.at() >= BEHIND_MILLIS
-        && lane.ready(AttemptReason.DUE).size() + lane.inFlight()
+        && lane.rows().ready(AttemptReason.DUE).size() + lane.inFlight()
             >= lane.stats().concurrencyLimit();
   }
 
@@ -60,7 +60,7 @@ final class NewHookScanner {
       plan.newRowsFrom = DeliveryLane.END;
     }
     byte[] below = plan.untriedBelow;
-    if (below != null && lane.ready(AttemptReason.NEW).isEmpty()) {
+    if (below != null && lane.rows().ready(AttemptReason.NEW).isEmpty()) {
       plan.untriedBelow = null;
       found = scanBack(lane, from, below);
     }
@@ -83,10 +83,10 @@ final class NewHookScanner {
     for (PendingRow found : untried.subList(0, kept).reversed()) {
       DueDelivery row = found.claim(lane);
       if (row != null) {
-        lane.addNew(row);
+        lane.rows().addNew(row);
       }
     }
-    lane.ready(AttemptReason.NEW).stream()
+    lane.rows().ready(AttemptReason.NEW).stream()
         .skip(MAX_ROWS)
         .findFirst()
         .ifPresent(
@@ -100,7 +100,7 @@ final class NewHookScanner {
 
   /** A replay's deliveries are untried too, but nobody is waiting for them. */
   private static boolean isNew(DeliveryLane lane, PendingRow row) {
-    DueDelivery held = lane.inMemory(row.seq());
+    DueDelivery held = lane.rows().get(row.seq());
     return !row.wasTried()
         && row.isSorted(lane, row.at())
         && row.delivery().redeliveredAt() == 0

@@ -92,7 +92,7 @@ final class PendingRowReader {
       for (int i = 0; i < found.size(); i++) {
         IndexRow row = found.get(i);
         Delivery delivery = decodePending(lane, row.seq(), values.get(i));
-        if (delivery != null && row.seq() > lane.heldUpToSeq() && isDurable(delivery)) {
+        if (delivery != null && row.seq() > lane.gate().heldUpToSeq() && isDurable(delivery)) {
           rows.add(new PendingRow(row.at(), row.length(), delivery));
         } else if (delivery == null
             && DueHookLoader.isGone(handle, lane, row.seq(), values.get(i))) {

@@ -112,7 +112,7 @@ final class ProbeSelector {
       return false;
     }
     breaker.chosen(row);
-    lane.addLast(row, choice.isCounted() ? AttemptReason.COUNTED_PROBE : wanted);
+    lane.rows().addLast(row, choice.isCounted() ? AttemptReason.COUNTED_PROBE : wanted);
     plan.recentlyProbed.addLast(row.seq());
     if (plan.recentlyProbed.size() > REMEMBERED_PROBES) {
       plan.recentlyProbed.removeFirst();
@@ -134,7 +134,7 @@ final class ProbeSelector {
   }
 
   private boolean acquireTurn(DeliveryLane lane, SinkInstance sink, long now) {
-    DueDelivery newest = lane.ready(AttemptReason.NEW).peek();
+    DueDelivery newest = lane.rows().ready(AttemptReason.NEW).peek();
     Duration age =
         Duration.ofMillis(newest == null ? Long.MAX_VALUE : Math.max(0, now - newest.at()));
     return turns.acquire(
@@ -143,13 +143,13 @@ final class ProbeSelector {
 
   private @Nullable Choice choose(
       DeliveryLane lane, CircuitBreaker breaker, boolean isManual, long now) throws StoreException {
-    DueDelivery newest = lane.ready(AttemptReason.NEW).peek();
+    DueDelivery newest = lane.rows().ready(AttemptReason.NEW).peek();
     if (breaker.isHolding() && newest != null) {
       // A trickle of bad hooks must not starve an earlier good one, so every other probe is the
       // oldest of them, provided that the newest can still be attempted within its minute.
       LanePlan plan = lane.policies().plan();
       plan.probedNewest = !plan.probedNewest || isManual || now - newest.at() > CAN_WAIT.toMillis();
-      DueDelivery row = plan.probedNewest ? newest : lane.ready(AttemptReason.NEW).getLast();
+      DueDelivery row = plan.probedNewest ? newest : lane.rows().ready(AttemptReason.NEW).getLast();
       return new Choice(row.at(), row.seq(), row.length(), false);
     }
     if (lane.isSerial() || breaker.mayCountProbe(now)) {
@@ -180,7 +180,7 @@ final class ProbeSelector {
   /** A due row needs no probe unless it is held. */
   private static boolean isCandidate(
       DeliveryLane lane, CircuitBreaker breaker, PendingRow row, boolean isManual, long now) {
-    DueDelivery held = lane.inMemory(row.seq());
+    DueDelivery held = lane.rows().get(row.seq());
     RetryState retry = row.delivery().retryState();
     return (held == null || held.isReady())
         && (isManual || retry.notBefore() <= now)

@@ -142,7 +142,7 @@ final class RequestHandler {
   private Step decide(DeliveryLane lane, DeliveryRequest request, long now) throws StoreException {
     boolean isRetry = request.action() == DeliveryRequest.Action.RETRY;
     SinkInstance sink = lane.sinkInstance();
-    DueDelivery held = lane.inMemory(request.seq());
+    DueDelivery held = lane.rows().get(request.seq());
     if (held != null && offers.isOnBoard(held)) {
       if (isRetry) {
         return new Step.Answer(held.isRunning() ? Result.RUNNING : Result.QUEUED);
@@ -222,7 +222,7 @@ final class RequestHandler {
     if (head == null || head.seq() == request.seq()) {
       return new Step.Defer();
     }
-    DueDelivery held = lane.inMemory(head.seq());
+    DueDelivery held = lane.rows().get(head.seq());
     if (head.isReplay() || (held != null && held.isRunning())) {
       return new Step.Answer(Result.BEHIND);
     }
@@ -273,7 +273,7 @@ final class RequestHandler {
     if (found.parkedUnder() != null || (lane.isSerial() && !isFirst(lane, row))) {
       return new Step.Answer(Result.BEHIND);
     }
-    DueDelivery held = lane.inMemory(row.seq());
+    DueDelivery held = lane.rows().get(row.seq());
     boolean isHeldBack =
         sink.breaker().isHolding()
             && lane.isActive()
@@ -281,7 +281,7 @@ final class RequestHandler {
     if (row.isDue(now) && !isHeldBack && !row.mayStillWait(sink.newest(), now)) {
       return new Step.Answer(Result.QUEUED);
     }
-    if (lane.ready(AttemptReason.REQUESTED).size() >= MAX_REQUESTED) {
+    if (lane.rows().ready(AttemptReason.REQUESTED).size() >= MAX_REQUESTED) {
       return new Step.Answer(Result.UNAVAILABLE);
     }
     if (sink.newest().debounces() || !(isHeldBack || row.isSorted(lane, now))) {
@@ -291,7 +291,7 @@ final class RequestHandler {
   }
 
   private boolean isFirst(DeliveryLane lane, PendingRow row) throws StoreException {
-    DueDelivery next = lane.ready(AttemptReason.DUE).peek();
+    DueDelivery next = lane.rows().ready(AttemptReason.DUE).peek();
     if (next != null && next.at() < row.at()) {
       return false;
     }

@@ -74,7 +74,7 @@ public final class DueRowReader {
       lane.takeWake();
       return Result.READ;
     }
-    lane.addReady(scan.rows);
+    lane.rows().addScanned(scan.rows);
     lane.floor(scan.floorAt, scan.floorSeq);
     if (scan.failure != null) {
       throw scan.failure;
@@ -122,7 +122,7 @@ public final class DueRowReader {
         if (position == null) {
           continue;
         }
-        DueDelivery heldRow = lane.inMemory(position.seq());
+        DueDelivery heldRow = lane.rows().get(position.seq());
         boolean held = heldRow != null;
         boolean above = position.seq() > durableSeq;
         boolean due = position.at() <= visible || !lane.hasSink();

@@ -68,7 +68,9 @@ final class AttemptConcurrencyLimiter {
    * The small bodies that overtook a large one may fill the sink's share, and must not starve it.
    */
   private boolean mayExceedShare(DeliveryLane lane) {
-    return lane.isOvertaken(lane.firstReady()) && hasSlot() && lane.usage().running() < capOf(lane);
+    return lane.rows().isOvertaken(lane.firstReady())
+        && hasSlot()
+        && lane.usage().running() < capOf(lane);
   }
 
   private boolean hasSlotFor(DeliveryLane lane) {

@@ -1,11 +1,9 @@
 package dev.highwater.dispatch.scheduling;
 
 import dev.highwater.dispatch.attempt.AttemptExecutor;
-import dev.highwater.dispatch.attempt.BreakerUpdater;
 import dev.highwater.dispatch.attempt.DeliveryStateChange;
-import dev.highwater.dispatch.attempt.OfferTracker;
+import dev.highwater.dispatch.attempt.DispatchParts;
 import dev.highwater.dispatch.attempt.OrderingResultAdjuster;
-import dev.highwater.dispatch.attempt.OutcomeClassifier;
 import dev.highwater.dispatch.attempt.OutcomeWriter;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.key.OrderRule;
@@ -18,17 +16,11 @@ import dev.highwater.dispatch.newest.FilterRunner;
 import dev.highwater.dispatch.newest.NewestJudge;
 import dev.highwater.dispatch.ordering.OrderRowReader;
 import dev.highwater.dispatch.ordering.OrderingRowUpdate;
-import dev.highwater.dispatch.reading.DeliveryGateEnforcer;
-import dev.highwater.dispatch.reading.DispatchFenceCount;
 import dev.highwater.dispatch.reading.DueHookLoader;
-import dev.highwater.dispatch.reading.LaneScanner;
-import dev.highwater.dispatch.reading.ParsingPauses;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.UndeliveredRemoval;
 import dev.highwater.hook.UndeliveredRemoval.Reason;
-import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.rules.expression.WorkLimitException;
-import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreUnavailableException;
 import dev.highwater.store.codec.OrderingKeyCodec.OrderKey;
@@ -64,23 +56,14 @@ final class AttemptLauncher {
     PUT_BACK
   }
 
+  private final DispatchParts parts;
   private final LongSupplier stamp;
-  private final DispatchFenceCount fenceCount;
   private final AttemptConcurrencyLimiter budget;
   private final RoundRobinLaneQueue fairQueue;
-  private final LaneScanner scans;
-  private final DueHookLoader loader;
   private final OrderRowReader orderReader;
   private final NewestJudge newest;
-  private final ParsingPauses pauses;
   private final FailingHeadWaker failingHeads;
   private final AttemptExecutor attempts;
-  private final OfferTracker offers;
-  private final OutcomeClassifier classifier;
-  private final OutcomeWriter outcomes;
-  private final DeliveryGateEnforcer gate;
-  private final BreakerUpdater breakers;
-  private final UndeliveredHookLog undelivered;
   private final Consumer<DeliveryLane> changed;
 
   /**
@@ -89,46 +72,26 @@ final class AttemptLauncher {
    * @param changed called once for each lane of a batch, when the batch has been handled
    */
   AttemptLauncher(
-      LongSupplier stamp,
-      DispatchFenceCount fenceCount,
-      Store store,
+      DispatchParts parts,
       AttemptConcurrencyLimiter budget,
       RoundRobinLaneQueue fairQueue,
-      LaneScanner scans,
-      DueHookLoader loader,
       FilterRunner filters,
-      ParsingPauses pauses,
       AttemptExecutor attempts,
-      OfferTracker offers,
-      OutcomeClassifier classifier,
-      OutcomeWriter outcomes,
-      DeliveryGateEnforcer gate,
-      BreakerUpdater breakers,
-      UndeliveredHookLog undelivered,
       Consumer<DeliveryLane> changed) {
-    this.undelivered = undelivered;
-    this.stamp = stamp;
-    this.fenceCount = fenceCount;
+    this.parts = parts;
+    this.stamp = parts.queue().stamp();
     this.budget = budget;
     this.fairQueue = fairQueue;
-    this.scans = scans;
-    this.loader = loader;
-    this.orderReader = new OrderRowReader(store);
-    this.newest = new NewestJudge(store, orderReader, gate, filters);
-    this.failingHeads = new FailingHeadWaker(store, outcomes);
-    this.pauses = pauses;
+    this.orderReader = new OrderRowReader(parts.store());
+    this.newest = new NewestJudge(parts.store(), orderReader, parts.gate(), filters);
+    this.failingHeads = new FailingHeadWaker(parts.store(), parts.outcomes());
     this.attempts = attempts;
-    this.offers = offers;
-    this.classifier = classifier;
-    this.outcomes = outcomes;
-    this.gate = gate;
-    this.breakers = breakers;
     this.changed = changed;
   }
 
   /** Starts a batch of attempts and returns whether more may be ready. */
   boolean round() {
-    if (!scans.mayRead()) {
+    if (!parts.scans().mayRead()) {
       return false;
     }
     List<DueDelivery> rows = fairQueue.take(BATCH_SIZE);
@@ -148,13 +111,13 @@ final class AttemptLauncher {
   /** Returns null if the store cannot be read. */
   private @Nullable List<DueHookLoader.Result> load(List<DueDelivery> rows) {
     try {
-      List<DueHookLoader.Result> found = loader.read(rows);
-      scans.readSucceeded();
+      List<DueHookLoader.Result> found = parts.loader().read(rows);
+      parts.scans().readSucceeded();
       return found;
     } catch (StoreException e) {
-      scans.readFailed(e);
+      parts.scans().readFailed(e);
     } catch (OutOfMemoryError e) {
-      scans.readFailed(new StoreException("out of memory while reading hooks", e));
+      parts.scans().readFailed(new StoreException("out of memory while reading hooks", e));
     }
     return null;
   }
@@ -176,7 +139,8 @@ final class AttemptLauncher {
           || heldByCluster.contains(lane)
           || shortOfMemory.contains(lane)) {
         unstarted.add(row);
-      } else if (!(found.get(i) instanceof DueHookLoader.Result.Erased) && !gate.allows(row)) {
+      } else if (!(found.get(i) instanceof DueHookLoader.Result.Erased)
+          && !parts.gate().allows(row)) {
         heldByCluster.add(lane);
         unstarted.add(row);
       } else if (!handle(row, sink, found.get(i))) {
@@ -184,7 +148,7 @@ final class AttemptLauncher {
       }
     }
     putBack(unstarted);
-    heldByCluster.forEach(gate::hold);
+    heldByCluster.forEach(parts.gate()::hold);
   }
 
   /**
@@ -212,14 +176,14 @@ final class AttemptLauncher {
   private boolean handle(DueDelivery row, SinkInstance sink, DueHookLoader.Result found) {
     switch (found) {
       case DueHookLoader.Result.Loaded loaded -> {
-        long began = pauses.now();
+        long began = parts.pauses().now();
         boolean isTaken = start(row, sink, loaded);
-        pauses.turnEnded(row.lane(), loaded.hook().content(), began);
+        parts.pauses().turnEnded(row.lane(), loaded.hook().content(), began);
         return isTaken;
       }
       case DueHookLoader.Result.Corrupt unreadable -> {
         log.error("Dead-lettering {} because its hook is corrupt: {}", row, unreadable.reason());
-        settle(row, classifier.unreadable(unreadable.reason()));
+        settle(row, parts.classifier().unreadable(unreadable.reason()));
       }
       case DueHookLoader.Result.Missing _ -> dropMissing(row);
       case DueHookLoader.Result.Erased _ -> settle(row, new DeliveryStateChange.Erased());
@@ -249,7 +213,7 @@ final class AttemptLauncher {
     } else {
       row.started(AttemptTerms.of(row, sink.breaker(), now));
       row.lane().attemptStarted(row);
-      breakers.attemptStarted(row, sink, now);
+      parts.breakers().attemptStarted(row, sink, now);
       attempts.start(row, sink, loaded.hook());
     }
     return true;
@@ -273,14 +237,14 @@ final class AttemptLauncher {
     try {
       parking = admit(row, rule, hook);
     } catch (StoreUnavailableException e) {
-      scans.readFailed(e);
+      parts.scans().readFailed(e);
       return Verdict.PUT_BACK;
     } catch (StoreException e) {
       log.error("Postponing {} because its order rows could not be read", row, e);
       postpone(row);
       return Verdict.SETTLED;
     }
-    if (!fenceCount.isCurrent()) {
+    if (!parts.fenceCount().isCurrent()) {
       // The store was reopened meanwhile, so the answer may rest on rows that are lost. The lane is
       // about to be reset, which also forgets that the row was admitted.
       return Verdict.PUT_BACK;
@@ -289,8 +253,11 @@ final class AttemptLauncher {
       return Verdict.MAY_START;
     }
     releaseSlot(row);
-    outcomes.add(
-        new OutcomeWriter.Settled(row, new DeliveryStateChange.Parked(row.at(), null), parking));
+    parts
+        .outcomes()
+        .add(
+            new OutcomeWriter.Settled(
+                row, new DeliveryStateChange.Parked(row.at(), null), parking));
     failingHeads.wake(row);
     return Verdict.SETTLED;
   }
@@ -328,7 +295,7 @@ final class AttemptLauncher {
       row.lane().policies().keyOrder().putBack(row);
       return Verdict.PUT_BACK;
     }
-    if (!fenceCount.isCurrent()) {
+    if (!parts.fenceCount().isCurrent()) {
       return Verdict.PUT_BACK;
     }
     if (instead == null) {
@@ -343,15 +310,18 @@ final class AttemptLauncher {
     row.lane().attemptStarted(row);
     fairQueue.releaseSlot(row);
     budget.releaseRow();
-    offers.offer(row, sink, hook.content());
+    parts.offers().offer(row, sink, hook.content());
   }
 
   private void dropMissing(DueDelivery row) {
     log.error("Dropping {} because its hook is missing", row);
-    undelivered.record(
-        List.of(
-            new UndeliveredRemoval(
-                Reason.MISSING, row.lane().source(), row.lane().stats().sink(), row.hookId())));
+    parts
+        .queue()
+        .undelivered()
+        .record(
+            List.of(
+                new UndeliveredRemoval(
+                    Reason.MISSING, row.lane().source(), row.lane().stats().sink(), row.hookId())));
     settle(row, new DeliveryStateChange.Lost());
   }
 
@@ -363,8 +333,9 @@ final class AttemptLauncher {
       budget.releaseRow();
       lane.hold(row, due);
     } else {
-      outcomes.add(
-          OrderingResultAdjuster.withoutAttempt(row, new DeliveryStateChange.Postponed(due)));
+      parts
+          .outcomes()
+          .add(OrderingResultAdjuster.withoutAttempt(row, new DeliveryStateChange.Postponed(due)));
     }
   }
 
@@ -372,13 +343,13 @@ final class AttemptLauncher {
     if (row.reason().isProbe()) {
       row.lane().policies().plan().retryProbeAt(stamp.getAsLong() + UNREADABLE_WAIT.toMillis());
     }
-    settle(row, classifier.postponed(row, UNREADABLE_WAIT));
+    settle(row, parts.classifier().postponed(row, UNREADABLE_WAIT));
   }
 
   /** Queues a result without making an attempt. */
   private void settle(DueDelivery row, DeliveryStateChange result) {
     releaseSlot(row);
-    outcomes.add(OrderingResultAdjuster.withoutAttempt(row, result));
+    parts.outcomes().add(OrderingResultAdjuster.withoutAttempt(row, result));
   }
 
   private void releaseSlot(DueDelivery row) {

@@ -79,7 +79,7 @@ final class AttemptMemoryBudget {
     DueDelivery next = lane.firstReady();
     long length = next.heapBytes();
     return !fits(lane, length)
-        && (length > maxBytes / 2 || lane.usage().bytes() == 0 || lane.isOvertaken(next));
+        && (length > maxBytes / 2 || lane.usage().bytes() == 0 || lane.rows().isOvertaken(next));
   }
 
   private boolean fits(DeliveryLane lane, long length) {

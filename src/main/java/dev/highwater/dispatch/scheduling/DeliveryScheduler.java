@@ -11,6 +11,7 @@ import dev.highwater.dispatch.ReplayOutcomeCounters;
 import dev.highwater.dispatch.attempt.AttemptExecutor;
 import dev.highwater.dispatch.attempt.BreakerUpdater;
 import dev.highwater.dispatch.attempt.DeliveryStateChange;
+import dev.highwater.dispatch.attempt.DispatchParts;
 import dev.highwater.dispatch.attempt.OfferTracker;
 import dev.highwater.dispatch.attempt.OrderingResultAdjuster;
 import dev.highwater.dispatch.attempt.OutcomeClassifier;
@@ -156,40 +157,23 @@ public final class DeliveryScheduler {
             board, new OfferBudget(maxOffers), stamp, wallClock, classifier, outcomes, observer);
     this.filters = new FilterRunner(store, wake);
     this.pauses = new ParsingPauses(nanoTime);
-    this.launcher =
-        new AttemptLauncher(
-            stamp,
-            fenceCount,
-            store,
-            budget,
-            fairQueue,
-            scans,
-            loader,
-            filters,
-            pauses,
-            attempts,
-            offers,
-            classifier,
-            outcomes,
-            gate,
-            breakers,
-            queue.undelivered(),
-            this::changed);
-    this.planner =
-        new LanePlanner(
+    var parts =
+        new DispatchParts(
             store,
             queue,
             fenceCount,
             scans,
             loader,
-            outcomes,
-            gate,
-            breakers,
-            offers,
             pauses,
-            random);
+            gate,
+            classifier,
+            outcomes,
+            breakers,
+            offers);
+    this.launcher = new AttemptLauncher(parts, budget, fairQueue, filters, attempts, this::changed);
+    this.planner = new LanePlanner(parts, random);
     this.orderRepair = new OrderRepair(store, scans, outcomes);
-    this.reaper = new RemovedSinkDeadLetterer(scans, loader, classifier, outcomes, offers);
+    this.reaper = new RemovedSinkDeadLetterer(parts);
   }
 
   /** Deletes obsolete breaker rows. Call before the first round. */

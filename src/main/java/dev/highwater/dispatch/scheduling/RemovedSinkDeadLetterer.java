@@ -1,14 +1,10 @@
 package dev.highwater.dispatch.scheduling;
 
 import dev.highwater.dispatch.attempt.DeliveryStateChange;
-import dev.highwater.dispatch.attempt.OfferTracker;
+import dev.highwater.dispatch.attempt.DispatchParts;
 import dev.highwater.dispatch.attempt.OrderingResultAdjuster;
-import dev.highwater.dispatch.attempt.OutcomeClassifier;
-import dev.highwater.dispatch.attempt.OutcomeWriter;
 import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.DueDelivery;
-import dev.highwater.dispatch.reading.DueHookLoader;
-import dev.highwater.dispatch.reading.LaneScanner;
 import dev.highwater.hook.Delivery;
 import dev.highwater.queue.command.ErasedDelivery;
 import dev.highwater.store.StoreException;
@@ -37,25 +33,12 @@ final class RemovedSinkDeadLetterer {
   /** Maximum dead letters queued for writing. */
   private static final int MAX_UNWRITTEN = 512;
 
-  private final LaneScanner scans;
-  private final DueHookLoader loader;
-  private final OutcomeClassifier classifier;
-  private final OutcomeWriter outcomes;
-  private final OfferTracker offers;
+  private final DispatchParts parts;
   private final ArrayDeque<DeliveryLane> lanes = new ArrayDeque<>();
   private int unwritten;
 
-  RemovedSinkDeadLetterer(
-      LaneScanner scans,
-      DueHookLoader loader,
-      OutcomeClassifier classifier,
-      OutcomeWriter outcomes,
-      OfferTracker offers) {
-    this.offers = offers;
-    this.scans = scans;
-    this.loader = loader;
-    this.classifier = classifier;
-    this.outcomes = outcomes;
+  RemovedSinkDeadLetterer(DispatchParts parts) {
+    this.parts = parts;
   }
 
   /** Queues the lane if it may have rows to dead-letter. Idempotent. */
@@ -77,7 +60,7 @@ final class RemovedSinkDeadLetterer {
     for (ErasedDelivery next = lane.mailbox().pollErased();
         next != null;
         next = lane.mailbox().pollErased()) {
-      offers.abandon(lane, next.seq());
+      parts.offers().abandon(lane, next.seq());
       // A row in flight is left to the write of its outcome.
       DueDelivery row = lane.claim(next.at(), next.seq(), next.bytes());
       if (row != null) {
@@ -89,7 +72,7 @@ final class RemovedSinkDeadLetterer {
     }
     Set<DueDelivery> notFound;
     try {
-      notFound = loader.notDue(rows);
+      notFound = parts.loader().notDue(rows);
     } catch (StoreException e) {
       notFound = Set.copyOf(rows);
     }
@@ -103,7 +86,9 @@ final class RemovedSinkDeadLetterer {
       } else {
         row.withoutBudget(this::written);
         unwritten++;
-        outcomes.add(OrderingResultAdjuster.withoutAttempt(row, new DeliveryStateChange.Erased()));
+        parts
+            .outcomes()
+            .add(OrderingResultAdjuster.withoutAttempt(row, new DeliveryStateChange.Erased()));
       }
     }
   }
@@ -120,7 +105,7 @@ final class RemovedSinkDeadLetterer {
   }
 
   private boolean abandonSome() {
-    if (!scans.mayRead()) {
+    if (!parts.scans().mayRead()) {
       return false;
     }
     for (int i = 0; i < LANES_PER_ROUND && hasWork(); i++) {
@@ -142,7 +127,7 @@ final class RemovedSinkDeadLetterer {
   /** Returns whether other lanes may be read now. */
   private boolean abandonSome(DeliveryLane lane) {
     if (!lane.hasReady()) {
-      boolean canContinue = scans.scan(lane);
+      boolean canContinue = parts.scans().scan(lane);
       if (!lane.hasReady()) {
         return canContinue;
       }
@@ -150,19 +135,19 @@ final class RemovedSinkDeadLetterer {
     int limit = Math.min(ROWS_PER_LANE, MAX_UNWRITTEN - unwritten);
     List<DueDelivery> rows = new ArrayList<>(limit);
     while (rows.size() < limit && lane.hasReady()) {
-      rows.add(lane.takeDue());
+      rows.add(lane.rows().takeDue());
     }
     List<Optional<Delivery>> deliveries;
     try {
-      deliveries = loader.deliveries(rows);
-      scans.readSucceeded();
+      deliveries = parts.loader().deliveries(rows);
+      parts.scans().readSucceeded();
     } catch (StoreUnavailableException e) {
       lane.putBack(rows);
-      scans.readFailed(e);
+      parts.scans().readFailed(e);
       return false;
     } catch (StoreException e) {
       lane.putBack(rows);
-      scans.readFailed(lane, e);
+      parts.scans().readFailed(lane, e);
       return true;
     }
     if (lane.mailbox().hasChange()) {
@@ -179,11 +164,11 @@ final class RemovedSinkDeadLetterer {
     row.withoutBudget(this::written);
     unwritten++;
     if (delivery.isEmpty()) {
-      outcomes.add(row, new DeliveryStateChange.Erased());
+      parts.outcomes().add(row, new DeliveryStateChange.Erased());
     } else {
       row.restore(delivery.get());
       row.lane().countAbandoned();
-      outcomes.add(row, classifier.removed());
+      parts.outcomes().add(row, parts.classifier().removed());
     }
   }
 }

@@ -46,7 +46,7 @@ final class RoundRobinLaneQueue {
   void releaseSlot(DueDelivery row) {
     DeliveryLane lane = row.lane();
     budget.releaseSlot(row);
-    lane.slotReleased(row);
+    lane.rows().countSlot(row, -1);
     removeIfIdle(lane.tenant());
   }
 

@@ -89,7 +89,7 @@ class ParsingPausesTest {
             new FakeSink(),
             policies),
         new TenantLaneQueue("default"));
-    lane.addReady(List.of(new DueDelivery(lane, 1, 1, 0)));
+    lane.rows().addScanned(List.of(new DueDelivery(lane, 1, 1, 0)));
     return lane;
   }
 }

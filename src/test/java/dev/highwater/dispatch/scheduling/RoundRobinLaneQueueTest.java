@@ -54,7 +54,7 @@ class RoundRobinLaneQueueTest {
 
   private void ready(DeliveryLane lane, long... seqs) {
     for (long seq : seqs) {
-      lane.addReady(List.of(new DueDelivery(lane, 1, seq, 0)));
+      lane.rows().addScanned(List.of(new DueDelivery(lane, 1, seq, 0)));
     }
     fairQueue.offer(lane);
   }
@@ -136,7 +136,7 @@ class RoundRobinLaneQueueTest {
 
   private void readyHuge(DeliveryLane lane, long... seqs) {
     for (long seq : seqs) {
-      lane.addReady(List.of(new DueDelivery(lane, 1, seq, 200 << 20)));
+      lane.rows().addScanned(List.of(new DueDelivery(lane, 1, seq, 200 << 20)));
     }
     fairQueue.offer(lane);
   }
@@ -147,7 +147,7 @@ class RoundRobinLaneQueueTest {
     readyHuge(open("acme"), 20, 21);
     readyHuge(open("other"), 30, 31);
     DeliveryLane small = open("small");
-    small.addReady(List.of(new DueDelivery(small, 1, 99, 1000)));
+    small.rows().addScanned(List.of(new DueDelivery(small, 1, 99, 1000)));
     fairQueue.offer(small);
     List<DueDelivery> first = fairQueue.take(10);
     assertThat(first).extracting(DueDelivery::seq).containsExactly(10L, 99L);
