@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,13 +73,17 @@ final class PropertiesFileLoader extends PropertiesPropertySourceLoader {
       return null;
     }
 
-    if (ConfigFileEncodingDetector.hasByteOrderMark(text)) {
+    String utf8 = new String(text, StandardCharsets.UTF_8);
+    // Neither byte of the mark of UTF-16 is valid in UTF-8.
+    if (utf8.startsWith("\uFEFF") || utf8.startsWith("\uFFFD\uFFFD")) {
       throw new SettingsFileException(
           resource,
           "begins with a byte-order mark, which would be part of the first name; save it as UTF-8"
               + " without one",
           null);
     }
-    return ConfigFileEncodingDetector.firstLineNotInUtf8(text) == 0 ? StandardCharsets.UTF_8 : null;
+    return Arrays.equals(utf8.getBytes(StandardCharsets.UTF_8), text)
+        ? StandardCharsets.UTF_8
+        : null;
   }
 }

@@ -74,9 +74,8 @@ public @interface Setting {
   boolean multiline() default false;
 
   /**
-   * For a secret that release 1.0.0 read as plain text. It may be empty, and a stored source still
-   * loads if it starts with {@code file:}. In a map, only an entry whose name ends in secret,
-   * password or token may name a file. Not for new settings.
+   * For a secret that may be empty. In a map, only an entry whose name ends in secret, password or
+   * token may name a file. Any other {@code file:} is a {@linkplain SettingFlaws flaw}.
    */
   boolean lenient() default false;
 

@@ -1,21 +1,16 @@
 package dev.highwater.config;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.origin.Origin;
-import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.MapPropertySource;
 
 /**
@@ -25,8 +20,6 @@ import org.springframework.core.env.MapPropertySource;
  * one.
  */
 public final class ValueParsingBindHandler extends AbstractBindHandler {
-  private static final Logger log = LoggerFactory.getLogger(ValueParsingBindHandler.class);
-
   private final @Nullable PlaceholderExpander placeholders;
 
   /**
@@ -110,28 +103,6 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
 
   private @Nullable Object read(ConfigurationProperty property, Class<?> type) {
     var parser = SettingValueParser.parser(type);
-    if (parser == null) {
-      return null;
-    }
-    String text = text(property);
-    Object value = parser.apply(text);
-    if (value == null && (type == Integer.class || type == Long.class) && isYamlFloat(property)) {
-      // Refusing it would stop a configuration that starts with the first release.
-      BigDecimal number = SettingValueParser.number(text);
-      value = number == null ? null : parser.apply(number.toBigInteger().toString());
-      if (value != null) {
-        SettingWarnings.warn(
-            log,
-            "%s must be a whole number; %s is read as %s"
-                .formatted(property.getName(), text, value));
-      }
-    }
-    return value;
-  }
-
-  private static boolean isYamlFloat(ConfigurationProperty property) {
-    Origin origin = property.getOrigin();
-    return (origin instanceof PropertySourceOrigin source ? source.getOrigin() : origin)
-        instanceof YamlFlattener.FloatOrigin;
+    return parser == null ? null : parser.apply(text(property));
   }
 }

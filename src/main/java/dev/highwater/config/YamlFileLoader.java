@@ -3,10 +3,12 @@ package dev.highwater.config;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
@@ -38,11 +40,13 @@ final class YamlFileLoader extends YamlPropertySourceLoader {
   private static final Pattern SPECIAL_START =
       Pattern.compile("\\b(alias|anchor|tag|block scalar)\\b|cannot start any token");
 
+  private static final Pattern UNDECODED = Pattern.compile("\uFFFD");
+
   @Override
   public List<PropertySource<?>> load(String name, Resource resource) throws IOException {
     var limits = new SettingsFileLimits(resource);
     List<Map<String, Object>> documents =
-        documents(resource, NoBreakSpaceRepair.repair(decode(resource, limits.read())), limits);
+        documents(resource, decode(resource, limits.read()), limits);
     List<PropertySource<?>> sources = new ArrayList<>();
     for (Map<String, Object> document : documents) {
       String number = documents.size() == 1 ? "" : " (document #" + sources.size() + ")";
@@ -55,7 +59,7 @@ final class YamlFileLoader extends YamlPropertySourceLoader {
     try (var reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
       return reader.readAllAsString();
     } catch (CharacterCodingException e) {
-      int line = ConfigFileEncodingDetector.firstLineNotInUtf8(bytes);
+      int line = firstLineWith(UNDECODED, new String(bytes, StandardCharsets.UTF_8));
       throw new SettingsFileException(
           file, "is not UTF-8" + (line == 0 ? "" : " in line " + line) + "; save it as UTF-8", e);
     }
@@ -81,12 +85,18 @@ final class YamlFileLoader extends YamlPropertySourceLoader {
       }
       limits.addPlaceholders(all);
     } catch (YAMLException e) {
-      int line = NoBreakSpaceRepair.firstInIndentation(yaml);
-      String hint = line == 0 ? "" : "; line " + line + " is indented with a no-break space";
+      int line = firstLineWith(YamlFlattener.NO_BREAK_SPACE, yaml);
+      String hint = line == 0 ? "" : "; line " + line + " has a no-break space";
       // Without the cause, which quotes the line.
       throw new SettingsFileException(file, problem(e) + hint, null);
     }
     return documents;
+  }
+
+  /** Counts from 1; 0 if there is none. */
+  private static int firstLineWith(Pattern character, String text) {
+    Matcher found = character.matcher(text);
+    return found.find() ? (int) text.substring(0, found.end()).lines().count() : 0;
   }
 
   /** Describes the error and its position without quoting the line, which may hold a secret. */

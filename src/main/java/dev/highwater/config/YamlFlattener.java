@@ -51,6 +51,9 @@ final class YamlFlattener {
       Pattern.compile(
           "highwater\\..*(\\.(secrets|in|not-in|matches)\\[\\d+]|]\\.(headers|oauth2\\.parameters)[.\\[].+)");
 
+  /** Text that is copied from a web page has these. YAML reads them as part of a name or value. */
+  static final Pattern NO_BREAK_SPACE = Pattern.compile("[\\u00a0\\u2007\\u202f]");
+
   private static final Resolver RESOLVER = new Resolver();
 
   private final Resource file;
@@ -85,7 +88,7 @@ final class YamlFlattener {
   }
 
   private void add(String path, Node node, int depth) {
-    checkLimits(node, depth);
+    check(node, depth);
     switch (node) {
       case ScalarNode scalar -> put(path, value(path, scalar), node);
       case SequenceNode list when !list.getValue().isEmpty() -> {
@@ -114,7 +117,7 @@ final class YamlFlattener {
     Map<String, NodeTuple> entries = new LinkedHashMap<>();
     List<Node> merges = new ArrayList<>();
     for (NodeTuple entry : map.getValue()) {
-      checkLimits(entry.getKeyNode(), depth);
+      check(entry.getKeyNode(), depth);
       if (entry.getKeyNode() instanceof SequenceNode list
           && list.getValue().size() == 1
           && list.getValue().getFirst() instanceof ScalarNode only) {
@@ -130,8 +133,6 @@ final class YamlFlattener {
       if (key.getTag().equals(Tag.MERGE)) {
         Node merged = entry.getValueNode();
         merges.addAll(merged instanceof SequenceNode list ? list.getValue() : List.of(merged));
-      } else if (key.isPlain() && key.getValue().contains(":\u00a0")) {
-        throw invalid("found a no-break space (U+00A0) instead of a space after a colon", key);
       } else if (path.startsWith("highwater") && lacksColon(map, entry.getValueNode())) {
         throw withoutValue(path, key);
       } else if (entries.put(key.getValue(), entry) != null) {
@@ -143,7 +144,7 @@ final class YamlFlattener {
       }
     }
     for (Node merge : merges) {
-      checkLimits(merge, depth);
+      check(merge, depth);
       if (!(merge instanceof MappingNode merged)) {
         throw invalid("expected a map after <<", merge);
       }
@@ -195,17 +196,25 @@ final class YamlFlattener {
     Mark start = node.getStartMark();
     var location = new TextResourceOrigin.Location(start.getLine(), start.getColumn());
     var origin =
-        node.getTag().equals(Tag.FLOAT)
-            ? new FloatOrigin(file, location)
-            : node.getTag().equals(Tag.NULL)
-                ? new NullOrigin(file, location)
-                : node instanceof ScalarNode
-                    ? new TextResourceOrigin(file, location)
-                    : new EmptyCollectionOrigin(file, location);
+        node.getTag().equals(Tag.NULL)
+            ? new NullOrigin(file, location)
+            : node instanceof ScalarNode
+                ? new TextResourceOrigin(file, location)
+                : new EmptyCollectionOrigin(file, location);
     properties.put(MapKeyEscaper.protect(path), OriginTrackedValue.of(value, origin));
   }
 
-  private void checkLimits(Node node, int depth) {
+  private void check(Node node, int depth) {
+    if (node instanceof ScalarNode text
+        && text.isPlain()
+        && NO_BREAK_SPACE.matcher(text.getValue()).find()) {
+      throw new SettingsFileException(
+          file,
+          "has a no-break space in the text that starts"
+              + YamlFileLoader.at(node.getStartMark())
+              + "; replace it with a space, or quote the value",
+          null);
+    }
     if (depth > SettingsFileLimits.MAX_DEPTH) {
       throw limits.refusal(
           "has aliases that refer to themselves, or expand to more than "
@@ -222,13 +231,6 @@ final class YamlFlattener {
   private SettingsFileException invalid(String problem, Node node) {
     return new SettingsFileException(
         file, "is not YAML: " + problem + YamlFileLoader.at(node.getStartMark()), null);
-  }
-
-  /** Marks an unquoted decimal number, which an integer setting accepts by truncating it. */
-  static final class FloatOrigin extends TextResourceOrigin {
-    FloatOrigin(Resource file, TextResourceOrigin.Location location) {
-      super(file, location);
-    }
   }
 
   /** Marks a name without a value, which is bound like an empty text. */

@@ -153,7 +153,7 @@ final class SinkInstanceFactory {
           TransformCompiler.compile(
               definition.common().transform(), definition.settings().keySet());
       var policies = SinkPolicies.of(definition.common(), source);
-      List<String> unmetNeeds = new ArrayList<>(eventFieldsLackedBy(source, definition));
+      List<String> unmetNeeds = new ArrayList<>();
       var input =
           new SinkFactoryInput(
               source.ref(),
@@ -172,6 +172,7 @@ final class SinkInstanceFactory {
                 }
                 unmetNeeds.add(need);
               });
+      eventFieldsLackedBy(source, definition).forEach(input.unmetNeeds());
       Sink sink = createOrStandIn(factory, input);
       // Only events that pass the filter may supersede others, even if its rules are no
       // expressions.
@@ -189,9 +190,7 @@ final class SinkInstanceFactory {
     }
   }
 
-  /**
-   * Such a filter can drop hooks without an error. Release 1.0.0 accepted it, so it is not refused.
-   */
+  /** Such a filter can drop hooks without an error. */
   private static List<String> eventFieldsLackedBy(Source source, SinkDefinition sink) {
     return source
         .events()
@@ -199,7 +198,7 @@ final class SinkInstanceFactory {
         .filter(sink.filter()::namesEventField)
         .map(
             field ->
-                "its filter tests event.%1$s, which is empty until the source has the setting event-%1$s, so it may select the wrong hooks"
+                "filter tests event.%1$s, which is empty until the source has the setting event-%1$s"
                     .formatted(field))
         .toList();
   }

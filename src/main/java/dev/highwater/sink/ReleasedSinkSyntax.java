@@ -2,30 +2,21 @@ package dev.highwater.sink;
 
 import static dev.highwater.sink.SinkSettingsBinder.require;
 
-import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.ExactBinder;
-import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingValueParser;
-import dev.highwater.rules.FilterRuleSettings;
-import dev.highwater.rules.FilterSettings;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Where release 1.0.0 reads the common sink settings differently from {@link ExactBinder}. Members
- * of a cluster share stored sources, so all must accept the same, and API clients rely on the field
- * that an error names. New settings need nothing here.
+ * Spellings of the common sink settings that {@link ExactBinder} would take but release 1.2.0
+ * refuses. Members of a cluster share stored sources, so all must accept the same.
  */
 final class ReleasedSinkSyntax {
   private static final String RATE = "rate-limit.hooks-per-second";
-  private static final Pattern RULE_KEY = Pattern.compile("filter\\[\\d+]\\.([^.\\[]+).*");
 
   private ReleasedSinkSyntax() {}
 
   /**
-   * Refuses what only the binder accepts, and rewrites what only the release does.
+   * Refuses them.
    *
    * @throws IllegalArgumentException starting with the key
    */
@@ -57,29 +48,5 @@ final class ReleasedSinkSyntax {
                     || !key.matches("(?i)http[-_]*version")
                     || value.equals(SettingValueParser.keyword(value)),
                 "http-version must be 1.1, 2 or h2c"));
-    settings.replaceAll(
-        (key, value) ->
-            switch (key) {
-              case "retry.factor" -> value.replaceFirst("(?i)^([\\s+\\d.]+)[df]\\s*$", "$1");
-              case "retry.attempts", "breaker.failures" ->
-                  value.matches("\\p{Nd}{1,9}") ? Integer.valueOf(value).toString() : value;
-              case "inline-max", "inflate-max" ->
-                  value.replaceFirst("^\\s*\\+(?=\\d+ *[KMGT]?B\\s*$)", "");
-              default -> value;
-            });
-    // An incomplete filter rule is reported before its unknown keys.
-    if (settings.keySet().stream().anyMatch(ReleasedSinkSyntax::isUnknownInRule)) {
-      Map<String, String> known = new HashMap<>(settings);
-      known.keySet().removeIf(ReleasedSinkSyntax::isUnknownInRule);
-      FilterSettings.extractFrom(known);
-    }
-  }
-
-  private static boolean isUnknownInRule(String key) {
-    Matcher rule = RULE_KEY.matcher(key);
-    return rule.matches()
-        && DeclaredSettings.describe(FilterRuleSettings.class).stream()
-            .map(SettingDescription::name)
-            .noneMatch(rule.group(1)::equals);
   }
 }

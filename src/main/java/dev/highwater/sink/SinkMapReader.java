@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Reads an HTTP sink's {@code headers} and {@code oauth2.parameters}, which may be written as
  * lists, as for curl or Kubernetes. Binding turns each item's index into a name.
  *
- * <p>An item that is not understood keeps that name and is reported, not refused, because release
- * 1.0.0 started with it and stored it.
+ * <p>An item that is not understood is a {@link Mistake}. In a stored source, which must load all
+ * the same, it keeps that name.
  */
 public final class SinkMapReader {
   /** The parameters that the token request sets itself. */

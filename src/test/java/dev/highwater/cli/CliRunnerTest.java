@@ -341,7 +341,7 @@ class CliRunnerTest extends FakeNodeFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void aTokenFileMayBeginWithAByteOrderMark(Charset charset, @TempDir Path directory)
       throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "\ufeffhw_1234\r\n", charset);
@@ -350,7 +350,7 @@ class CliRunnerTest extends FakeNodeFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-16LE", "ISO-8859-1"})
+  @CsvSource({"UTF-16LE", "X-UTF-32LE-BOM", "ISO-8859-1"})
   void aTokenFileInAnotherEncodingIsExplained(Charset charset, @TempDir Path directory)
       throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "hw_ü", charset);

@@ -166,11 +166,20 @@ class YamlFileLoaderTest {
   }
 
   @Test
-  void readsNoBreakSpacesAsLayoutExceptInValues() throws IOException {
-    String yaml = "a: # note\n  b:\n    - c: [d, e] # note\n    - { f: g }\n  \n  h: i\n";
-    assertThat(dump(read(text(yaml.replace(' ', '\u00a0'))))).isEqualTo(dump(read(text(yaml))));
-    assertThat(compare("a: b\u00a0c\nd: '\u00a0'\ne: |\n  \u00a0f:\u00a0g\n")).isTrue();
-    assertThatThrownBy(() -> read(text("a: {b:\u00a0c}"))).hasMessageContaining("no-break space");
+  void refusesANoBreakSpaceInPlaceOfAnySpaceOfTheLayout() {
+    String yaml = "a: # note\n  b:\n    - c: [d, e] # note\n    - { f: g }\n    - j\n  h: i\n";
+    for (int at = yaml.indexOf(' '); at >= 0; at = yaml.indexOf(' ', at + 1)) {
+      String copied = yaml.substring(0, at) + '\u00a0' + yaml.substring(at + 1);
+      if (!copied.contains("#\u00a0")) {
+        assertThatThrownBy(() -> read(text(copied)), "%s", copied)
+            .hasMessageContainingAll("no-break space", "line ");
+      }
+    }
+  }
+
+  @Test
+  void keepsANoBreakSpaceInQuotesBlocksAndComments() throws IOException {
+    assertThat(compare("d: '\u00a0' # a\u00a0b\ne: |\n  \u00a0f:\u00a0g\n")).isTrue();
   }
 
   @Test

@@ -311,9 +311,10 @@ class SinkExpressionsTest {
   @Test
   void isReplacedOnlyIfWhatItReadsChanges() {
     String filter = "filter: [{when: event.id != ''}]";
-    SinkInstance first = sink("type: none", filter);
+    String source = "type: none, dedupe: {header: x-key}";
+    SinkInstance first = sink(source, filter);
 
-    assertThat(first.hasSameConfiguration(sink("type: none, max-body: 1MB", filter))).isTrue();
+    assertThat(first.hasSameConfiguration(sink(source + ", max-body: 1MB", filter))).isTrue();
     assertThat(first.hasSameConfiguration(sink("type: none, dedupe: {header: x-id}", filter)))
         .isFalse();
   }

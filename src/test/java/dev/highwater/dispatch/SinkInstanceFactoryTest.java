@@ -88,6 +88,18 @@ class SinkInstanceFactoryTest {
   }
 
   @Test
+  void onlyAStoredSourceMayFilterByAnEventFieldThatItLacks() {
+    var sink = SinkDefinition.of("main", "http", Map.of("filter[0].when", "event.type == 'a'"));
+    var source = FakeConfiguration.source(SourceRef.of("shop"), List.of(sink));
+
+    assertThatThrownBy(() -> instanceFactory().prepare(source)).hasMessageContaining("event-type");
+    assertThat(instanceFactory().prepareStored(source).take().getFirst().unmetNeeds())
+        .singleElement()
+        .asString()
+        .contains("event-type");
+  }
+
+  @Test
   void takenSinksAreNotClosed() {
     var prepared = prepare(sink("main", "http"));
     prepared.take();

@@ -239,22 +239,17 @@ public abstract class FailureGroupConformance extends OperatorConformance {
   }
 
   @Test
-  protected void aFilterOnAnEventFieldThatTheSourceLacksIsAProblem() {
+  protected void aFilterOnAnEventFieldThatTheSourceLacksIsRefused() {
     String sink =
         "{'name':'out','type':'http','url':'%s','filter':[{'when':'event.type == event.id'}]}"
             .formatted(consumer.url(source));
-    String problems = "/api/v1/problems?source=" + source;
+    String flawed = ("{" + UNSIGNED + ",'sinks':[" + sink + "]}").replace('\'', '"');
 
-    store(SourceRef.of(source), UNSIGNED, sink);
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(a.get(problems).body())
-                    .contains("sink_unusable", "event-type", "event-id"));
+    assertThat(a.post("/api/v1/tenants/default/sources/" + source, flawed).is(400).body())
+        .contains("filter tests event.id", "event-id");
 
     store(
         SourceRef.of(source), UNSIGNED + ",'event-type':{'body':'t'},'dedupe':{'body':'id'}", sink);
-    await().untilAsserted(() -> assertThat(a.get(problems).body()).doesNotContain("sink_unusable"));
   }
 
   @Test

@@ -150,7 +150,8 @@ class OperatorRequestsTest extends OperatorApiFixture {
           POST   | hooks/ID/redeliver                            | application/json                  | {"sinks": ["a"]}           | put sink in the URL
           POST   | hooks/ID/redeliver                            | application/json                  | {sink:a}                   | put sink in the URL
           DELETE | dead-letters/ID                               | multipart/form-data; boundary=x   | form-data; name="sink"     | put sink in the URL
-          POST   | hooks/ID/give-up                              | application/x-www-form-urlencoded | {"sink":"a"}               | put sink in the URL
+          POST   | hooks/ID/give-up                              | application/x-www-form-urlencoded | {"sink":"a"}               | Unknown query parameter
+          POST   | hooks/ID/redeliver                            | application/json                  | {"snik":"a"}               | put sink in the URL
           DELETE | dead-letters/ID                               | application/x-www-form-urlencoded | sink=a                     | put sink in the URL
           DELETE | tenants/nobody/sources/a                      | application/json                  | {"backlog":"x"}            | put backlog in the URL
           POST   | hooks/give-up                                 | application/x-www-form-urlencoded | source=a&eventid=x         | Unknown query parameter
@@ -175,9 +176,8 @@ class OperatorRequestsTest extends OperatorApiFixture {
   }
 
   @Test
-  void aRouteForOneHookStillIgnoresABody() {
-    api.post("/api/v1/hooks/" + UNKNOWN_ID + "/redeliver", "{\"reason\":\"sink\",\"sink\": null}")
-        .problem(404, "not_found");
+  void aRouteForOneHookAcceptsAnEmptyObjectAsNoBody() {
+    api.post("/api/v1/hooks/" + UNKNOWN_ID + "/redeliver", "{}").problem(404, "not_found");
   }
 
   @Test

@@ -44,7 +44,6 @@ final class SettingsSchemaGenerator {
       }
       put(setting.get("name").asString(), schema);
     }
-    put("highwater.pen", Map.of("$ref", "#/properties/highwater/properties/quarantine"));
     // Draft 7 is what most editors support. Spring's own settings, such as server.port, are not
     // checked.
     return Map.of(

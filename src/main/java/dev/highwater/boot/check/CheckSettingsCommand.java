@@ -5,7 +5,6 @@ import dev.highwater.boot.HighwaterProperties;
 import dev.highwater.boot.PortCertificateDetector;
 import dev.highwater.boot.ShutdownProperties;
 import dev.highwater.cluster.status.MissingMemberDetector;
-import dev.highwater.config.SettingWarnings;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.sink.CertificateProbe;
@@ -61,8 +60,6 @@ public final class CheckSettingsCommand {
           }
         });
     program.addInitializers(
-        // A start logs these, at a level that a check hides.
-        context -> warnings.addAll(MangledSettingDetector.of(context.getEnvironment())),
         context -> validateOverridden(context.getEnvironment(), store),
         context ->
             missingMembers.addAll(
@@ -94,7 +91,7 @@ public final class CheckSettingsCommand {
                             "0",
                             "highwater.shutdown.grace",
                             "0s"))));
-    try (ConfigurableApplicationContext context = start(program, arguments, warnings)) {
+    try (ConfigurableApplicationContext context = program.run(arguments)) {
       List<String> untrusted = checkCertificates(context, warnings);
       if (!untrusted.isEmpty()) {
         untrusted.forEach(System.err::println);
@@ -153,13 +150,6 @@ public final class CheckSettingsCommand {
       }
     }
     return errors;
-  }
-
-  private static ConfigurableApplicationContext start(
-      SpringApplication program, String[] arguments, Set<String> warnings) {
-    List<ConfigurableApplicationContext> started = new ArrayList<>();
-    SettingWarnings.collect(() -> started.add(program.run(arguments)), warnings::add);
-    return started.getFirst();
   }
 
   /**

@@ -22,6 +22,7 @@ final class IneffectiveSettingsCheck {
   /** One message for each setting. */
   static List<String> errors(ConfigurableEnvironment environment) {
     List<String> errors = new ArrayList<>(VariableValueCheck.errors(environment));
+    errors.addAll(MisreadSettingsCheck.errors(environment));
     var binder =
         new Binder(
             ConfigurationPropertySources.get(environment), new PlaceholderExpander(environment));

@@ -53,7 +53,6 @@ public final class KnownSettings {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + METADATA, e);
     }
-    LegacySettingAliases.addTo(root);
     return root;
   }
 

@@ -116,9 +116,7 @@ sealed interface SettingNameTree {
    */
   record Step(String name, boolean isChosen) {}
 
-  /**
-   * The setting that a variable's parts spell, in its documented spelling. Null for an alias too.
-   */
+  /** The setting that a variable's parts spell, in its documented spelling, or null. */
   default @Nullable List<Step> stepsOf(List<String> parts) {
     if (parts.isEmpty()) {
       return List.of();
@@ -136,7 +134,7 @@ sealed interface SettingNameTree {
         for (int end = 1; steps == null && end <= parts.size(); end++) {
           String written = String.join("", parts.subList(0, end));
           Named child = section.children.get(written);
-          if (child != null && uniform(child.name).equals(written)) {
+          if (child != null) {
             steps =
                 prepend(
                     new Step(child.name, false),
@@ -204,6 +202,10 @@ sealed interface SettingNameTree {
   /** The most similar name in the section, or null if none is close. */
   private static @Nullable String nearest(
       Section section, List<String> parts, int from, String path, boolean joinable) {
+    // Metrics and responses call the quarantine "pen", so people try that name.
+    if (from == 0 && parts.getFirst().equalsIgnoreCase("pen")) {
+      return path + ".quarantine";
+    }
     String written =
         uniform(joinable ? String.join("", parts.subList(from, parts.size())) : parts.get(from));
     return section.children.entrySet().stream()

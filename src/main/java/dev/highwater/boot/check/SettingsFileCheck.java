@@ -11,7 +11,6 @@ import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingOrigin;
-import dev.highwater.config.SettingWarnings;
 import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnreadableSecretException;
 import dev.highwater.dispatch.InvalidSinkException;
@@ -84,7 +83,6 @@ final class SettingsFileCheck {
     List<String> unknown = new ArrayList<>(errors);
     unknown.addAll(
         UnknownSettingsCheck.unknown(settings.environment(), KnownSettings.load(loader)));
-    warnings.addAll(MangledSettingDetector.of(settings.environment()));
     warnings.addAll(settings.missingImports());
     createStandIns(file);
     List<Source> valid = validateAll(unknown);
@@ -232,7 +230,7 @@ final class SettingsFileCheck {
 
   private @Nullable RuntimeException failureOf(Runnable step) {
     try {
-      SettingWarnings.collect(step, warnings::add);
+      step.run();
       return null;
     } catch (RuntimeException e) {
       return e;

@@ -79,12 +79,12 @@ public final class UnknownSettingsCheck
     check(context.getEnvironment());
   }
 
-  /** Throws for an unknown name, and warns of values that look mangled. */
+  /** Throws for an unknown name or a setting without its effect. */
   public static void check(ConfigurableEnvironment environment) {
     SettingNameTree known = knownSettings();
     List<String> errors = unknown(environment, known);
     errors.addAll(IneffectiveSettingsCheck.unreadOptions(environment));
-    refuse(errors, environment, known);
+    refuse(errors, environment);
   }
 
   /**
@@ -101,11 +101,10 @@ public final class UnknownSettingsCheck
         inFiles.add(problem);
       }
     }
-    refuse(inFiles, environment, known);
+    refuse(inFiles, environment);
   }
 
-  private static void refuse(
-      List<String> unknown, ConfigurableEnvironment environment, SettingNameTree known) {
+  private static void refuse(List<String> unknown, ConfigurableEnvironment environment) {
     List<String> errors =
         unknown.isEmpty() ? IneffectiveSettingsCheck.errors(environment) : unknown;
     if (!errors.isEmpty()) {
@@ -114,8 +113,6 @@ public final class UnknownSettingsCheck
               ? errors.getFirst()
               : errors.getFirst() + " (and " + (errors.size() - 1) + " more like it)");
     }
-    MangledSettingDetector.of(environment).forEach(log::warn);
-    MisleadingVariableDetector.of(environment, known).forEach(log::warn);
   }
 
   private static SettingNameTree knownSettings() {
@@ -132,7 +129,7 @@ public final class UnknownSettingsCheck
           String problem =
               referenced.contains(name) || OTHER_VARIABLES.contains(name)
                   ? null
-                  : variable(name, variables, known);
+                  : variable(name, variables, environment, known);
           if (problem != null) {
             unknown.putIfAbsent(name, problem);
           }
@@ -253,7 +250,10 @@ public final class UnknownSettingsCheck
   }
 
   private static @Nullable String variable(
-      String name, SystemEnvironmentPropertySource variables, SettingNameTree known) {
+      String name,
+      SystemEnvironmentPropertySource variables,
+      ConfigurableEnvironment environment,
+      SettingNameTree known) {
     List<String> parts = partsOf(name);
     if (parts == null || isServiceLink(name, variables.getProperty(name))) {
       return null;
@@ -262,14 +262,18 @@ public final class UnknownSettingsCheck
     if (miss == null && isScalarForSection(variables.getProperty(name), parts, known, true)) {
       return A_VARIABLE + name + NO_VALUE;
     }
-    return miss == null
-        ? null
-        : A_VARIABLE
-            + name
-            + " is not a setting"
-            + (miss.suggestion() == null
-                ? ""
-                : ", did you mean " + asVariable(miss.suggestion()) + "?");
+    if (miss == null) {
+      String read = new MisleadingVariableDetector(environment, known).spellingInsteadOf(parts);
+      return read == null
+          ? null
+          : A_VARIABLE + name + " has no effect in this spelling; write " + read;
+    }
+    return A_VARIABLE
+        + name
+        + " is not a setting"
+        + (miss.suggestion() == null
+            ? ""
+            : ", did you mean " + asVariable(miss.suggestion()) + "?");
   }
 
   /**
@@ -293,7 +297,7 @@ public final class UnknownSettingsCheck
   }
 
   /** The words of a variable after its prefix, in lower case; null if it is none of ours. */
-  static @Nullable List<String> partsOf(String variable) {
+  private static @Nullable List<String> partsOf(String variable) {
     String upper = variable.toUpperCase(Locale.ROOT);
     return upper.startsWith(VARIABLE_PREFIX)
         ? Stream.of(upper.substring(VARIABLE_PREFIX.length()).toLowerCase(Locale.ROOT).split("_"))
@@ -310,7 +314,7 @@ public final class UnknownSettingsCheck
   }
 
   /** The variables that settings refer to. */
-  static Set<String> references(ConfigurableEnvironment environment) {
+  private static Set<String> references(ConfigurableEnvironment environment) {
     return textsWithPlaceholders(environment)
         .flatMap(text -> REFERENCE.matcher(text).results())
         .map(found -> found.group(1))

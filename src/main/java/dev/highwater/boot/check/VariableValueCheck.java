@@ -21,9 +21,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Finds the settings whose variable is empty, or whose secret has the quotes of a file of
- * variables. Binding sees only the resulting text, and takes an empty one for a setting that was
- * left out.
+ * Finds the settings whose variable is empty or cannot be decoded, or whose secret has the quotes
+ * of a file of variables. Binding sees only the resulting text, and takes an empty one for a
+ * setting that was left out.
  */
 final class VariableValueCheck {
   private static final Pattern CHECKED =
@@ -84,8 +84,13 @@ final class VariableValueCheck {
   private @Nullable String faultOf(ConfigurationProperty property, int rank) {
     boolean isVariable =
         sources.get(rank).getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
-    if (!(property.getValue() instanceof String written)
-        || !(isVariable || written.contains("${"))) {
+    if (!(property.getValue() instanceof String written)) {
+      return null;
+    }
+    if (expand(written).contains("\uFFFD")) {
+      return " has a character that cannot be decoded; write it in UTF-8, and set LC_ALL=C.UTF-8";
+    }
+    if (!isVariable && !written.contains("${")) {
       return null;
     }
     String key = property.getName().toString();

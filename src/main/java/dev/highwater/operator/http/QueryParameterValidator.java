@@ -39,8 +39,6 @@ final class QueryParameterValidator implements HandlerInterceptor {
 
   private static final int MAX_EMPTY_BODY_BYTES = 64;
 
-  private static final int MAX_SEARCHED_BYTES = 4096;
-
   /** With these methods, no operation takes both query parameters and a body. */
   private static final Set<String> BODILESS = Set.of("POST", "DELETE");
 
@@ -56,13 +54,13 @@ final class QueryParameterValidator implements HandlerInterceptor {
     List<String> names = known.computeIfAbsent(method.getMethod(), any -> namesOf(method));
     // A route for one hook takes only a sink, and cannot select everything.
     boolean hasFilters = names.contains("source");
-    if (hasFilters || request.getQueryString() != null) {
+    boolean takesNoBody =
+        hasFilters || (!names.isEmpty() && BODILESS.contains(request.getMethod()));
+    if (takesNoBody || request.getQueryString() != null) {
       checkParameters(request, method, names, hasFilters);
     }
-    if (hasFilters) {
-      requireNoBody(request);
-    } else if (!names.isEmpty() && BODILESS.contains(request.getMethod())) {
-      requireNoneInBody(request, names);
+    if (takesNoBody) {
+      requireNoBody(request, hasFilters ? "its filters" : String.join(" and ", names));
     }
     return true;
   }
@@ -72,7 +70,7 @@ final class QueryParameterValidator implements HandlerInterceptor {
     // This includes the fields of a form that is sent with POST.
     for (var parameter : parametersOf(request).entrySet()) {
       String name = parameter.getKey();
-      if (hasFilters && EMPTY_BODY.matcher(name).matches() && parameter.getValue()[0].isEmpty()) {
+      if (EMPTY_BODY.matcher(name).matches() && parameter.getValue()[0].isEmpty()) {
         continue;
       }
       if (!names.contains(name)) {
@@ -95,33 +93,13 @@ final class QueryParameterValidator implements HandlerInterceptor {
     }
   }
 
-  private static void requireNoBody(HttpServletRequest request) throws IOException {
+  private static void requireNoBody(HttpServletRequest request, String parameters)
+      throws IOException {
     byte[] start = request.getInputStream().readNBytes(MAX_EMPTY_BODY_BYTES + 1);
     if (start.length > MAX_EMPTY_BODY_BYTES
         || !EMPTY_BODY.matcher(new String(start, ISO_8859_1)).matches()) {
       throw ApiException.invalid(
-          "This operation takes no body; put its filters in the URL's query.");
-    }
-  }
-
-  /** Other bodies stay ignored, as clients of 1.0.0 may send them. */
-  private static void requireNoneInBody(HttpServletRequest request, List<String> names)
-      throws IOException {
-    // A form that is sent with POST counts, but curl also labels JSON as one.
-    String start =
-        String.join("&", parametersOf(request).keySet())
-            + "&"
-            + new String(request.getInputStream().readNBytes(MAX_SEARCHED_BYTES), ISO_8859_1);
-    for (String name : names) {
-      // A replay takes its sinks in the body, by the plural.
-      var given =
-          Pattern.compile(
-              "[{,]\\s*+[\"']?%1$ss?[\"']?\\s*+:\\s*+(?!null)|&%1$ss?[=&]|name=\"%1$ss?\""
-                  .formatted(name));
-      if (request.getParameter(name) == null && given.matcher("&" + start).find()) {
-        throw ApiException.invalid(
-            "This operation takes no body; put " + name + " in the URL's query.");
-      }
+          "This operation takes no body; put " + parameters + " in the URL's query.");
     }
   }
 

@@ -2,7 +2,6 @@ package dev.highwater.sink.http;
 
 import static dev.highwater.config.SettingDescription.uniform;
 
-import dev.highwater.config.SettingWarnings;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.HostNames;
 import dev.highwater.net.OutboundProxy;
@@ -11,7 +10,6 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
-import dev.highwater.sink.SinkMapReader;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.UnusableBundleException;
@@ -40,14 +38,11 @@ import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.ssl.SSLContexts;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Creates sinks of type {@code http}, and clients of providers' APIs under the same rules. */
 public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Factory {
-  private static final Logger LOG = LoggerFactory.getLogger(HttpSinkFactory.class);
 
   /**
    * Below the 5 s after which Node, Apache and uvicorn close idle connections, to avoid racing
@@ -146,12 +141,6 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
   public Sink create(SinkFactoryInput spec) {
     SuccessSettings.checkShape(spec.settings());
     HttpSinkSettings settings = SinkSettingsBinder.bind(HttpSinkSettings.class, spec.settings());
-    for (SinkMapReader.Mistake mistake : SinkMapReader.mistakesIn(spec.settings())) {
-      SettingWarnings.warn(
-          LOG,
-          "Sink %s: %s %s. Until that is corrected, it is sent under a wrong name"
-              .formatted(spec.label(), mistake.key(), mistake.problem()));
-    }
     var signer = new RequestSigner(settings, spec.providerSignature());
     var success = new SuccessRule(spec.source(), settings.success());
     URI url = settings.target();

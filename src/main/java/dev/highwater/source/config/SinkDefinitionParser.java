@@ -2,9 +2,7 @@ package dev.highwater.source.config;
 
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.ExactBinder;
-import dev.highwater.config.InvalidSettingException;
 import dev.highwater.config.InvalidSettingException.UnknownKeyException;
-import dev.highwater.config.MonthUnitCheck;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
@@ -86,12 +84,18 @@ final class SinkDefinitionParser {
       var identity = ExactBinder.take(SinkDefinition.Identity.class, settings);
       String name = name(key + ".name", identity.name());
       String type = name(key + ".type", SettingValueParser.keyword(identity.type()));
-      settings.forEach((setting, value) -> checkTime(key, type, setting, value));
+      var flaws = new SinkFlawReader(key);
       settings.replaceAll(
-          (setting, value) ->
-              isReadAsSecret(type, setting, value)
-                  ? secrets.read(key + "." + setting, value)
-                  : value);
+          (setting, value) -> {
+            SettingDescription declared = describe(type, setting);
+            if (isReadAsSecret(declared, setting, value)) {
+              return secrets.read(key + "." + setting, value);
+            }
+            return flaws.read(setting, declared, value);
+          });
+      if (type.equals("http")) {
+        flaws.checkMaps(settings);
+      }
       return SinkDefinition.of(name, type, settings);
     } catch (IllegalArgumentException e) {
       String message = String.valueOf(e.getMessage());
@@ -104,18 +108,6 @@ final class SinkDefinitionParser {
     }
   }
 
-  /** Checked here, because the settings of a running sink are bound again. */
-  private static void checkTime(String sink, String type, String key, String value) {
-    SettingDescription setting = describe(type, key);
-    if (setting != null && setting.kind() == Setting.Kind.DURATION) {
-      try {
-        MonthUnitCheck.check(sink + "." + key, value);
-      } catch (InvalidSettingException e) {
-        throw new SourceConfigurationException(e.key(), e.problem(), e);
-      }
-    }
-  }
-
   private static @Nullable SettingDescription describe(String type, String key) {
     SettingDescription own = SinkTypes.setting(type, key);
     return own != null
@@ -123,8 +115,7 @@ final class SinkDefinitionParser {
         : SettingDescription.find(DeclaredSettings.describe(CommonSinkSettings.class), key);
   }
 
-  private boolean isReadAsSecret(String type, String key, String value) {
-    SettingDescription setting = describe(type, key);
+  private boolean isReadAsSecret(@Nullable SettingDescription setting, String key, String value) {
     if (setting != null && SettingDescription.uniform(key).equals("basic.username")) {
       // It may be an API key. No user name has a colon, so none is mistaken for a file.
       return SecretResolver.namesFile(value);

@@ -3,15 +3,13 @@ package dev.highwater.source.config;
 import dev.highwater.config.MapKeyEscaper;
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SettingOrigin;
-import dev.highwater.config.SettingWarnings;
 import dev.highwater.config.UnlistedSourcesPropertySource;
+import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.config.SourcesProperties.TenantProperties;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -21,8 +19,6 @@ import org.springframework.core.env.Environment;
 
 /** Reads the sources from the environment, in linear time. */
 final class SourcesBinder {
-  private static final Logger log = LoggerFactory.getLogger(SourcesBinder.class);
-
   private static final ConfigurationPropertyName SOURCES =
       ConfigurationPropertyName.of("highwater.sources");
   private static final ConfigurationPropertyName TENANTS =
@@ -44,23 +40,21 @@ final class SourcesBinder {
     var properties =
         new SourcesProperties(sources(SOURCES, all.at(SOURCES)), tenants(all.at(TENANTS)));
     binding.rejectUnknownKeys();
-    warnOfAlteredNames();
+    refuseAlteredNames();
     return properties;
   }
 
-  /** Not refused, because release 1.0.0 started with them. The name may hold a secret. */
-  private void warnOfAlteredNames() {
+  /** The name is not quoted, because it may hold a secret. */
+  private void refuseAlteredNames() {
     for (var source : UnlistedSourcesPropertySource.unhiddenSources(environment)) {
       if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> listed) {
         for (String name : listed.getPropertyNames()) {
           String map = MapKeyEscaper.mapThatAlters(name);
           if (map != null) {
-            SettingWarnings.warn(
-                log,
-                map
-                    + SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name))
-                    + " has a name with a space or another character that it cannot have. Until that"
-                    + " is corrected, it is sent under a wrong name");
+            throw new SourceConfigurationException(
+                map,
+                "has a name with a space or another character that it cannot have"
+                    + SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name)));
           }
         }
       }

@@ -5,6 +5,7 @@ import dev.highwater.config.InvalidSettingException;
 import dev.highwater.config.MonthUnitCheck;
 import dev.highwater.config.PlaceholderException;
 import dev.highwater.config.PlaceholderExpander;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.config.ValueParsingBindHandler;
 import dev.highwater.source.SourceConfigurationException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -66,10 +68,7 @@ final class StrictBinder {
   <T> @Nullable T bind(Binder binder, ConfigurationPropertyName name, Bindable<T> target) {
     // As in Spring Boot, environment variables and system properties never count as unknown keys.
     PlaceholdersResolver resolver = placeholders == null ? PlaceholdersResolver.NONE : placeholders;
-    var known =
-        new KnownNames(
-            new DurationUnitCheck(
-                new WholeClaimKeeper(new SplitSecretCheck(), resolver), resolver));
+    var known = new KnownNames(new DurationUnitCheck(new SplitTextCheck(resolver), resolver));
     BindHandler strict = new NoUnboundElementsBindHandler(known, new UnboundElementsSourceFilter());
     try {
       return binder
@@ -133,23 +132,32 @@ final class StrictBinder {
   }
 
   /**
-   * Rejects secrets written as one comma-separated string. If the comma belonged to a secret, the
-   * binder would split it and each half would verify hooks.
+   * Rejects secrets, issuers and audiences that are written as one text with commas. If the comma
+   * belonged to the value, the binder would split it and each half would verify hooks.
    */
-  private static final class SplitSecretCheck implements BindHandler {
+  private record SplitTextCheck(PlaceholdersResolver placeholders) implements BindHandler {
+    private static final Set<String> NAMES = Set.of("secrets", "issuer", "audience");
+    private static final String PROBLEM =
+        "has a comma; write a list, in brackets or with an index for each entry: [0], [1]";
+
     @Override
     public Object onSuccess(
         ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
       ConfigurationProperty property = context.getConfigurationProperty();
-      if (property != null
-          && property.getName().equals(name)
-          && name.getLastElement(Form.UNIFORM).equals("secrets")
-          && result instanceof Collection<?> parts
-          && parts.size() > 1) {
-        throw new SourceConfigurationException(
-            name.toString(), "has a comma; write a list, each secret with an index: [0], [1]");
+      if (!(result instanceof Collection<?> parts)
+          || parts.size() < 2
+          || property == null
+          || !property.getName().equals(name)
+          || !NAMES.contains(name.getLastElement(Form.UNIFORM))) {
+        return result;
       }
-      return result;
+      if (name.getLastElement(Form.UNIFORM).equals("secrets")
+          || !SettingFlaws.tolerates(name.toString(), PROBLEM)) {
+        throw new SourceConfigurationException(name.toString(), PROBLEM);
+      }
+      // A stored source accepts the whole text as well as its pieces.
+      String whole = String.valueOf(placeholders.resolvePlaceholders(property.getValue()));
+      return Stream.concat(parts.stream(), Stream.of(whole.strip())).toList();
     }
   }
 

@@ -2,9 +2,7 @@ package dev.highwater.source.registry;
 
 import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.sink.SinkMapReader;
 import dev.highwater.source.RateLimit;
-import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.config.ConfiguredSources;
@@ -98,14 +96,6 @@ final class StoredSourceFactory {
   PreparedSource createToSave(SourceRef ref, byte[] json) throws InvalidDocumentException {
     SourceDocument document = SourceDocument.parse(json);
     Source source = parse(ref, document, configured.limitOf(ref.tenant()));
-    for (int i = 0; i < source.sinks().size(); i++) {
-      SinkDefinition sink = source.sinks().get(i);
-      var mistakes = SinkMapReader.mistakesIn(sink.settings());
-      if (sink.type().equals("http") && !mistakes.isEmpty()) {
-        throw new InvalidDocumentException(
-            "sinks[" + i + "]." + mistakes.getFirst().key(), mistakes.getFirst().problem());
-      }
-    }
     return new PreparedSource(source, prepare(source, document, sinks::prepare));
   }
 

@@ -100,17 +100,6 @@ class CheckSettingsCommandTest {
         .doesNotContain("canary");
   }
 
-  @Test
-  void theWarningsOfAStartAreReported(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("own.yml"), "highwater.backup.keep: 2.5");
-    String[] arguments = {"--spring.config.additional-location=" + file};
-
-    CheckResult result = CheckSettingsCommand.startTrialNode(Highwater.class, arguments);
-
-    assertThat(result.ok()).isTrue();
-    assertThat(String.valueOf(result.details().get("warnings"))).contains("2.5 is read as 2");
-  }
-
   private static void check(Map<String, Object> settings) {
     var environment = new StandardEnvironment();
     environment.getPropertySources().addFirst(new MapPropertySource("mine", settings));

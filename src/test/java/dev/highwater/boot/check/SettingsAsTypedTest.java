@@ -256,21 +256,35 @@ class SettingsAsTypedTest {
   }
 
   @Test
-  void aSpellingWithoutATypeStillOverridesItsSource() throws IOException {
-    var sources =
-        sources(
-            yaml(
-                """
-                highwater.sources:
-                  my-shop: {type: none, sinks: [{name: a, type: http, url: 'http://a'}]}
-                  myshop: {max-body: 1KB}
-                """));
+  void aSecondSpellingWithoutATypeIsRefused() throws IOException {
+    var environment = yaml("highwater.sources: {my-shop: {type: none}, myshop: {max-body: 1KB}}");
 
-    assertThat(requireNonNull(sources.find("default", "my-shop")).maxBody()).isEqualTo(1024);
+    assertThatThrownBy(() -> UnknownSettingsCheck.check(environment))
+        .hasMessageContainingAll("sources.my-shop and", "sources.myshop differ", "share settings");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "sources, type, none, HIGHWATER_SOURCES_AB_MAXBODY",
+    "tenants, rate-limit.hooks-per-second, 5, HIGHWATER_TENANTS_AB_RATELIMIT_BURST",
+    "access.tokens, role, admin, HIGHWATER_ACCESS_TOKENS_AB_HASH",
+    "notifications.targets, url, u, HIGHWATER_NOTIFICATIONS_TARGETS_AB_URL"
+  })
+  void aVariableThatWouldSetTwoEntriesIsRefused(
+      String map, String key, String value, String variable) throws IOException {
+    String twins =
+        "highwater.%1$s: {a-b: {%2$s: %3$s}, ab: {%2$s: %3$s}}".formatted(map, key, value);
+    UnknownSettingsCheck.check(yaml(twins));
+
+    var environment = load(Map.of(variable, "canary"), file("yml", twins));
+
+    assertThatThrownBy(() -> UnknownSettingsCheck.check(environment))
+        .hasMessageContaining(variable + " would set both")
+        .hasMessageNotContaining("canary");
   }
 
   @Test
-  void warnsOfAListThatItsVariableSplits() throws IOException {
+  void aValueThatACommaWouldSplitIsRefused() throws IOException {
     String settings =
         """
         highwater.access.oidc: {admins: 'CN=Admins,DC=corp', viewers: 'a,b'}
@@ -288,15 +302,16 @@ class SettingsAsTypedTest {
 
     var environment = load(Map.of("TWO", "canary-one,canary-two"), file("yml", settings));
 
-    assertThat(MangledSettingDetector.of(environment))
-        .hasSize(2)
+    assertThat(IneffectiveSettingsCheck.errors(environment))
+        .satisfiesExactly(
+            error -> assertThat(error).contains("oidc.admins (", "line 1) has a comma"),
+            error -> assertThat(error).contains("open.sinks[1].secrets (", "line 7) has a comma"))
         .asString()
-        .contains("oidc.admins has a comma", "open.sinks[1].secrets has a comma")
-        .doesNotContain("canary", "sources.meant");
+        .doesNotContain("canary");
   }
 
   @Test
-  void warnsOfAResponseBodyThatYamlReadsAsAnEmptyMap() throws IOException {
+  void aResponseBodyThatYamlReadsAsAnEmptyMapIsRefused() throws IOException {
     var environment =
         yaml(
             """
@@ -306,58 +321,52 @@ class SettingsAsTypedTest {
               blank: {type: none, response: {body: ''}}
             """);
 
-    assertThat(MangledSettingDetector.of(environment))
+    assertThat(IneffectiveSettingsCheck.errors(environment))
         .singleElement()
         .asString()
-        .contains("bare.response.body is empty", "quote it");
+        .contains("bare.response.body (", "line 2) is empty", "quote it");
   }
 
   @Test
-  void warnsOfTokensAndTargetsWhoseNamesDifferOnlyInDashes() throws IOException {
+  void onlyAVariableOrArgumentThatIsUsedMustBeDecodable() throws IOException {
+    var environment =
+        load(
+            Map.of("SECRET", "canary\uFFFD", "UNUSED", "\uFFFD"),
+            file("yml", "highwater.sources.a.secrets: ['${SECRET}']"),
+            "--highwater.data-dir=Z\uFFFDrich");
+
+    assertThat(IneffectiveSettingsCheck.errors(environment))
+        .hasSize(2)
+        .allSatisfy(error -> assertThat(error).contains("cannot be decoded"))
+        .asString()
+        .contains("highwater.data-dir (command line)", "sources.a.secrets[0] (")
+        .doesNotContain("canary");
+  }
+
+  @Test
+  void aNameThatWouldLoseCharactersIsRefused() throws IOException {
     var environment =
         yaml(
             """
-            highwater.access.tokens: {ci-1: {role: admin}, ci1: {hash: h}, ci2: {hash: h}}
-            highwater.notifications.targets: {on-call: {url: u}, oncall: {url: u}}
+            highwater.sources: {my shop: {type: none, max-body: 1KB}}
+            highwater.access.tokens: {al@corp: {role: admin}, '[bo@example.com]': {role: admin}}
             """);
 
-    assertThat(MangledSettingDetector.of(environment))
+    assertThat(IneffectiveSettingsCheck.errors(environment))
         .satisfiesExactly(
-            warning -> assertThat(warning).contains("tokens.ci-1 and", "tokens.ci1 differ"),
-            warning ->
-                assertThat(warning).contains("targets.on-call and", "targets.oncall differ"));
+            error -> assertThat(error).contains("sources.my shop (", "line 1) must have only"),
+            error -> assertThat(error).contains("tokens.al@corp (", "line 2) must have only"));
   }
 
   @Test
-  void warnsOfAnArgumentThatTheLocaleCannotDecode() throws IOException {
-    var environment = yaml("highwater.data-dir: data");
-    environment
-        .getPropertySources()
-        .addFirst(new SimpleCommandLinePropertySource("--a=1", "--city=Z\uFFFDrich"));
-
-    assertThat(MangledSettingDetector.of(environment))
-        .singleElement()
-        .asString()
-        .startsWith("--city cannot be decoded");
-  }
-
-  @Test
-  void warnsOfNamesAndVariablesThatAreAltered() throws IOException {
+  void theErrorForPenNamesTheQuarantine() throws IOException {
     var environment =
-        load(
-            Map.of("SECRET", "canary\uFFFD"),
-            file(
-                "yml",
-                "highwater.sources: {my shop: {type: none}, a-b: {type: none}, ab: {type: none}}\nhighwater.access.tokens: {al@corp: {role: admin}, '[bo@example.com]': {role: admin}}"));
-    assertThat(MangledSettingDetector.of(environment))
-        .hasSize(4)
-        .asString()
-        .contains(
-            "SECRET cannot be decoded",
-            "is read as highwater.sources.myshop",
-            "is read as highwater.access.tokens.alcorp",
-            "differ only in dashes")
-        .doesNotContain("canary");
+        load(Map.of("HIGHWATER_PEN_MAXBYTES", "9MB"), file("yml", "highwater.pen.max-bytes: 9MB"));
+
+    assertThat(unknown(environment))
+        .satisfiesExactly(
+            error -> assertThat(error).endsWith("did you mean HIGHWATER_QUARANTINE?"),
+            error -> assertThat(error).endsWith("did you mean highwater.quarantine?"));
   }
 
   @Test
@@ -367,7 +376,7 @@ class SettingsAsTypedTest {
             yaml(
                 """
         highwater.a: {count: 1_000, big: 0x10, flag: yes, size: 10MiB, time: 1h30m}
-        highwater.b: {count: 2.5, big: 1e3, flag: Off, size: 1_024, time: 5 s}
+        highwater.b: {count: 2.0, big: 1e3, flag: Off, size: 1_024, time: 5 s}
         """));
     assertThat(binder.bind("highwater.a", Typed.class).get())
         .isEqualTo(new Typed(1000, 16, true, DataSize.ofMegabytes(10), Duration.ofMinutes(90)));
@@ -390,7 +399,7 @@ class SettingsAsTypedTest {
           on-failure: Flag
           max-body: 10mb
           external-url: ~
-          rate-limit: {hooks-per-second: 2.5}
+          rate-limit: {hooks-per-second: 2.0}
           sinks:
             - name: a
               type: HTTP
@@ -475,7 +484,7 @@ class SettingsAsTypedTest {
     "HIGHWATER_ACCESS_OIDC_AUTHORIZATION_PARAMETERS_PROMPT, login, AUTHORIZATIONPARAMETERS_PROMPT",
     "HIGHWATER_ARCHIVE_TO, '',"
   })
-  void aVariableThatMisleadsGetsAWarning(String name, String value, @Nullable String warning)
+  void aVariableThatWouldNotBeReadIsRefused(String name, String value, @Nullable String error)
       throws IOException {
     var environment =
         load(
@@ -484,14 +493,9 @@ class SettingsAsTypedTest {
                 "yml",
                 "highwater: {backup.to: /mnt, archive.to: '${HIGHWATER_ARCHIVE_TO:}', sources: {shop.type: none, my-shop: {type: none, allow-from: [10.1.0.0/16]}}}"));
 
-    List<String> warnings =
-        MisleadingVariableDetector.of(
-            environment, KnownSettings.load(Highwater.class.getClassLoader()));
-
-    assertThat(unknown(environment)).isEmpty();
-    assertThat(warnings)
-        .hasSize(warning == null ? 0 : 1)
-        .allSatisfy(text -> assertThat(text).contains(name, warning));
+    assertThat(unknown(environment))
+        .hasSize(error == null ? 0 : 1)
+        .allSatisfy(text -> assertThat(text).contains(name, error));
   }
 
   @Test

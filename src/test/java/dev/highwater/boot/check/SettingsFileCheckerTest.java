@@ -374,7 +374,7 @@ class SettingsFileCheckerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[Authorization Bearer canary]", "{X Key: canary}"})
-  void aMalformedHeaderGetsAWarningAsAtAStart(String headers) throws IOException {
+  void aMalformedHeaderIsRefusedWithoutItsValue(String headers) throws IOException {
     Report report =
         check(
             """
@@ -385,7 +385,7 @@ class SettingsFileCheckerTest {
                 .formatted(headers),
             Map.of());
 
-    assertThat(report.warnings())
+    assertThat(report.errors())
         .singleElement()
         .asString()
         .contains("headers")
@@ -402,17 +402,11 @@ class SettingsFileCheckerTest {
     assertThat(report.toString()).doesNotContain("canary");
   }
 
-  @ParameterizedTest
-  @CsvSource("backup.keep: 2.5, 2.5 is read as 2")
-  void aValueThatMayBeMisreadGetsAWarningAsAtAStart(String setting, String warning)
-      throws IOException {
-    Report report =
-        check(
-            "highwater.sources.s: {type: none, sinks: [{name: a, type: http, url: 'http://localhost/'}]}\nhighwater."
-                + setting,
-            Map.of());
-
-    assertThat(report.errors()).isEmpty();
-    assertThat(report.warnings()).singleElement().asString().contains(warning);
+  @Test
+  void aFractionIsNotTakenForAWholeNumber() throws IOException {
+    assertThat(check("highwater.backup.keep: 2.5", Map.of()).errors())
+        .singleElement()
+        .asString()
+        .contains("highwater.backup.keep (", "line 1) must be a whole number");
   }
 }

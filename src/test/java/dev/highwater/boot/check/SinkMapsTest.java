@@ -2,8 +2,9 @@ package dev.highwater.boot.check;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.highwater.sink.SinkMapReader;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.http.HttpSinkSettings;
 import dev.highwater.source.OfflineProviderClients;
@@ -15,20 +16,16 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-/** A sink's headers and parameters in a file are sent as meant, or load and are reported. */
+/** A sink's headers and parameters in a file are sent as meant, or refused. */
 @Tag("fast")
-@ExtendWith(OutputCaptureExtension.class)
 class SinkMapsTest {
   private static final String OAUTH =
       "oauth2: {token-url: 'https://example.com', client-id: a, client-secret: b, parameters: %s}";
@@ -46,24 +43,21 @@ class SinkMapsTest {
         "[{key: X-Key, value: 'a=b:c'}]",
         "[{Name: X-Key, Value: 'a=b:c'}]"
       })
-  void ordinarySpellingsAreUnderstood(String map, CapturedOutput log) throws IOException {
+  void ordinarySpellingsAreUnderstood(String map) throws IOException {
     var settings = load("headers: " + map + ", " + OAUTH.formatted(map));
 
     assertThat(bind(settings).headers()).isEqualTo(Map.of("X-Key", "a=b:c"));
     assertThat(requireNonNull(bind(settings).oauth2()).parameters())
         .isEqualTo(Map.of("X-Key", "a=b:c"));
-    assertThat(SinkMapReader.mistakesIn(settings)).isEmpty();
-    assertThat(log).doesNotContain("wrong name");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a[b]", "a[b][c]", "a[]", "urn:x:y"})
-  void aParameterKeepsItsName(String name, CapturedOutput log) throws IOException {
+  void aParameterKeepsItsName(String name) throws IOException {
     var settings = load(OAUTH.formatted("{'" + name + "': 2, a.b: 4}"));
 
     assertThat(requireNonNull(bind(settings).oauth2()).parameters())
         .isEqualTo(Map.of(name, "2", "a.b", "4"));
-    assertThat(log).doesNotContain("wrong name");
   }
 
   @ParameterizedTest
@@ -81,27 +75,22 @@ class SinkMapsTest {
       ['Authorization: canary'], bearer-token: t | headers[0] | {0=Authorization: canary}
       {X-A: [canary]}                       | headers    | {X-A.0=canary}
       """)
-  void aMistakeIsNamedWithoutItsValueAndStillLoads(String headers, String key, String sent)
+  void aMistakeIsRefusedWithoutItsValueUnlessItIsStored(String headers, String key, String sent)
       throws IOException {
-    var settings = load("headers: " + headers);
+    assertThatThrownBy(() -> load("headers: " + headers))
+        .hasMessageStartingWith("highwater.sources.a.sinks[0]." + key + ":")
+        .hasMessageNotContaining("canary");
 
-    assertThat(new TreeMap<>(bind(settings).headers())).hasToString(sent);
-    assertThat(SinkMapReader.mistakesIn(settings))
-        .singleElement()
-        .satisfies(mistake -> assertThat(mistake.key()).isEqualTo(key))
-        .asString()
-        .doesNotContain("canary");
+    var stored = SettingFlaws.tolerating(() -> load("headers: " + headers));
+    assertThat(new TreeMap<>(bind(stored).headers())).hasToString(sent);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{X canary: v}", "{'Authorization=Bearer canary': v}", "[X canary: v]"})
-  void aNameThatLosesCharactersIsReportedByItsLine(String headers, CapturedOutput log)
-      throws IOException {
-    load("headers: " + headers);
-
-    assertThat(log)
-        .contains("highwater.sources.a.sinks[0].headers (", "line 1) has a name with a space")
-        .doesNotContain("canary");
+  void aNameThatWouldLoseCharactersIsRefusedByItsLine(String headers) {
+    assertThatThrownBy(() -> load("headers: " + headers))
+        .hasMessageContainingAll("a.sinks[0].headers: has a name with a space", "line 1)")
+        .hasMessageNotContaining("canary");
   }
 
   private static HttpSinkSettings bind(Map<String, String> settings) {

@@ -46,7 +46,7 @@ class AccessSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void aTokenFileMayBeginWithAByteOrderMark(Charset charset) throws IOException {
     Path file = Files.writeString(home.resolve("token"), "\ufeff" + TOKEN + "\r\n", charset);
     var tokens =

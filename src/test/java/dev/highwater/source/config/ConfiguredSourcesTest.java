@@ -183,7 +183,7 @@ class ConfiguredSourcesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void aByteOrderMarkSaysHowASecretFileIsEncoded(Charset charset) throws IOException {
     Path file = directory.resolve("secret");
     source("secrets[0]", "file:" + file);

@@ -3,6 +3,7 @@ package dev.highwater.source.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.source.SourceConfigurationException;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ class ReleasedSinkSyntaxTest {
     "inflate-max=+8mb, inflate-max",
     "http_version=H2C, http-version",
     "transform.body.text=body.a, transform.body",
-    "filter[0].header=a filter[0].equals=b, filter[0]",
+    "filter[0].header=a filter[0].equals=b, filter[0].equals",
     "filter[0].header=a filter[0].in=b filter[0].equals=b, filter[0].equals",
   })
   void refusesWhatTheReleaseRefusesAndNamesTheSameField(String settings, String field) {
@@ -43,13 +44,26 @@ class ReleasedSinkSyntaxTest {
     "rate-limit.hooks-per-second=.5, rate-limit.hooks-per-second=0.5",
     "retry.retry-after-max=0s, retry.retry-after-max=PT0S",
     "breaker.failures=1_0, breaker.failures=10",
-    "breaker.failures=７ retry.attempts=５, breaker.failures=7 retry.attempts=5",
     "httpVersion=H2C, http_version=h2c",
-    "retry.factor=1.5f, retry.factor=1.5",
-    "inline-max=+8MB, inline-max=8MB",
   })
   void acceptsWhatTheReleaseAccepts(String settings, String same) {
     assertThat(parse(settings)).isEqualTo(parse(same));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "breaker.failures, ７, 7",
+    "retry.attempts, ５, 5",
+    "retry.factor, 1.5f, 1.5",
+    "inline-max, +8MB, 8MB",
+  })
+  void anOldSpellingIsReadOnlyInAStoredSource(String key, String old, String plain) {
+    assertThatThrownBy(() -> parse(key + "=" + old))
+        .hasMessage("sinks[0]." + key + ": must be written as " + plain);
+    assertThat(
+            SettingFlaws.<CommonSinkSettings, RuntimeException>tolerating(
+                () -> parse(key + "=" + old)))
+        .isEqualTo(parse(key + "=" + plain));
   }
 
   private static CommonSinkSettings parse(String settings) {

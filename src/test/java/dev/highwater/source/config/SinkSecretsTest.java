@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.sink.SinkTypes;
-import dev.highwater.source.SourceConfigurationException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,9 +59,14 @@ class SinkSecretsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"headers.x-origin", "oauth2.parameters.resource"})
-  void anEntryThatIsNotNamedAsACredentialStaysText(String key) {
-    assertThat(read(CONFIGURATION, "http", key)).startsWith("file:");
-    assertThat(read(SecretReader.FOR_API, "http", key)).startsWith("file:");
+  void anEntryThatIsNotNamedAsACredentialCannotNameAFile(String key) {
+    for (SecretReader reader : List.of(CONFIGURATION, SecretReader.FOR_API)) {
+      assertThatThrownBy(() -> read(reader, "http", key)).hasMessageContainingAll(key, "file:");
+      assertThat(
+              SettingFlaws.<String, RuntimeException>tolerating(
+                  () -> String.valueOf(read(reader, "http", key))))
+          .startsWith("file:");
+    }
   }
 
   @Test
@@ -69,7 +74,10 @@ class SinkSecretsTest {
     Files.writeString(directory.resolve("secret"), "AKIAEXAMPLE\n");
 
     assertThat(read(CONFIGURATION, "sqs", "access-key-id")).isEqualTo("AKIAEXAMPLE");
-    assertThat(read(SecretReader.FOR_API, "sqs", "access-key-id")).startsWith("file:");
+    assertThat(
+            SettingFlaws.<String, RuntimeException>tolerating(
+                () -> String.valueOf(read(SecretReader.FOR_API, "sqs", "access-key-id"))))
+        .startsWith("file:");
   }
 
   @ParameterizedTest
@@ -81,11 +89,8 @@ class SinkSecretsTest {
     Files.writeString(directory.resolve("secret"), "canary\n");
 
     assertThat(read(CONFIGURATION, type, key)).isEqualTo("canary");
-    try {
-      assertThat(read(SecretReader.FOR_API, type, key)).startsWith("file:");
-      assertThat(SinkTypes.setting(type, key)).matches(SettingDescription::lenient);
-    } catch (SourceConfigurationException refused) {
-      assertThat(refused).hasMessageContaining("only the configuration may name");
-    }
+    assertThatThrownBy(() -> read(SecretReader.FOR_API, type, key))
+        .hasMessageContaining(key)
+        .hasMessageMatching(".*(only the configuration may name|no file is read here).*");
   }
 }

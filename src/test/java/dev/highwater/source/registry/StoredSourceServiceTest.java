@@ -546,6 +546,40 @@ class StoredSourceServiceTest {
   }
 
   @Test
+  void aSourceThatWouldBeRefusedStillLoadsIfItIsStored() throws Exception {
+    byte[] flawed =
+        document(
+            """
+            {'type': 'jwt', 'secrets': ['canary'], 'jwt': {'algorithm': 'HS256', 'body': '$', 'issuer': 'Acme, Inc.'},
+             'sinks': [{'name': 'a', 'type': 'http', 'url': 'https://example.com', 'retry': {'factor': '1.5f'},
+                        'headers': ['X-Key canary'],
+                        'oauth2': {'token-url': 'https://example.com', 'client-id': 'a', 'client-secret': 'b',
+                                   'parameters': {'resource': 'file:canary'}}}]}""");
+    var rig = RegistryRig.fresh(home);
+    long revision = rig.create(SHOP, sourceWithSinks("a"));
+    assertThat(rig.sources.replace(SHOP, flawed, revision, false)).isInstanceOf(Invalid.class);
+    var batch = new StoreBatch();
+    batch.put(
+        ColumnFamily.DEFAULT,
+        RegistryKeyCodec.storedSource(SHOP),
+        new StoredSourceValue(revision, 1, 2, flawed).encode());
+    rig.write(batch);
+    rig.close();
+
+    try (var next = rig.restart()) {
+      assertThat(next.directory.isBroken(SHOP)).isFalse();
+      assertThat(next.directory.flaws().get(SHOP))
+          .noneMatch(flaw -> flaw.contains("canary"))
+          .map(flaw -> flaw.substring(0, flaw.indexOf(':')))
+          .containsExactlyInAnyOrder(
+              "jwt.issuer",
+              "sinks[0].retry.factor",
+              "sinks[0].headers[0]",
+              "sinks[0].oauth2.parameters.resource");
+    }
+  }
+
+  @Test
   void configuredSourceOverridesStoredOne() throws Exception {
     var rig = RegistryRig.fresh(home);
     rig.create(SourceRef.of("fixed"), sourceWithSinks("a"));

@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.SignedJWT;
 import dev.highwater.body.batch.Batch;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.Headers;
 import dev.highwater.rules.BodyPath;
 import dev.highwater.source.Source;
@@ -242,13 +243,27 @@ class TokenFormatsTest {
           ['Acme, Inc.'] | Acme       | no_match
           'one,two'      | two        | verified
           """)
-  void anIssuerOrAudienceMayHaveAComma(String setting, String claim, String expected) {
+  void aStoredIssuerOrAudienceWithACommaCountsWholeAndInPieces(
+      String setting, String claim, String expected) {
     Source source =
-        source(
-            "s3cret", "algorithm: HS256, body: $, issuer: " + setting + ", audience: " + setting);
+        SettingFlaws.tolerating(
+            () ->
+                source(
+                    "s3cret",
+                    "algorithm: HS256, body: $, issuer: " + setting + ", audience: " + setting));
     String token = sign("'iss':'" + claim + "','aud':'" + claim + "'," + EXP);
 
     assertThat(verdict(source, post(token))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"issuer, audience", "audience, issuer"})
+  void aCommaInAnIssuerOrAudienceNeedsAList(String text, String list) {
+    String jwt =
+        "algorithm: HS256, body: $, %s: ['Acme, Inc.'], %s: 'Acme, Inc.'".formatted(list, text);
+
+    assertThatThrownBy(() -> source("s3cret", jwt))
+        .hasMessageContaining("jwt." + text + ": has a comma; write a list");
   }
 
   @Test
