@@ -26,7 +26,7 @@ public enum FeatureLevel {
    */
   COMPUTED_KEYS(3),
 
-  /** The source types that hand over their secret. */
+  /** The source types that hand over their secret, renewal at pull sinks, and closed usual URLs. */
   SAFE_DEFAULTS(4);
 
   /** The level of this release. */

@@ -70,7 +70,7 @@ public final class CatchUrlService {
     var value = new CatchUrlValue(clock.millis(), label, tokens.next());
     Source found = directory.find(source);
     CatchUrlValue own =
-        found != null && CatchUrlDirectory.isUnverified(found)
+        found != null && table.ownOf(source) == null && CatchUrlDirectory.isUnverified(found)
             ? new CatchUrlValue(value.createdAt(), CatchUrl.OWN_LABEL, tokens.next())
             : null;
     var command =

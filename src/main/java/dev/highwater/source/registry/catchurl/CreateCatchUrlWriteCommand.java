@@ -1,5 +1,6 @@
 package dev.highwater.source.registry.catchurl;
 
+import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.command.Decision;
 import dev.highwater.source.registry.RegistryWriteCommand;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isConfigured whether the source is in the configuration; otherwise it must be stored
  * @param own the {@linkplain CatchUrl node's own} URL, to store unless the source has one; null if
- *     the source verifies its hooks
+ *     the source verifies its hooks, or is known to have one
  * @param activation gets each stored URL
  */
 record CreateCatchUrlWriteCommand(
@@ -42,6 +43,21 @@ record CreateCatchUrlWriteCommand(
   @Override
   public String scope() {
     return source.toString();
+  }
+
+  /** An older member would go on delivering what comes to the usual URL. */
+  @Override
+  public FeatureLevel requiredLevel() {
+    return own == null ? FeatureLevel.INITIAL : FeatureLevel.SAFE_DEFAULTS;
+  }
+
+  @Override
+  public @Nullable CatchUrlChangeResult checkOlderMembers(List<String> members) {
+    return members.isEmpty()
+        ? null
+        : new LimitReached(
+            "members of an older release (%s) would keep the usual URL open; finish the upgrade"
+                .formatted(String.join(", ", members)));
   }
 
   @Override
