@@ -26,6 +26,10 @@ public final class SettingFlaws {
     return true;
   }
 
+  public static boolean isLoadingStoredSource() {
+    return TOLERATED.isBound();
+  }
+
   /** Loads a stored source, and passes on the key and the problem of each flaw. */
   public static <T, X extends Throwable> T collect(
       BiConsumer<String, String> flaws, ScopedValue.CallableOp<T, X> load) throws X {

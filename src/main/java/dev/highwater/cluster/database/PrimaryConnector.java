@@ -55,7 +55,8 @@ final class PrimaryConnector {
               + "|hostname .* could not be verified|Could not open SSL root certificate");
 
   private static final Pattern TLS_FAILURE =
-      Pattern.compile("SSL error|does not support SSL|could not be verified");
+      Pattern.compile(
+          "SSL error|does not support SSL|could not be verified|SSL root certificate file");
 
   private final DatabaseUrl url;
   private final Predicate<InetAddress> isPublic;
@@ -259,9 +260,11 @@ final class PrimaryConnector {
     if (verifiesByDefault) {
       driver.setProperty("sslmode", "verify-full");
     }
-    // The driver's own factory knows no authorities but those in sslrootcert or its default file.
+    // The driver's own factory knows no authorities but those in sslrootcert or its default file,
+    // but only it can present a client's key that is not PEM.
     if (SslMode.of(driver) == SslMode.VERIFY_FULL
         && !driver.containsKey("sslrootcert")
+        && (!driver.containsKey("sslkey") || new ClientCertificateFiles(driver).hasPemKey())
         && !Files.exists(PemKeySslFactory.defaultRootFile())) {
       driver.putIfAbsent("sslfactory", DefaultJavaSSLFactory.class.getName());
     }

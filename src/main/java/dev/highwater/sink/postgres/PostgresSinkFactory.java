@@ -78,21 +78,21 @@ public final class PostgresSinkFactory implements SinkFactory, CertificateProbe 
    */
   private void requirePrivateHosts(String sink, List<UrlHost> hosts) {
     String problem =
-        "needs an sslmode unless its address is private; add sslmode=verify-full, or an ssl-bundle"
+        "needs an sslmode unless its host resolves to a private address; add sslmode=verify-full, or an ssl-bundle"
             + " for a private authority";
+    // A name that does not resolve yet, as while its container starts, is no flaw of a stored sink.
+    boolean isPrivate = publicAmong(hosts, !SettingFlaws.isLoadingStoredSource()).isEmpty();
     require(
-        mayBePublic(hosts).isEmpty() || SettingFlaws.tolerates("url of the sink " + sink, problem),
-        "url " + problem);
+        isPrivate || SettingFlaws.tolerates("url of the sink " + sink, problem), "url " + problem);
   }
 
-  /** The hosts that have a public address, or none at the moment. */
-  private List<UrlHost> mayBePublic(List<UrlHost> hosts) {
+  private List<UrlHost> publicAmong(List<UrlHost> hosts, boolean withUnresolved) {
     var found = dialer.lookUpAll(hosts.stream().map(UrlHost::name).toList(), LOOKUP_TIMEOUT);
     return hosts.stream()
         .filter(
             host -> {
               List<InetAddress> addresses = found.get(host.name());
-              return addresses == null || addresses.stream().anyMatch(isPublic);
+              return addresses == null ? withUnresolved : addresses.stream().anyMatch(isPublic);
             })
         .toList();
   }
@@ -109,7 +109,7 @@ public final class PostgresSinkFactory implements SinkFactory, CertificateProbe 
     }
     var server =
         new PostgresDialer(dialer, settings.endpoint(egress.policyFor(source), null, isPublic));
-    for (UrlHost host : mayBePublic(PostgresUrl.parse(settings.url()).hosts())) {
+    for (UrlHost host : publicAmong(PostgresUrl.parse(settings.url()).hosts(), true)) {
       try {
         server.shakeHands(host);
       } catch (SSLException | ProtocolException e) {
