@@ -26,9 +26,9 @@ final class BatchFilterCheck {
     for (SinkDefinition sink : sinks) {
       if (selectsByContent(sink, events, lists)) {
         String problem =
-            ("must be set, because the filter of sink %s reads the events of a batch, and one"
-                    + " match would give it the others too. Use %s to deliver each event alone, or"
-                    + " false to deliver whole batches")
+            ("must be set, because the filter of sink %s reads an event, and this type of sender"
+                    + " can put several into one request, which would reach the sink whole. Use %s"
+                    + " to deliver each alone, or false to deliver requests as they come")
                 .formatted(
                     sink.name(), provider.batchLists().isEmpty() ? "the list's path" : "true");
         if (!SettingFlaws.tolerates(key, problem)) {
