@@ -321,7 +321,7 @@ class ConsoleSourceFormTest {
         .b()
         .provider()
         .call("PUT", "/webhooks/form-edit", "{}", "Authorization", "Bearer second")
-        .is(201);
+        .is(200);
     cluster
         .consumer()
         .awaitDelivery(

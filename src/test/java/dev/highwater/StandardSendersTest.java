@@ -9,7 +9,6 @@ import dev.highwater.source.signature.jwt.HmacTokens;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -312,7 +311,7 @@ class StandardSendersTest {
   private static HttpResponse<String> call(
       String port, String method, String path, String body, String... headers) throws Exception {
     var request =
-        HttpRequest.newBuilder(
+        AdminTokens.request(
                 URI.create(
                     "http://127.0.0.1:"
                         + node.getEnvironment().getProperty("local." + port + ".port")

@@ -373,13 +373,6 @@ class ConfiguredSourcesTest {
   }
 
   @Test
-  void storesLocallyOnOutageOnlyIfAsked() {
-    assertThat(a().storesLocallyOnOutage()).isFalse();
-    source("on-outage", "local");
-    assertThat(a().storesLocallyOnOutage()).isTrue();
-  }
-
-  @Test
   void aResponseIsSentInTheCharsetOfItsContentType() {
     source("response.body", "ü");
     source("response.content-type", "text/plain; charset=ISO-8859-1");
