@@ -41,7 +41,7 @@ export async function quarantine(view, { query, signal }) {
     view,
     head(
       'Quarantine',
-      'A source with on-failure: quarantine keeps the requests that fail verification here, undelivered. If its secret was wrong, fix it and release them. Other sources do not keep what they reject, so the provider has to send that again.',
+      'A source with on-failure: quarantine keeps the requests that fail verification here, undelivered. If its secret was wrong, fix it and release them. Other sources do not keep what they reject, so the provider has to send that again. Offered secrets and requests to a closed usual URL wait here too.',
     ),
     h('section', { class: 'card', 'aria-label': 'Requests' }, form, list.node),
   );

@@ -183,7 +183,7 @@ final class ReplayCommand implements Callable<Integer> {
     if (skipped > 0) {
       out.println(
           skipped
-              + " skipped: not in a state to replay; behind an earlier hook of their key, which they follow; still failing verification; or a handshake.");
+              + " skipped: not in a state to replay; behind an earlier hook of their key, which they follow; a handshake; or still failing verification, which `--kind quarantine-unverified` releases.");
     }
     if (replay.path("superseded").asLong() > 0) {
       out.println(

@@ -87,6 +87,7 @@ final class ProviderPage {
         "Start Highwater in the same directory:");
     String exports =
         variables().stream()
+            .filter(variable -> !provider.offersSecret() || !variable.equals(secretVariable()))
             .map(
                 variable ->
                     variable.equals(SINK_SECRET)
@@ -187,7 +188,8 @@ final class ProviderPage {
     }
     List<String> samples = SampleEvents.of(type.name()).names();
     paragraph(
-        "Press *Send a test* on the source's page in the console, or run this with the node's [token](../guides/access.md):");
+        (provider.offersSecret() ? "Once the source has its secret, press" : "Press")
+            + " *Send a test* on the source's page in the console, or run this with the node's [token](../guides/access.md):");
     blocks.add(
         "```sh\ncurl -H \"Authorization: Bearer $HIGHWATER_TOKEN\" \\\n  -X POST 'http://localhost:8081/api/v1/tenants/default/sources/%s/test%s'\n```"
             .formatted(name, samples.isEmpty() ? "" : "?sample=" + samples.getFirst()));

@@ -154,7 +154,11 @@ final class TestHookController {
     UnverifiedRequest sample = source.verifier().sample(target, id, clock.millis());
     if (sample == null) {
       throw ApiException.conflict(
-          "Only the provider of a source of type " + source.type() + " can sign a hook for it.");
+          source.handshake().offers() != null
+              ? "The source has no secret yet."
+              : "Only the provider of a source of type "
+                  + source.type()
+                  + " can sign a hook for it.");
     }
     String method =
         source.methods().contains(sample.method())

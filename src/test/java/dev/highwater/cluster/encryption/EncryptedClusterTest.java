@@ -61,8 +61,8 @@ class EncryptedClusterTest {
               c.bean(HookTable.class)
                   .decode(HexFormat.of().parseHex(hook))
                   .headers()
-                  .first("authorization"))
-          .isEqualTo("Bearer " + secrets.token());
+                  .first("x-session"))
+          .isIn(secrets.all());
 
       String dump = dump(database);
       assertThat(dump).as("the body").contains(hex("x".repeat(2000)));
