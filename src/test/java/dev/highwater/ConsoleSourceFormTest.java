@@ -305,7 +305,7 @@ class ConsoleSourceFormTest {
         .b()
         .provider()
         .call("PUT", "/webhooks/form-edit", "{}", "Authorization", "Bearer second")
-        .is(201);
+        .is(200);
     cluster
         .consumer()
         .awaitDelivery(
