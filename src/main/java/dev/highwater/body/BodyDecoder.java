@@ -29,6 +29,7 @@ public final class BodyDecoder {
   private final byte[] raw;
   private @Nullable Decoded exact;
   private @Nullable Decoded lenient;
+  private @Nullable Boolean isDoubtfulForm;
   private int inflatedBytes;
 
   public BodyDecoder(Headers headers, byte[] raw) {
@@ -41,6 +42,7 @@ public final class BodyDecoder {
     var strict = new BodyDecoder(headers, raw);
     strict.exact = exact();
     strict.lenient = exact();
+    strict.isDoubtfulForm = false;
     return strict;
   }
 
@@ -62,15 +64,24 @@ public final class BodyDecoder {
     if (lenient == null) {
       lenient =
           switch (exact()) {
-            case Json json
-                when !json.document().text().looksLikeJson() && json.document().hasLines() ->
-                json;
-            case Json(var document) -> repair(document.text());
+            case Json(var document)
+                when !document.text().looksLikeJson()
+                    && new BodyText(document.text()).looksUrlEncoded() ->
+                repair(document.text());
             case Form form -> inNamedCharset(repair(form.text()));
-            case Opaque opaque -> opaque;
+            case Json _, Opaque _ -> exact();
           };
     }
     return lenient;
+  }
+
+  /** Whether the body is labelled as a form, but its fields may not be all that it says. */
+  boolean isDoubtfulForm() {
+    if (isDoubtfulForm == null) {
+      isDoubtfulForm =
+          exact() instanceof Form(_, var text) && !FormParser.isWhole(contentType(), text);
+    }
+    return isDoubtfulForm;
   }
 
   private Decoded inNamedCharset(Decoded body) {
@@ -102,18 +113,10 @@ public final class BodyDecoder {
     BytesWithCharset text = BytesWithCharset.of(plain == null ? raw : plain, charset);
     // The bytes decide before the labels: curl -d sends JSON as a form.
     if (text.looksLikeJson()) {
-      // A first line that was cut off would swallow the next as one of its values.
-      boolean hasLines =
-          isLinesType(type)
-              && text.records().hasLineThatStartsLikeJson()
-              && !text.records().isOneValue();
-      return new Json(hasLines ? new JsonDocument(text, true) : new JsonDocument(text));
+      return new Json(new JsonDocument(text));
     }
     if (plain == null) {
       return new Opaque();
-    }
-    if (isLinesType(type) && text.records().hasLineThatStartsLikeJson()) {
-      return new Json(new JsonDocument(text, true));
     }
     List<FormField> fields = FormParser.parse(type, text, charset);
     return fields == null ? new Json(new JsonDocument(text)) : new Form(List.copyOf(fields), text);

@@ -29,6 +29,11 @@ public final class BodyForm {
     return FormParser.isUrlEncoded(decoder.contentType());
   }
 
+  /** Whether it is labelled as a form, but is XML, is several forms or breaks off. */
+  public boolean isDoubtful() {
+    return decoder.isDoubtfulForm();
+  }
+
   /** All fields in order; null if the body is not a form or has too many. */
   public @Nullable List<FormField> fields() {
     return body.decoded() instanceof Form(var fields, _)

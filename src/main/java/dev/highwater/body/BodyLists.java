@@ -20,7 +20,7 @@ public final class BodyLists {
     this.part = part;
   }
 
-  /** Whether the body is a {@code Batch} of NDJSON lines. The line breaks may be missing. */
+  /** Whether the body is a {@code Batch} of NDJSON lines; see {@link JsonDocument#hasLines}. */
   public boolean hasLines() {
     return body.decoded() instanceof Json(var document) && document.hasLines();
   }
@@ -30,15 +30,14 @@ public final class BodyLists {
     return hasLines() || fieldWithLinesAt(path) != null;
   }
 
-  /** The same, or whether it {@linkplain #isRepeatedAt reads a repeated field}. */
+  /**
+   * The same, or whether it reads a doubtful form or a {@linkplain #isRepeatedAt repeated field}.
+   */
   public boolean hasUnindexedItemsAt(PathSteps path) {
     // Repeated fields that are JSON lists are sibling lists, which a key covers item by item.
-    return hasLinesAt(path) || isRepeatedAt(path, /* countsLists= */ false);
-  }
-
-  /** Whether the body is JSON whose brackets do not match, so that its events cannot be counted. */
-  public boolean mayHideRecords() {
-    return body.decoded() instanceof Json(var document) && document.records().mayHideRecords();
+    return hasLinesAt(path)
+        || body.form().isDoubtful()
+        || isRepeatedAt(path, /* countsLists= */ false);
   }
 
   /** Whether the path ends at or leads into a form field that has several values. */

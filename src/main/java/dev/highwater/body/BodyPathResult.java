@@ -15,7 +15,7 @@ public record BodyPathResult(State state, @Nullable Object scalar) {
     ABSENT,
     /** The path meets a JSON null. That counts as absent, but is the answer of this body. */
     NULL,
-    /** Unknown: the body is over a bound or cannot be decoded. */
+    /** Unknown: the body is over a bound, malformed, or in a format that is not read. */
     UNREADABLE,
     /** An enclosing field of a part had a secret. That counts as unreadable. */
     MASKED

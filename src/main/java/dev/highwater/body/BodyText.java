@@ -34,7 +34,7 @@ public final class BodyText {
   /**
    * Tells a form from a message such as {@code side=BUY price=5}, and from Base64 with its padding.
    */
-  public boolean looksUrlEncoded() {
+  boolean looksUrlEncoded() {
     byte[] bytes = text.bytes();
     boolean hasValue = false;
     for (int i = text.start(), end = text.trimmedEnd(); i < end; i++) {

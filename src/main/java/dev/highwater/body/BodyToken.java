@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -144,10 +145,7 @@ public final class BodyToken {
   BatchItem values() {
     if (values == null) {
       JsonDocument payload = isLookalike() ? JsonDocument.empty() : document();
-      values =
-          payload.hasLines() || payload.records().mayHideRecords()
-              ? new SeveralRecords()
-              : new TokenEnteringItem(payload);
+      values = payload.hasLines() ? new SeveralRecords() : new TokenEnteringItem(payload);
     }
     return values;
   }
@@ -173,7 +171,7 @@ public final class BodyToken {
   /** A host or file name can look like a token, but has no JSON header and so no claims. */
   private boolean isLookalike() {
     return parts.end("header") - parts.start("header") <= MAX_LOOKALIKE_HEADER
-        && decode("header").tree() == null;
+        && !(decode("header").tree() instanceof Map);
   }
 
   private JsonDocument document() {

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
 
 /** A body or form value with its detected charset. {@code start} skips a byte-order mark. */
 public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
@@ -78,7 +77,11 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
       return new BytesWithCharset(bytes, 3, UTF_8);
     }
     return new BytesWithCharset(
-        bytes, 0, declared.equals(UTF_8) || isUtf8(bytes) ? UTF_8 : declared);
+        bytes,
+        0,
+        declared.equals(UTF_8) || new BytesWithCharset(bytes, 0, UTF_8).isWellFormed()
+            ? UTF_8
+            : declared);
   }
 
   /** Uses that charset if no other was found and the bytes are not UTF-8. */
@@ -105,9 +108,10 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
     return true;
   }
 
-  private static boolean isUtf8(byte[] bytes) {
-    var decoder = UTF_8.newDecoder();
-    var in = ByteBuffer.wrap(bytes);
+  /** Whether all bytes are characters of the charset. */
+  public boolean isWellFormed() {
+    var decoder = charset.newDecoder();
+    var in = ByteBuffer.wrap(bytes, start, length());
     var out = CharBuffer.allocate(256);
     CoderResult result;
     do {
@@ -137,13 +141,43 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
         && (bytes[start + 3] == '.' || bytes[start + 3] == '=');
   }
 
-  private int firstVisibleByte() {
+  int firstVisibleByte() {
     for (int i = start; i < bytes.length; i++) {
       if ((bytes[i] & 0xFF) > ' ') {
         return bytes[i];
       }
     }
     return 0;
+  }
+
+  /**
+   * Whether quotes and brackets show one JSON value in UTF-8 and nothing after it. Several times as
+   * fast as a parser, which is then needed only for other texts.
+   */
+  boolean isPlainlyOneValue() {
+    int depth = 0;
+    boolean isClosed = false;
+    boolean isAfterString = false;
+    for (int i = start; i < bytes.length; i++) {
+      int next = bytes[i] & 0xFF;
+      if (next <= ' ') {
+        continue;
+      }
+      if (isClosed || (isAfterString && next != ',' && next != ':' && next != '}' && next != ']')) {
+        return false;
+      }
+      isAfterString = next == '"';
+      if (isAfterString) {
+        for (i++; i < bytes.length && bytes[i] != '"'; ) {
+          i += bytes[i] == '\\' ? 2 : 1;
+        }
+      } else if (next == '{' || next == '[') {
+        depth++;
+      } else if (next == '}' || next == ']') {
+        isClosed = --depth == 0;
+      }
+    }
+    return isClosed && charset.equals(UTF_8);
   }
 
   /** Where the text ends without trailing line breaks and NULs. Wide charsets are not trimmed. */
@@ -161,25 +195,11 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
   }
 
   JsonParser parser(JsonFactory factory, int end) {
-    if (factory.isEnabled(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
-        && hasPlainBackslashes()) {
-      var repaired = new BrokenEscapeSkipper(bytes, start, end);
-      if (repaired.skipsAny()) {
-        return factory.createParser(
-            ObjectReadContext.empty(), new InputStreamReader(repaired, charset));
-      }
-    }
     return charset.equals(UTF_8)
         ? factory.createParser(ObjectReadContext.empty(), bytes, start, end - start)
         : factory.createParser(
             ObjectReadContext.empty(),
             new InputStreamReader(new ByteArrayInputStream(bytes, start, end - start), charset));
-  }
-
-  /** Whether a backslash byte is always a whole character. */
-  private boolean hasPlainBackslashes() {
-    return charset.equals(UTF_8)
-        || (!charset.name().startsWith("UTF-") && UNAMBIGUOUS.matcher(charset.name()).matches());
   }
 
   /** Malformed bytes become U+FFFD. A byte-order mark is kept, because it may be signed. */
@@ -189,7 +209,7 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
 
   /** What {@link #decode} gives, in UTF-8. A string and its encoding would take several copies. */
   byte[] inUtf8() {
-    if (charset.equals(UTF_8) && isUtf8(bytes)) {
+    if (charset.equals(UTF_8) && isWellFormed()) {
       return bytes;
     }
     if (bytes.length <= MAX_TRANSCODED_AS_STRING) {
@@ -226,9 +246,5 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
             new InputStreamReader(
                 new ByteArrayInputStream(bytes, start, length()), charset.newDecoder())
         : null;
-  }
-
-  JsonRecordDetector records() {
-    return new JsonRecordDetector(this);
   }
 }

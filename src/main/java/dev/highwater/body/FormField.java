@@ -24,7 +24,8 @@ public final class FormField {
   private static final int MAX_SELECTED_BYTES = 3 * LazyDecodedBody.MAX_TREE_BYTES;
 
   private static final Pattern LEADING_INDEX = Pattern.compile("([0-9]{1,20})(?:$|[.\\[])");
-  private static final Pattern LATER_INDEX = Pattern.compile("[.\\[]([0-9]{1,20})(?:$|[.\\[\\]])");
+  private static final Pattern LATER_INDEX =
+      Pattern.compile("[.\\[]([0-9]{1,20}|(?=]))(?:$|[.\\[\\]])");
 
   /** ASP.NET names the items of a list that is the whole form {@code [0].id}. */
   private static final Pattern BARE_INDEX = Pattern.compile("^\\[([0-9]{1,20})]");
@@ -35,7 +36,7 @@ public final class FormField {
   private final int valueStart;
   private final int valueBytes;
   private final Supplier<BytesWithCharset> decoder;
-  private String pathName;
+  private final String pathName;
   private @Nullable JsonDocument document;
 
   /** The sizes are those before decoding. */
@@ -106,13 +107,9 @@ public final class FormField {
     return valueBytes;
   }
 
-  /** The name with the indexes that its sender left out; empty if it is too long for a path. */
+  /** The name as a path spells it; empty if it is too long for one. */
   public String pathName() {
     return pathName;
-  }
-
-  void numberAs(String numbered) {
-    pathName = numbered;
   }
 
   public boolean isNamed(String wanted) {
@@ -157,29 +154,31 @@ public final class FormField {
   }
 
   BodyPathResult select(PathSteps path) {
-    if (path.isEmpty() && valueBytes > MAX_SELECTED_BYTES) {
-      return BodyPathResult.UNREADABLE;
+    if (!path.isEmpty()) {
+      return document().text().looksLikeJson()
+          ? document().selectInFirstLine(path)
+          : BodyPathResult.ABSENT;
     }
-    return path.isEmpty() ? BodyPathResult.of(value()) : document().selectInFirstLine(path);
+    return valueBytes > MAX_SELECTED_BYTES || document().hasMalformedBytes()
+        ? BodyPathResult.UNREADABLE
+        : BodyPathResult.of(value());
   }
 
   /** See {@link BytesWithCharset#orIn}. */
   FormField orIn(Charset named) {
-    var field =
-        new FormField(
-            nameBytes, nameDecoder, valueStart, valueBytes, () -> decoder.get().orIn(named));
-    field.numberAs(pathName);
-    return field;
+    return new FormField(
+        nameBytes, nameDecoder, valueStart, valueBytes, () -> decoder.get().orIn(named));
   }
 
   /** This field as if one of its lines were its whole value. */
   public FormField withValue(JsonDocument line) {
-    var field = new FormField(nameBytes, nameDecoder, valueStart, line.text().length(), line::text);
-    field.numberAs(pathName);
-    return field;
+    return new FormField(nameBytes, nameDecoder, valueStart, line.text().length(), line::text);
   }
 
-  /** The index that follows the path in the name, as in {@code a[1][b]}; null if none does. */
+  /**
+   * The index that follows the path in the name, as in {@code a[1][b]}; null if none does. It is
+   * empty in {@code a[][b]}.
+   */
   public @Nullable String indexAfter(PathSteps path) {
     int at = 0;
     for (String step : path) {

@@ -33,6 +33,10 @@ public record FormItem(List<FormField> fields, PathSteps start) implements Batch
     if (items.isEmpty()) {
       return inField;
     }
+    // Without indexes, nothing says where an item ends.
+    if (items.containsKey("")) {
+      return wanted.test(null) ? BodyPathResult.OTHER : BodyPathResult.UNREADABLE;
+    }
     if (items.remove(PathSteps.FIRST) != null && wanted.test(null)) {
       return BodyPathResult.OTHER;
     }
@@ -52,7 +56,7 @@ public record FormItem(List<FormField> fields, PathSteps start) implements Batch
 
   @Override
   public BodyPathResult select(PathSteps path) {
-    return FormPaths.find(fields, start.then(path), FormField::select);
+    return FormPaths.select(fields, start.then(path));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.highwater.body;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.HeaderCharsetConverter;
@@ -21,6 +22,7 @@ public final class FormParser {
   private static final int MAX_SNIFFED_BYTES = 256;
   private static final int MAX_CHARSET_BYTES = 64;
   private static final Pattern FIRST_NAME = Pattern.compile("\\w[\\w.%+\\[\\]-]*=");
+  private static final Pattern FURTHER_FORM = Pattern.compile("\\n" + FIRST_NAME);
 
   /** Mail libraries continue a long header on an indented line. */
   private static final Pattern FOLD = Pattern.compile("\\r?\\n[ \\t]");
@@ -58,6 +60,22 @@ public final class FormParser {
         : null;
   }
 
+  /**
+   * Whether the text is one form to its end. XML is not, nor is a URL-encoded form on each line,
+   * nor is a multipart form that breaks off.
+   */
+  static boolean isWhole(String contentType, BytesWithCharset body) {
+    int end = body.trimmedEnd();
+    if (isUrlEncoded(contentType)) {
+      int line = indexOf(body.bytes(), '\n', body.start(), end);
+      return body.firstVisibleByte() != '<'
+          && !FURTHER_FORM.matcher(new Latin1View(body.bytes(), line, end - line)).find();
+    }
+    int from = Math.max(0, end - MAX_PART_HEADER_BYTES);
+    return new String(body.bytes(), from, end - from, ISO_8859_1)
+        .contains("--" + MimeParameters.find(contentType, "boundary") + "--");
+  }
+
   /** The charset that a form names in a field, as PayPal's IPN and browsers do; else UTF-8. */
   static Charset charsetNamedIn(List<FormField> fields) {
     for (FormField field : fields) {
@@ -89,7 +107,6 @@ public final class FormParser {
               () -> BytesWithCharset.narrow(PercentDecoder.decodeForm(body, value, end), charset)));
       at = end + 1;
     }
-    UnnumberedItems.number(fields);
     return fields;
   }
 
@@ -123,7 +140,6 @@ public final class FormParser {
       }
       line = end + 1;
     }
-    UnnumberedItems.number(fields);
     return fields;
   }
 

@@ -78,6 +78,20 @@ public final class FormPaths {
         : value;
   }
 
+  /**
+   * The same for filters. A value that is not found may be in a list without indexes, such as
+   * {@code a[][b]}, or have a name that is not in the form's charset.
+   */
+  static BodyPathResult select(List<FormField> fields, PathSteps path) {
+    BodyPathResult value = find(fields, path, FormField::select);
+    return value.isAbsent()
+            && fields.stream()
+                .map(FormField::pathName)
+                .anyMatch(name -> name.contains("[]") || name.indexOf('\uFFFD') >= 0)
+        ? BodyPathResult.UNREADABLE
+        : value;
+  }
+
   /** See {@link LazyDecodedBody#itemPaths}. The items of {@code payload} need no field name. */
   static List<ItemPath> itemPaths(List<FormField> fields, PathSteps path) {
     List<ItemPath> found = new ArrayList<>();

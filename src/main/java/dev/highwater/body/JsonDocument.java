@@ -57,7 +57,6 @@ public final class JsonDocument implements BatchItem {
   private record Keys(PathSteps path, int limit, MemberObjects objects) {}
 
   private final BytesWithCharset text;
-  private final boolean startsWithOtherLine;
   private final @Nullable StreamingJsonSelector large;
 
   /** The dedupe key and the event id mostly read the same path. */
@@ -69,25 +68,17 @@ public final class JsonDocument implements BatchItem {
   private boolean parsed;
   private @Nullable Object tree;
   private @Nullable Boolean hasLines;
-  private @Nullable JsonRecordDetector records;
+  private @Nullable Boolean isWellFormed;
   private @Nullable Boolean hasArrayLine;
   private @Nullable JsonDocument firstLine;
   private @Nullable Keys lastKeys;
 
   JsonDocument(BytesWithCharset text) {
-    this(text, false);
+    this(text, MAX_BYTES_AS_TREE);
   }
 
-  /**
-   * @param startsWithOtherLine whether it is NDJSON although it does not start like JSON
-   */
-  JsonDocument(BytesWithCharset text, boolean startsWithOtherLine) {
-    this(text, startsWithOtherLine, MAX_BYTES_AS_TREE);
-  }
-
-  JsonDocument(BytesWithCharset text, boolean startsWithOtherLine, int maxBytesAsTree) {
+  JsonDocument(BytesWithCharset text, int maxBytesAsTree) {
     this.text = text;
-    this.startsWithOtherLine = startsWithOtherLine;
     this.large = text.length() > maxBytesAsTree ? new StreamingJsonSelector(text) : null;
   }
 
@@ -193,17 +184,13 @@ public final class JsonDocument implements BatchItem {
     }
   }
 
-  JsonRecordDetector records() {
-    if (records == null) {
-      records = text.records();
-    }
-    return records;
-  }
-
-  /** Whether the text is NDJSON. The line breaks may be missing. */
+  /**
+   * Whether the text is NDJSON, whose line breaks may be missing. JSON that breaks off counts too,
+   * because the flaw may hide further lines.
+   */
   boolean hasLines() {
     if (hasLines == null) {
-      hasLines = startsWithOtherLine || (text.looksLikeJson() && records().hasSeveralJsonValues());
+      hasLines = text.looksLikeJson() && !text.isPlainlyOneValue() && !isOneValue();
       if (hasLines) {
         var _ =
             findLine(
@@ -214,6 +201,24 @@ public final class JsonDocument implements BatchItem {
       }
     }
     return hasLines;
+  }
+
+  private boolean isOneValue() {
+    try (JsonParser json = text.parser(LENIENT, text.trimmedEnd())) {
+      json.nextToken();
+      json.skipChildren();
+      return json.nextToken() == null;
+    } catch (JacksonException notJsonOrOverBound) {
+      return false;
+    }
+  }
+
+  /** Whether a name or value could be misread because some bytes are not in the text's charset. */
+  boolean hasMalformedBytes() {
+    if (isWellFormed == null) {
+      isWellFormed = text.isWellFormed();
+    }
+    return !isWellFormed;
   }
 
   /** Whether the text is an array, or NDJSON that has one as a line. */
@@ -237,6 +242,9 @@ public final class JsonDocument implements BatchItem {
 
   /** Like {@link #select}, but of NDJSON this reads the first line. */
   BodyPathResult selectInFirstLine(PathSteps path) {
+    if (hasMalformedBytes()) {
+      return BodyPathResult.UNREADABLE;
+    }
     if (!hasLines()) {
       return select(path);
     }
@@ -356,10 +364,7 @@ public final class JsonDocument implements BatchItem {
     return at instanceof Map || at instanceof List ? BodyPathResult.OTHER : BodyPathResult.of(at);
   }
 
-  /**
-   * Maps, lists and scalars; null if it is not JSON; {@code UNREADABLE} if over a bound or several
-   * values.
-   */
+  /** Maps, lists and scalars; null if it is empty; {@code UNREADABLE} unless it is one value. */
   @Nullable Object tree() {
     if (!parsed) {
       tree = isTooLargeForTree() ? BodyPathResult.UNREADABLE : parse();
@@ -374,17 +379,10 @@ public final class JsonDocument implements BatchItem {
 
   private @Nullable Object parse() {
     try (JsonParser json = text.parser(LENIENT, text.trimmedEnd())) {
-      Object value = READER.readValue(json);
-      JsonToken next = json.nextToken();
-      if (next == null) {
-        return value;
-      }
-      // Any of several values may be the one that a filter wants.
-      return next.isStructStart() ? BodyPathResult.UNREADABLE : null;
-    } catch (StreamConstraintsException overBound) {
+      Object value = json.nextToken() == null ? null : READER.readValue(json);
+      return json.nextToken() == null ? value : BodyPathResult.UNREADABLE;
+    } catch (JacksonException notJsonOrOverBound) {
       return BodyPathResult.UNREADABLE;
-    } catch (JacksonException notJson) {
-      return null;
     }
   }
 }

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * The content of a body, whatever its compression, charset and format. Verification, handshakes,
  * deduplication, filters and ordering all read bodies through it.
  *
+ * <p>There are two readings. Signatures ({@link #scan}) and dedupe keys ({@link #exact}) take the
+ * strict one. Filters and ordering ({@link #select}) and ids take the tolerant one. In both, a body
+ * that cannot be read is unreadable and never without values, so that no rule drops it.
+ *
  * <p>Decodes on first use, caches the result, never changes the received bytes and never throws.
  * Confined to one thread. Drop it before waiting: no budget covers the decoded copies.
  */
@@ -205,7 +209,9 @@ public final class LazyDecodedBody implements BodyValues, MeasuredBody {
   public BodyPathResult scanWithClaims(PathSteps path) {
     BodyPathResult value =
         !isPrefix && lenient() instanceof Form(var fields, _)
-            ? FormPaths.find(fields, path, FormField::scan)
+            ? (decoder.isDoubtfulForm()
+                ? BodyPathResult.UNREADABLE
+                : FormPaths.find(fields, path, FormField::scan))
             : scanOwn(path);
     BodyPathResult own = orClaim(value, path, BatchItem::scan);
     return part == null || !own.isAbsent()
@@ -242,15 +248,9 @@ public final class LazyDecodedBody implements BodyValues, MeasuredBody {
 
   private BodyPathResult selectField(PathSteps path) {
     return switch (lenient()) {
-      case Json(var document) when document.hasLines() -> document.selectInFirstLine(path);
-      // Under a coding that we do not know, bytes that are not JSON may still hold some.
-      case Json(var document) ->
-          ContentEncoding.isDeclared(headers)
-                  && decoder.inflatedBytes() == 0
-                  && document.tree() == null
-              ? BodyPathResult.UNREADABLE
-              : document.select(path);
-      case Form(var fields, _) -> FormPaths.find(fields, path, FormField::select);
+      case Json(var document) -> document.selectInFirstLine(path);
+      case Form(var fields, _) ->
+          decoder.isDoubtfulForm() ? BodyPathResult.UNREADABLE : FormPaths.select(fields, path);
       case Opaque() -> BodyPathResult.UNREADABLE;
     };
   }

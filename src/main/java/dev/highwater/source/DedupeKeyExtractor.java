@@ -313,9 +313,8 @@ public final class DedupeKeyExtractor implements DedupeRule {
 
   private static boolean hasUnindexedEvents(DedupeKeySpec key, BodyLists lists) {
     return paths(key)
-            .flatMap(path -> path.scanOrder().stream())
-            .anyMatch(lists::hasUnindexedItemsAt)
-        || (paths(key).findAny().isPresent() && lists.mayHideRecords());
+        .flatMap(path -> path.scanOrder().stream())
+        .anyMatch(lists::hasUnindexedItemsAt);
   }
 
   /** A batch is visited along the first list only, and would miss a new item in another. */

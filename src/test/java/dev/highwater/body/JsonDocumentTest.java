@@ -13,8 +13,8 @@ class JsonDocumentTest {
   @ValueSource(strings = {"{\"k1\":1,\"k99\":[],\"k1\":\"a\"}", "{\"k1\":1", "<k1>1</k1>"})
   void aSmallHeapFindsTheSameValuesForAnyNumberOfPaths(String body) {
     var text = BytesWithCharset.narrow(body.getBytes(UTF_8), UTF_8);
-    var streamed = new JsonDocument(text, false, 0);
-    var parsed = new JsonDocument(text, false, LazyDecodedBody.MAX_TREE_BYTES);
+    var streamed = new JsonDocument(text, 0);
+    var parsed = new JsonDocument(text, LazyDecodedBody.MAX_TREE_BYTES);
 
     for (int n = 0; n < 100; n++) {
       PathSteps path = PathSteps.of("k" + n);

@@ -156,7 +156,6 @@ class BodyEncodingsTest {
       strings = {
         "{\"x\":\"a\t\nb\",\"id\":7}",
         "{\"x\":NaN,\"id\":7}",
-        "{\"x\":\"C:\\users\",\"id\":7}",
         "{\"x\":[1,],\"id\":7}",
         "{\"x\":\"it\\'s\",\"id\":7}",
         "id=7",
@@ -170,13 +169,6 @@ class BodyEncodingsTest {
       assertThat(id.select(view(type, body + "\n".repeat(1 << 20))).text()).isEqualTo("7");
     }
     assertThat(id.read(view("text/plain", body))).isNull();
-  }
-
-  @Test
-  void aBrokenUnicodeEscapeLeavesTheOthersAlone() {
-    LazyDecodedBody body = view("", "{\"x\":\"\\users \\\\users \\u0041 \\u\\u004é \\u\"}");
-
-    assertThat(BodyPath.parse("x").select(body).text()).isEqualTo("users \\users A uu004é u");
   }
 
   @Test

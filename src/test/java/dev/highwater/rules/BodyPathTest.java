@@ -55,7 +55,6 @@ class BodyPathTest {
         "$.id | null",
         "$.id | {\"id\":\"a\"",
         "$.id | {id:1}",
-        "$.id | {\"id\":1} more",
         "$.id | a=1&b=2",
       })
   void returnsNullWithoutAScalarAtThePath(String path, String body) {

@@ -106,13 +106,14 @@ class HookFilterTest {
   }
 
   @Test
-  void pathsAreAbsentInANonJsonBody() {
+  void aPathIsAbsentOnlyInABodyThatCanBeRead() {
     HookFilter in = filter("filter[0].body", "$.action", "filter[0].in", "opened");
     HookFilter notIn = filter("filter[0].body", "$.action", "filter[0].not-in", "opened");
-    for (byte[] body : new byte[][] {new byte[0], "a=b".getBytes(UTF_8), {(byte) 0xFF, 0}}) {
+    for (byte[] body : new byte[][] {new byte[0], "a=b".getBytes(UTF_8)}) {
       assertThat(in.matches(input(Headers.none(), body))).isFalse();
       assertThat(notIn.matches(input(Headers.none(), body))).isTrue();
     }
+    assertThat(in.matches(input(Headers.none(), new byte[] {(byte) 0xFF, 0}))).isTrue();
   }
 
   @Test

@@ -38,7 +38,7 @@ class EventReaderTest {
       textBlock =
           """
           {"type":"mail","e":[{"id":"a"},{"id":"a","file":"LARGE"}]} | mail
-          {"type":"mail","e":[{"id":"a"},{"id":                      | mail
+          {"type":"mail","e":[{"id":"a"},{"id":                      |
           {"type":"mail","e":[{"id":"a"}]} {bad} {"type":"sms"}      |
           """)
   void aBatchThatCannotBeReadToItsEndHasOnlyWhatIsOutsideItsList(
@@ -54,7 +54,7 @@ class EventReaderTest {
   @CsvSource({
     "id, type, id=1&type=a, 1, a",
     "id, type, id=1&type=a&id=2&type=b, ,",
-    "id.0, type.0, id[]=1&type[]=a, 1, a",
+    "id.0, type.0, id[0]=1&type[0]=a, 1, a",
     "id.0, type.0, id[]=1&type[]=a&id[]=2&type[]=b, ,"
   })
   void aFormOfSeveralEventsIsNotNamedAfterOne(

@@ -148,36 +148,6 @@ class BatchTest {
       delimiter = '|',
       textBlock =
           """
-      events.0.id | events[][id]=1&events[][type]=a&events[][id]=2&events[][type]=b | 1:a 2:b
-      events.0.id | events%5B%5D%5Btype%5D=a&events%5B%5D%5Bid%5D=1&events%5B%5D%5Btype%5D=b&events%5B%5D%5Bid%5D=2 | 1:a 2:b
-      events.0.id | events[][id]=1&events[][tags][]=x&events[][tags][]=y&events[][id]=2&events[][type]=b | 1:null 2:b
-      events.0.tags.1 | events[][type]=a&events[][tags][]=x&events[][tags][]=y&events[][type]=b&events[][tags][]=z | y:a null:b
-      events.0.id | events[0][id]=1&events[][id]=2 | 1:null
-      events.0.id | events[][id]=1&events[][qty][12]=1&events[][3ds]=x&events[][id]=2 | 1:null 2:null
-      events.0 | events[]=1&other=x&events[]=2&events[]=2 | 1:null 2:null 2:null
-      $['events[]'] | events[]=1&events[]=2 | 2:null 2:null
-      """)
-  void theItemsOfAFormNeedNoNumbers(String idPath, String form, String expected) {
-    Source source =
-        SourceFixture.parse(
-            SourceRef.of("ruby"),
-            Map.of("event-id.body", idPath, "event-type.body", "events.0.type"));
-    Headers headers = Headers.of("content-type", "application/x-www-form-urlencoded");
-
-    assertThat(
-            source
-                .events()
-                .eventsOf(headers, new LazyDecodedBody(headers, form.getBytes(UTF_8)))
-                .all())
-        .extracting(event -> event.id() + ":" + event.type())
-        .containsExactly(expected.split(" "));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
       sendgrid | [{"sg_event_id":"a","event":"processed"},{"event":"bounce","sg_event_id":"b"}] | a:processed b:bounce
       hubspot | [{"eventId":1,"subscriptionType":"s"},{"eventId":9007199254740993,"subscriptionType":"t"}] | 1:s 9007199254740993:t
       adyen | {"notificationItems":[{"NotificationRequestItem":{"pspReference":"a","eventCode":"s"}},{"NotificationRequestItem":{"pspReference":"b","eventCode":"t"}}]} | a:s b:t
@@ -673,9 +643,9 @@ class BatchTest {
       id     | {"id":"a","e":[{},{}]},~{"id":"b"},~                  | a      | false
       id     | {"id":"a","text":"}"},{"id":"b"}                      | a      | false
       id     | {"id":"a"}\0{"id":"b"}                                | a      | false
-      id     | {"id":"a","text":"\\"},{"},                           | a      | true
+      id     | {"id":"a","text":"\\"},{"},                           | a      | false
       id     | {"id":"a"};{"id":"b"}                                 | a      | false
-      id     | {"id":"a"}~--end                                      | a      | true
+      id     | {"id":"a"}~--end                                      | a      | false
       id     | {"id":"a","text":"}~x {"}                             | a      | true
       id     | {"id":"a"}~{"id":"b"}~{"i                             | a b    | false
       id     | {"id":"a","x":"HUGE"}~{"id":"b"}                      | a      | false
@@ -860,7 +830,7 @@ class BatchTest {
       delimiter = '|',
       textBlock =
           """
-      e[][id]=1&e[][id]=2 | body["e[0][id]"] + body["e[1][id]"] + body["e[][id]"] == "122"
+      e[][id]=1&e[][id]=2 | body["e[][id][0]"] + body["e[][id][1]"] + body["e[][id]"] == "122"
       id[]=1&id[]=2       | size(body) == 3 && body["id[0]"] == "1"
       id[]=1&type[]=a     | size(body) == 2
       """)

@@ -206,9 +206,9 @@ class FormBatchTest {
     assertThat(keyOf("ids", "ids=3&ids=3&x=1&x=2").bytes()).asString(UTF_8).isEqualTo("3");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"events.0.id", "'events[][id]'"})
-  void aKeyCoversEveryItemOfAListWithoutNumbers(String path) {
+  @Test
+  void aKeyCoversEveryItemOfAListWithoutNumbers() {
+    String path = "'events[][id]'";
     String form = "events[][id]=%s&events[][id]=%s";
 
     assertThat(keyOf(path, form.formatted("a", "b")))

@@ -30,6 +30,7 @@ final class BatchVisit {
     this.body = body;
     this.lists = batch.firstItems();
     this.wanted = wanted;
+    this.hasSkippedItems = body.form().isDoubtful();
   }
 
   End runAll() {

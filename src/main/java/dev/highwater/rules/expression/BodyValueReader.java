@@ -7,6 +7,7 @@ import dev.highwater.body.FormField;
 import dev.highwater.body.LazyDecodedBody;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ final class BodyValueReader {
   static Object read(LazyDecodedBody body, FieldSelection wanted) {
     BodyText text = text(body);
     List<FormField> fields = body.form().lenientFields();
-    if (fields != null && (body.form().isLabelled() || text.looksUrlEncoded())) {
+    if (fields != null) {
       return new BodyValueReader().form(fields, wanted);
     }
     Object json = text.length() == 0 ? Map.of() : new BodyValueReader().json(text, wanted);
@@ -63,6 +64,7 @@ final class BodyValueReader {
     Map<String, FormField> others = new LinkedHashMap<>();
     boolean hasPayload = false;
     boolean hasSeveralItems = repeatsListName(fields);
+    Map<String, Integer> counts = new HashMap<>();
     for (FormField field : fields) {
       String name = field.name();
       reserve(name.length());
@@ -73,12 +75,13 @@ final class BodyValueReader {
         others.put(name.isEmpty() ? longNameOf(field) : name, field);
       }
       // Otherwise each item of such a list would replace the one before.
-      if (hasSeveralItems
-          && field.pathName().contains("[")
-          && name.contains("[]")
-          && wanted.of(field.pathName()) != null) {
-        reserve(field.pathName().length());
-        others.putIfAbsent(field.pathName(), field);
+      if (hasSeveralItems && field.pathName().contains("[]")) {
+        String list = name.endsWith("[]") ? name.substring(0, name.length() - 2) : name;
+        String item = list + "[" + (counts.merge(list, 1, Integer::sum) - 1) + "]";
+        if (wanted.of(item) != null) {
+          reserve(item.length());
+          others.putIfAbsent(item, field);
+        }
       }
     }
     if (hasPayload) {

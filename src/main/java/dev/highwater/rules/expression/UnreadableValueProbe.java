@@ -28,9 +28,8 @@ final class UnreadableValueProbe implements BodyValues {
   @Override
   public BodyPathResult scan(PathSteps path) {
     BodyPathResult value = values.scanWithClaims(path);
-    // A scan also calls a body unreadable that is no JSON, and so has no values. It stops at a
-    // flaw such as NaN too, behind which a body rule would find the value.
-    isUnreadable |= value.isUnreadable() && !values.select(path).isAbsent();
+    // A scan reads past malformed bytes, and does not see a form's lists that have no indexes.
+    isUnreadable |= value.isUnreadable() || values.select(path).isUnreadable();
     return value;
   }
 

@@ -1,0 +1,199 @@
+package dev.highwater.source;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.body.LazyDecodedBody;
+import dev.highwater.body.batch.Batch;
+import dev.highwater.hook.DedupeKey;
+import dev.highwater.hook.Headers;
+import dev.highwater.hook.VerificationStatus;
+import dev.highwater.rules.FilterSettings;
+import dev.highwater.rules.HookFilter;
+import dev.highwater.rules.expression.ExpressionFixtures;
+import dev.highwater.rules.expression.ExpressionInput;
+import dev.highwater.source.signature.UnverifiedRequest;
+import dev.highwater.source.signature.VerifiedRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A body that cannot be read, or is doubtful, is delivered whole. Each body here has an event that
+ * may be damaged, and then an intact one, which no filter, dedupe key or newer hook may suppress.
+ */
+@Tag("fast")
+class DoubtfulBodyTest {
+  private static final int ROUNDS = 300;
+  private static final String JSON = "application/json";
+  private static final String FORM = "application/x-www-form-urlencoded";
+  private static final String EVENT = "{\"id\":\"%s\",\"t\":\"%s\",\"n\":{\"a\":[1]}}";
+  private static final List<String> JOINTS = List.of("\n", "\r\n", "", ",", " ", "\nx\n", "\u001e");
+
+  /** In {@code whole}, the first event replaces {@code 1st} and the second {@code 2nd}. */
+  enum Format {
+    LINES(JSON, "", EVENT, "1st~2nd"),
+    LABELLED_LINES("application/x-ndjson", "", EVENT, "1st~2nd\n"),
+    LIST(JSON, "e.0.", EVENT, "{\"e\":[1st,2nd]}"),
+    LINES_IN_A_FIELD(FORM, "", EVENT, "payload=1st~2nd"),
+    FORM_LINES(FORM, "", "x=1&t=%2$s&id=%1$s", "2nd\n1st"),
+    UNNUMBERED(FORM, "e.0.", "e[][id]=%s&e[][t]=%s", "1st&2nd"),
+    XML("text/xml", "", "<e id=\"%s\" t=\"%s\"/>", "<all>1st2nd</all>"),
+    XML_AS_FORM(FORM, "", "<e id=\"%s\" t=\"%s\"/>", "<all>1st2nd</all>"),
+    TEXT("text/plain", "", "id=%s t=%s", "1st 2nd"),
+    CUT_MULTIPART(
+        "multipart/form-data; boundary=b",
+        "",
+        "{\"id\":\"%s\",\"t\":\"%s\"}",
+        "--b\r\nContent-Disposition: form-data; name=payload\r\n\r\n1st\r\n"
+            + "--b\r\nContent-Disposition: form-data; name=payload\r\n\r\n2nd");
+
+    final String type;
+    final String prefix;
+    final String event;
+    final String whole;
+
+    Format(String type, String prefix, String event, String whole) {
+      this.type = type;
+      this.prefix = prefix;
+      this.event = event;
+      this.whole = whole;
+    }
+  }
+
+  private record Sent(Headers headers, byte[] body) {}
+
+  @ParameterizedTest
+  @EnumSource
+  void aFilterPassesTheIntactEvent(Format format) throws IOException {
+    Source source = sourceOf(format);
+    HookFilter filter = filter(format.prefix + "t", "wanted");
+    for (int seed = 0; seed < ROUNDS; seed++) {
+      Sent sent = sent(format, seed, "b");
+      assertThat(filter.matches(input(source, sent))).as("seed %d", seed).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aNewEventNeverSharesADedupeKey(Format format) throws IOException {
+    Source source = sourceOf(format);
+    for (int seed = 0; seed < ROUNDS; seed++) {
+      DedupeKey one = keyOf(source, sent(format, seed, "b"));
+      DedupeKey other = keyOf(source, sent(format, seed, "c"));
+      assertThat(one != null && one.equals(other)).as("seed %d", seed).isFalse();
+    }
+  }
+
+  /** A newer hook replaces only one that is known to be a single event. */
+  @ParameterizedTest
+  @EnumSource
+  void itIsNeverTakenForASingleEvent(Format format) throws IOException {
+    Source source = sourceOf(format);
+    for (int seed = 0; seed < ROUNDS; seed++) {
+      Sent sent = sent(format, seed, "b");
+      var body = new LazyDecodedBody(sent.headers(), sent.body());
+      int[] events = {0};
+      Batch.End end = source.events().batchOf(sent.headers(), body).find(_ -> ++events[0] > 1);
+      boolean hasId = source.events().idOf(sent.headers(), body) != null;
+      assertThat(hasId && end == Batch.End.ALL_VISITED).as("seed %d", seed).isFalse();
+    }
+  }
+
+  @Test
+  void aReadableBodyIsStillFilteredAndDeduplicated() throws IOException {
+    Source source = sourceOf(Format.LINES);
+    var random = new Random(1);
+    for (int round = 0; round < ROUNDS; round++) {
+      Sent sent = encoded(JSON, EVENT.formatted("a", "other"), random);
+      Sent retry = encoded(JSON, EVENT.formatted("a", "retried"), random);
+
+      assertThat(filter("t", "wanted").matches(input(source, sent))).isFalse();
+      assertThat(keyOf(source, sent)).isNotNull().isEqualTo(keyOf(source, retry));
+    }
+    var empty = new Sent(Headers.none(), new byte[0]);
+    assertThat(filter("t", "wanted").matches(input(source, empty))).isFalse();
+  }
+
+  @Test
+  void bytesThatAreNotInTheCharsetPass() {
+    Source source = sourceOf(Format.LINES);
+    for (String body :
+        List.of("{\"größe\":\"groß\"}", "gr%F6%DFe=gro%DF", "gr%C3%B6%C3%9Fe=gro%DF")) {
+      var sent = new Sent(Headers.of("content-type", FORM), body.getBytes(ISO_8859_1));
+      assertThat(filter("größe", "groß").matches(input(source, sent))).as(body).isTrue();
+    }
+  }
+
+  private static Sent sent(Format format, int seed, String id) throws IOException {
+    var random = new Random(seed * 7919L);
+    String first = format.event.formatted("a", "other");
+    if (format.event.equals(EVENT)) {
+      int at = 1 + random.nextInt(first.length() - 1);
+      first =
+          switch (random.nextInt(4)) {
+            case 0 -> first.substring(0, at);
+            case 1 ->
+                first.substring(0, at) + "\"\\x\n".charAt(random.nextInt(4)) + first.substring(at);
+            case 2 -> first.substring(0, at) + first.substring(at + 1);
+            default -> first;
+          };
+    }
+    String text =
+        format
+            .whole
+            .replace("~", JOINTS.get(random.nextInt(JOINTS.size())))
+            .replace("1st", first)
+            .replace("2nd", format.event.formatted(id, "wanted"));
+    return encoded(format.type, text, random);
+  }
+
+  private static Sent encoded(String type, String text, Random random) throws IOException {
+    boolean isWide = type.equals(JSON) && random.nextInt(4) == 0;
+    byte[] plain =
+        ((random.nextBoolean() ? "\uFEFF" : "") + text).getBytes(isWide ? UTF_16LE : UTF_8);
+    String coding = List.of("identity", "gzip", "deflate").get(random.nextInt(3));
+    var bytes = new ByteArrayOutputStream();
+    try (var out =
+        switch (coding) {
+          case "gzip" -> new GZIPOutputStream(bytes);
+          case "deflate" -> new DeflaterOutputStream(bytes);
+          default -> bytes;
+        }) {
+      out.write(plain);
+    }
+    return new Sent(
+        Headers.of("content-type", type, "content-encoding", coding), bytes.toByteArray());
+  }
+
+  private static Source sourceOf(Format format) {
+    return FormRequests.sourceWith(
+        "dedupe: {body: %1$sid}, event-id: {body: %1$sid}".formatted(format.prefix));
+  }
+
+  private static HookFilter filter(String path, String value) {
+    return FilterSettings.extractFrom(Map.of("filter[0].body", path, "filter[0].in", value))
+        .filter();
+  }
+
+  private static ExpressionInput input(Source source, Sent sent) {
+    return new ExpressionInput(
+        source, ExpressionFixtures.hook("", sent.body()).with(sent.headers()));
+  }
+
+  private static @Nullable DedupeKey keyOf(Source source, Sent sent) {
+    var request = new UnverifiedRequest("POST", "/", sent.headers(), sent.body(), 1);
+    return source.dedupe().keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED));
+  }
+}
