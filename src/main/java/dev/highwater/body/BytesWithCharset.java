@@ -109,7 +109,7 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
   }
 
   /** Whether all bytes are characters of the charset. */
-  public boolean isWellFormed() {
+  boolean isWellFormed() {
     var decoder = charset.newDecoder();
     var in = ByteBuffer.wrap(bytes, start, length());
     var out = CharBuffer.allocate(256);

@@ -131,6 +131,11 @@ public final class FormField {
     return text.charset().equals(UTF_8) ? null : text.decode();
   }
 
+  /** That of the value. Keeps no copy. */
+  public Charset charset() {
+    return decoder.get().charset();
+  }
+
   public BodyText text() {
     return new BodyText(document().text());
   }

@@ -6,13 +6,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
 
 /** The parts of some bytes that are secret. Its strings have one char for each byte. */
 public final class SecretSpans {
@@ -25,6 +32,9 @@ public final class SecretSpans {
   /** Each spelling of a value costs one pass over the bytes. */
   private static final int MAX_SPELLINGS = 16;
 
+  /** Each has about ten escaped spellings. The copies of further values are withheld. */
+  private static final int MAX_ESCAPED_VALUES = 4;
+
   /** Shorter values occur in ordinary text. */
   private static final int MIN_COPY_LENGTH = 8;
 
@@ -32,12 +42,21 @@ public final class SecretSpans {
   private static final Pattern NUMBER = Pattern.compile("[-+.\\deE]+");
   private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
+  /** What no escaping changes. A longer run is taken in pieces, which keeps its search linear. */
+  private static final Pattern PLAIN_RUN = Pattern.compile("\\p{Alnum}{1,16}");
+
+  private static final Pattern JSON_STRING = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+  private static final JsonFactory JSON =
+      JsonFactory.builder().disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES).build();
+
   private record Span(int from, int to, String mask) {}
 
   private final byte[] bytes;
   private final String text;
   private final List<Span> spans = new ArrayList<>();
   private final Set<String> spellings = new LinkedHashSet<>();
+  private final BitSet covered = new BitSet(0);
+  private boolean isWithheld;
 
   public SecretSpans(byte[] bytes) {
     this.bytes = bytes;
@@ -62,12 +81,12 @@ public final class SecretSpans {
   }
 
   public boolean isEmpty() {
-    return spans.isEmpty();
+    return spans.isEmpty() && !isWithheld;
   }
 
-  /** Whether there were too many to mask them one by one. */
-  public boolean isOverBound() {
-    return spans.size() > MAX_SPANS;
+  /** Whether nothing may be shown: there are too many spans, or a copy cannot be located. */
+  public boolean isWithheld() {
+    return isWithheld || spans.size() > MAX_SPANS;
   }
 
   /** Adds a field's value. {@code decoded} is empty if it is unknown or has no escapes. */
@@ -88,8 +107,9 @@ public final class SecretSpans {
 
   /** The quote goes around the mask, where that replaces a JSON number. */
   private void add(int from, int to, String quote) {
-    if (from < to && !isOverBound()) {
+    if (from < to && !isWithheld()) {
       spans.add(new Span(from, to, quote + RequestSecrets.HIDDEN + quote));
+      covered.set(from, to);
     }
   }
 
@@ -110,7 +130,7 @@ public final class SecretSpans {
     }
     int[] fallback = fallbackOf(form);
     int matched = 0;
-    for (int i = first; i < text.length() && !isOverBound(); i++) {
+    for (int i = first; i < text.length() && !isWithheld(); i++) {
       matched = extend(form, fallback, matched, text.charAt(i));
       if (matched == form.length()) {
         spans.add(new Span(i + 1 - matched, i + 1, Base64Forms.MASK));
@@ -147,44 +167,86 @@ public final class SecretSpans {
   }
 
   /**
-   * Adds each occurrence of these values, also in ISO-8859-1 or escaped for a URL, JSON or HTML.
+   * Adds each occurrence of these values, also in ISO-8859-1 or as common encoders escape them.
+   * Text that may have one under other escapes is withheld: in JSON its string, and otherwise all.
    */
   public void addCopiesInAnySpelling(Collection<String> sent) {
     List<String> values = sent.stream().flatMap(SecretSpellings::inAnyCharset).distinct().toList();
     addCopies(values, false);
-    if (text.indexOf('%') >= 0 || text.indexOf('&') >= 0 || text.indexOf('\\') >= 0) {
-      boolean escapesAll = text.contains("&lowbar;") || text.contains("&period;");
-      values.stream()
-          .flatMap(Base64Forms::withUnpadded)
-          .filter(
-              value ->
-                  (escapesAll || !RARELY_ESCAPED.matcher(value).matches())
-                      && !NUMBER.matcher(value).matches())
-          .distinct()
-          .forEach(this::addEscapedCopies);
+    if (!hasEscapes(text)) {
+      return;
+    }
+    boolean escapesAll = text.contains("&lowbar;") || text.contains("&period;");
+    List<String> doubtful =
+        values.stream()
+            .filter(value -> escapesAll || !RARELY_ESCAPED.matcher(value).matches())
+            .filter(value -> !NUMBER.matcher(value).matches() && hasRuns(runsOf(value), text, 0))
+            .toList();
+    addCopies(
+        doubtful.stream()
+            .limit(MAX_ESCAPED_VALUES)
+            .flatMap(Base64Forms::withUnpadded)
+            .flatMap(SecretSpellings::escaped)
+            .distinct()
+            .toList(),
+        false);
+    withhold(
+        doubtful.stream()
+            .map(SecretSpans::runsOf)
+            .distinct()
+            .filter(runs -> hasRuns(runs, text, 0))
+            .toList());
+  }
+
+  /** JSON keeps its other values, since sinks read an envelope and the index reads event ids. */
+  private void withhold(List<List<String>> secrets) {
+    if (secrets.isEmpty()) {
+      return;
+    }
+    isWithheld |= !isJson();
+    for (Matcher string = JSON_STRING.matcher(text); !isWithheld() && string.find(); ) {
+      String content = string.group(1);
+      int start = string.start(1);
+      if (hasEscapes(content) && secrets.stream().anyMatch(runs -> hasRuns(runs, content, start))) {
+        add(start, string.end(1), "");
+      }
     }
   }
 
-  private void addEscapedCopies(String plain) {
-    String value = UnescapingCursor.unescape(plain);
-    if (value.getBytes(UTF_8).length < MIN_COPY_LENGTH) {
-      return;
-    }
-    int[] fallback = fallbackOf(value);
-    // Where the latest characters began, as a ring.
-    int[] starts = new int[value.length()];
-    int oldest = 0;
-    int matched = 0;
-    for (var cursor = new UnescapingCursor(text); cursor.hasNext(); ) {
-      starts[oldest] = cursor.position();
-      oldest = (oldest + 1) % starts.length;
-      matched = extend(value, fallback, matched, cursor.next());
-      if (matched == value.length()) {
-        if (!text.startsWith(plain, starts[oldest])) {
-          add(starts[oldest], cursor.position(), "");
-        }
-        matched = 0;
+  private static boolean hasEscapes(String text) {
+    return text.indexOf('%') >= 0 || text.indexOf('&') >= 0 || text.indexOf('\\') >= 0;
+  }
+
+  private static List<String> runsOf(String value) {
+    return PLAIN_RUN.matcher(value).results().map(MatchResult::group).toList();
+  }
+
+  /**
+   * Whether a part of the text has the runs in order outside all spans, as an escaped copy does.
+   */
+  private boolean hasRuns(List<String> runs, String part, int offset) {
+    int from = 0;
+    for (String run : runs) {
+      int at = part.indexOf(run, from);
+      while (at >= 0 && covered.get(offset + at)) {
+        at = part.indexOf(run, at + 1);
       }
+      if (at < 0) {
+        return false;
+      }
+      from = at + run.length();
+    }
+    return true;
+  }
+
+  private boolean isJson() {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
+      while (json.nextToken() != null) {
+        json.skipChildren();
+      }
+      return true;
+    } catch (JacksonException notJson) {
+      return false;
     }
   }
 

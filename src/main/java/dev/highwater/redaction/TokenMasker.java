@@ -33,7 +33,7 @@ public record TokenMasker(List<String> tokens, List<String> base64Forms) {
     if (spans.isEmpty()) {
       return json;
     }
-    return spans.isOverBound() ? RequestSecrets.HIDDEN : new String(spans.masked(), UTF_8);
+    return spans.isWithheld() ? RequestSecrets.HIDDEN : new String(spans.masked(), UTF_8);
   }
 
   /** Omits the tokens. */

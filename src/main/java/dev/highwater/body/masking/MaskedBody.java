@@ -58,7 +58,7 @@ public final class MaskedBody {
   public enum Extent {
     NONE,
     VALUES,
-    /** It cannot be decoded within the bounds, so it is shown as empty. */
+    /** It cannot be masked simply, so it is shown as empty. */
     WHOLE
   }
 
@@ -147,17 +147,17 @@ public final class MaskedBody {
     }
     byte[] inflated = new BodyDecoder(hook.headers(), hook.body()).inflate();
     if (inflated != null) {
-      MaskedBody masked = isGzip(inflated) ? withheld(fields, hook) : mask(fields, hook, inflated);
-      return OtherCharsetCopies.areIn(hook.headers(), masked.plain, masked.values)
-          ? withheld(fields, hook)
+      MaskedBody masked = mask(fields, hook, inflated);
+      return isGzip(inflated) || hasOpaqueField(hook.headers(), inflated)
+          ? masked.withheld()
           : masked;
     }
     // Verification reads JSON even if it is labelled as compressed.
     MaskedBody mislabelled =
         BytesWithCharset.of(hook.body(), UTF_8).looksLikeJson()
             ? mask(fields, hook, hook.body())
-            : withheld(fields, hook);
-    return mislabelled.extent == Extent.VALUES ? mislabelled : withheld(fields, hook);
+            : unchanged(fields, hook).withheld();
+    return mislabelled.extent == Extent.VALUES ? mislabelled : unchanged(fields, hook).withheld();
   }
 
   /**
@@ -176,70 +176,73 @@ public final class MaskedBody {
   }
 
   private MaskedBody withoutInBody(List<String> tokens) {
-    if (extent == Extent.WHOLE || tokens.isEmpty()) {
+    if (extent == Extent.WHOLE || tokens.isEmpty() || hook.body().length == 0) {
       return this;
     }
     byte[] bytes =
         extent == Extent.VALUES ? plain : new BodyDecoder(hook.headers(), hook.body()).inflate();
-    if (bytes == null) {
-      ContentEncoding encoding = ContentEncoding.of(hook.headers(), hook.body());
-      return encoding != null && mayInflateTo(encoding, hook.body(), tokens)
-          ? withheld(fields, hook)
-          : this;
+    if (bytes == null || isOpaque(hook.headers(), bytes)) {
+      return withheld();
     }
-    if (isGzip(bytes) && mayInflateTo(ContentEncoding.GZIP, bytes, tokens)) {
-      return withheld(fields, hook);
+    SecretSpans spans = SecretSpans.ofCopies(bytes, tokens);
+    if (spans.isWithheld()) {
+      return withheld();
     }
-    MaskedBody masked = withoutCopies(bytes, tokens);
-    byte[] shown = masked.extent == Extent.NONE ? bytes : masked.plain;
-    return OtherCharsetCopies.areIn(hook.headers(), shown, tokens)
-        ? withheld(fields, hook)
-        : masked;
+    return spans.isEmpty()
+        ? this
+        : new MaskedBody(fields, hook, Extent.VALUES, spans.masked(), values);
   }
 
   /** Whether the body repeats one of the tokens, or cannot be read to find out. */
   public static boolean mayRepeat(List<String> tokens, Hook.Content hook) {
     byte[] bytes = new BodyDecoder(hook.headers(), hook.body()).inflate();
-    if (bytes == null || isGzip(bytes) || OtherCharsetCopies.areIn(hook.headers(), bytes, tokens)) {
+    if (bytes == null || isOpaque(hook.headers(), bytes)) {
       return true;
     }
     // In pieces, because intake has no room for a second copy of a large body.
     for (int from = 0; from < bytes.length; from += MAX_CONVERTED_BYTES) {
       int to = Math.min(bytes.length, from + MAX_CONVERTED_BYTES + OVERLAP_BYTES);
       byte[] piece = Arrays.copyOfRange(bytes, from, to);
-      if (unchanged(Set.of(), hook).withoutCopies(piece, tokens).extent != Extent.NONE) {
+      if (!SecretSpans.ofCopies(piece, tokens).isEmpty()) {
         return true;
       }
     }
     return false;
   }
 
-  private MaskedBody withoutCopies(byte[] bytes, List<String> tokens) {
-    // Most other charsets spell a token as ASCII does.
-    BytesWithCharset text = BytesWithCharset.of(bytes, UTF_8);
-    boolean converts = !text.charset().equals(UTF_8) && bytes.length <= MAX_CONVERTED_BYTES;
-    SecretSpans spans =
-        SecretSpans.ofCopies(converts ? text.decode().getBytes(UTF_8) : bytes, tokens);
-    if (converts && spans.isEmpty()) {
-      // It may be binary data that only starts like UTF-16.
-      converts = false;
-      spans = SecretSpans.ofCopies(bytes, tokens);
-    }
-    if (spans.isEmpty()) {
-      return this;
-    }
-    if (spans.isOverBound()) {
-      return withheld(fields, hook);
-    }
-    byte[] masked =
-        converts ? new String(spans.masked(), UTF_8).getBytes(text.charset()) : spans.masked();
-    return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
+  /** Whether a search of the bytes would miss a secret, as it would in UTF-16 or a gzip file. */
+  private static boolean isOpaque(Headers headers, byte[] plain) {
+    Charset declared = MimeParameters.charset(typeOf(headers), UTF_8);
+    return isGzip(plain)
+        || !keepsAscii(declared)
+        || !keepsAscii(BytesWithCharset.of(plain, UTF_8).charset())
+        || hasOpaqueField(headers, plain);
   }
 
-  /** For a body that its reader may inflate, though it is too large, damaged or unlabelled. */
-  private static boolean mayInflateTo(ContentEncoding encoding, byte[] body, List<String> tokens) {
-    return InflatedWindows.mayHave(
-        encoding, body, window -> !SecretSpans.ofCopies(window, tokens).isEmpty());
+  /** Passes over fields above 1 MiB, since finding a field's charset takes a copy. */
+  private static boolean hasOpaqueField(Headers headers, byte[] plain) {
+    String type = typeOf(headers);
+    List<FormField> form =
+        isMultipart(type)
+            ? FormParser.parse(
+                type, BytesWithCharset.narrow(plain, UTF_8), MimeParameters.charset(type, UTF_8))
+            : null;
+    return form != null
+        && form.stream()
+            .anyMatch(
+                field -> field.valueBytes() <= MAX_CONVERTED_BYTES && !keepsAscii(field.charset()));
+  }
+
+  private static boolean keepsAscii(Charset charset) {
+    return new String(new byte[] {'a'}, charset).equals("a");
+  }
+
+  private static String typeOf(Headers headers) {
+    return Objects.requireNonNullElse(headers.first("content-type"), "");
+  }
+
+  private static boolean isMultipart(String type) {
+    return type.regionMatches(true, 0, "multipart/", 0, 10);
   }
 
   /** The secrets of a hook's target and headers, which may repeat one from its body's start. */
@@ -262,8 +265,9 @@ public final class MaskedBody {
     return new MaskedBody(fields, hook, Extent.NONE, hook.body(), List.of());
   }
 
-  private static MaskedBody withheld(Set<String> fields, Hook.Content hook) {
-    return new MaskedBody(fields, hook, Extent.WHOLE, new byte[0], List.of());
+  /** Keeps the values, whose copies in the target, headers and parts are still to be masked. */
+  private MaskedBody withheld() {
+    return new MaskedBody(fields, hook, Extent.WHOLE, new byte[0], values);
   }
 
   private static boolean isGzip(byte[] bytes) {
@@ -271,7 +275,7 @@ public final class MaskedBody {
   }
 
   private static MaskedBody mask(Set<String> fields, Hook.Content hook, byte[] plain) {
-    String type = Objects.requireNonNullElse(hook.headers().first("content-type"), "");
+    String type = typeOf(hook.headers());
     Charset declared = MimeParameters.charset(type, UTF_8);
     BytesWithCharset text = BytesWithCharset.of(plain, declared);
     List<FormField> form = text.looksLikeJson() ? null : formOf(type, text, declared);
@@ -279,7 +283,7 @@ public final class MaskedBody {
     boolean converts = !charset.equals(UTF_8);
     if ((converts && (plain.length > MAX_CONVERTED_BYTES || !charset.canEncode()))
         || (form != null && form.size() > LazyDecodedBody.MAX_FIELDS)) {
-      return withheld(fields, hook);
+      return unchanged(fields, hook).withheld();
     }
     if (converts) {
       text = BytesWithCharset.narrow(text.decode().getBytes(UTF_8), UTF_8);
@@ -291,7 +295,7 @@ public final class MaskedBody {
     if (form == null) {
       finder.findInJson(text.start());
     } else {
-      finder.findInForm(form, !type.regionMatches(true, 0, "multipart/", 0, 10));
+      finder.findInForm(form, !isMultipart(type));
     }
     if ((spans.isEmpty() && failed) || finder.hasGuessedName()) {
       finder.findAfterNames();
@@ -313,8 +317,8 @@ public final class MaskedBody {
     if (spans.isEmpty()) {
       return unchanged(fields, hook);
     }
-    if (spans.isOverBound()) {
-      return withheld(fields, hook);
+    if (spans.isWithheld()) {
+      return new MaskedBody(fields, hook, Extent.WHOLE, new byte[0], values);
     }
     byte[] masked = converts ? new String(spans.masked(), UTF_8).getBytes(charset) : spans.masked();
     return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
@@ -378,6 +382,11 @@ public final class MaskedBody {
     if (fields.isEmpty() && tokens.isEmpty()) {
       return text;
     }
+    // In a quote of a compressed body, no secret can be found.
+    if (extent == Extent.WHOLE
+        || ContentEncoding.of(hook.headers(), hook.body()) != ContentEncoding.NONE) {
+      return text.isEmpty() ? text : RequestSecrets.HIDDEN;
+    }
     List<String> secrets = Stream.concat(tokens.stream(), values.stream()).distinct().toList();
     var spans = new SecretSpans(text.getBytes(UTF_8));
     new SecretFieldFinder(spans, fields, true).findAfterNames();
@@ -391,12 +400,6 @@ public final class MaskedBody {
                 .limit(MAX_ENCODED_VALUES + tokens.size())
                 .map(HeaderCharsetConverter::text)
                 .toList());
-    if (extent == Extent.WHOLE) {
-      return RequestSecrets.HIDDEN;
-    }
-    String masked = encoded.mask(new String(spans.masked(), UTF_8), isCutOff);
-    return ContentEncoding.of(hook.headers(), hook.body()) == ContentEncoding.NONE
-        ? masked
-        : QuotedBytes.hideIn(masked);
+    return encoded.mask(new String(spans.masked(), UTF_8), isCutOff);
   }
 }

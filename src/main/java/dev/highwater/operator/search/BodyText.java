@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNull;
 import dev.highwater.body.ContentEncoding;
 import dev.highwater.body.FormField;
 import dev.highwater.body.LazyDecodedBody;
-import dev.highwater.body.masking.InflatedWindows;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.PercentDecoder;
 import java.util.Arrays;

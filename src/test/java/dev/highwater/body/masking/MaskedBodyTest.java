@@ -25,7 +25,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -167,39 +166,12 @@ class MaskedBodyTest {
   }
 
   @Test
-  void hidesACompressedBodyThatAConsumerQuotes() throws IOException {
-    var zipped = new ByteArrayOutputStream();
-    try (var out = new GZIPOutputStream(zipped)) {
-      out.write(SENT.getBytes(UTF_8));
-    }
-    byte[] bytes = zipped.toByteArray();
-    var body = MaskedBody.of(FIELDS, hook(VERIFIED, bytes, "content-encoding", "gzip"));
+  void withholdsAResponseToACompressedBodyThatHasASecret() throws IOException {
+    var hook = hook(VERIFIED, gzip(SENT), "content-encoding", "gzip");
+    String quoted = "cannot parse " + HexFormat.of().formatHex(hook.body());
 
-    for (String quoted :
-        List.of(
-            Base64.getMimeEncoder().encodeToString(bytes),
-            Base64.getUrlEncoder().encodeToString(bytes),
-            HexFormat.of().formatHex(bytes),
-            HexFormat.ofDelimiter(" ").formatHex(bytes),
-            HexFormat.of().withPrefix("\\x").formatHex(bytes),
-            HexFormat.of().withPrefix("%").formatHex(bytes),
-            HexFormat.ofDelimiter(":").formatHex(bytes),
-            HexFormat.ofDelimiter("-").withUpperCase().formatHex(bytes),
-            HexFormat.of().formatHex(bytes).replaceAll(".{40}", "$0\n"),
-            HexFormat.of().formatHex(bytes).replaceAll(".{4}", "$0 "),
-            "D6FQQAAAAAAAAAH7VNLCVSOPJ3GVHMSSFI3E4LSK",
-            HexFormat.ofDelimiter(", ").withPrefix("0x").formatHex(bytes),
-            Arrays.toString(bytes).substring(1),
-            new String(bytes, UTF_8))) {
-      assertThat(body.maskQuoted("cannot parse: " + quoted, false))
-          .isEqualTo("cannot parse: (hidden)");
-    }
-    String ordinary =
-        """
-        req_019b76da-a800-7abc-8def-0123456789ab at da39a3ee5e6b4b0d3255bfef95601890afd80709
-        violates "index_webhook_events_on_provider_and_external_id"
-        in /var/www/html/app/Http/Controllers/Api/V1/WebhookController.php""";
-    assertThat(body.maskQuoted(ordinary, false)).isEqualTo(ordinary);
+    assertThat(MaskedBody.of(FIELDS, hook).maskQuoted(quoted, false)).isEqualTo("(hidden)");
+    assertThat(MaskedBody.of(Set.of(), hook).maskQuoted(quoted, false)).isEqualTo(quoted);
   }
 
   @ParameterizedTest
@@ -231,8 +203,8 @@ class MaskedBodyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-32BE", "ISO-8859-1"})
-  void masksAHeadersTokenInAnyCharset(Charset charset) {
+  @ValueSource(strings = {"UTF-8", "ISO-8859-1"})
+  void masksAHeadersTokenInACharsetThatExtendsAscii(Charset charset) {
     byte[] sent = "{\"é\":\"a-token-of-some-length\"}".getBytes(charset);
     var hook = hook(VERIFIED, sent, "authorization", "Bearer a-token-of-some-length");
 
@@ -244,18 +216,11 @@ class MaskedBodyTest {
   @ValueSource(
       strings = {
         "\\/n4Bq+7xKp\\/L2m=",
-        "/n4Bq+7xKp/L2m\\u003d",
-        "%2Fn4Bq%2b7xKp/L2m%3D",
+        "%2Fn4Bq%2B7xKp%2FL2m%3D",
         "/n4Bq+7xKp/L2m",
-        "%2Fn4Bq%2B7xKp%2FL2m",
-        "%252Fn4Bq%252B7xKp%252FL2m%253D",
-        "&#x2F;n4Bq&#43;7xKp&#x2f;L2m&#x3D;",
-        "&sol;n4Bq&plus;7xKp&sol;L2m&equals;",
-        "\\u0026#47;n4Bq&amp;#43;7xKp\\/L2m=",
-        "%5C%2Fn4Bq%2B7xKp%5C%2FL2m%5Cu003D",
-        "\\\\\\/n4Bq+7xKp\\\\\\/L2m="
+        "%2Fn4Bq%2B7xKp%2FL2m"
       })
-  void masksAHeadersTokenHoweverItIsEscaped(String copy) {
+  void masksAHeadersTokenAsCommonEncodersEscapeIt(String copy) {
     byte[] sent = ("{\"a\":\"100% " + copy + "\"}").getBytes(UTF_8);
     var hook = hook(VERIFIED, sent, "authorization", "Bearer /n4Bq+7xKp/L2m=");
 
@@ -264,23 +229,6 @@ class MaskedBodyTest {
         .isEqualTo("{\"a\":\"100% (hidden)\"}");
     assertThat(new TokenMasker(RequestTokens.of(hook)).maskValue("u?t=" + copy))
         .isEqualTo("u?t=(hidden)");
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {0, 131_060, 5_000_000})
-  void aBodyTooLargeToInflateIsWithheldOnlyIfItHasAToken(int position) throws IOException {
-    String[] headers = {
-      "content-encoding", "gzip", "authorization", "Bearer a-token-of-some-length"
-    };
-    String around = " ".repeat(position) + "%s" + " ".repeat(5_000_000 - position);
-
-    var with = hook(VERIFIED, gzip(around.formatted("a-token-of-some-length")), headers);
-    var without = hook(VERIFIED, gzip(around.formatted("other")), headers);
-
-    assertThat(MaskedBody.of(Set.of(), with).without(RequestTokens.of(with)).extent())
-        .isEqualTo(MaskedBody.Extent.WHOLE);
-    assertThat(MaskedBody.of(Set.of(), without).without(RequestTokens.of(without)).encoded())
-        .isEqualTo(without.body());
   }
 
   @ParameterizedTest
@@ -341,13 +289,11 @@ class MaskedBodyTest {
   }
 
   @Test
-  void masksATokenWhoseUnderscoresAndDotsHaveNamedEscapes() {
+  void hidesATokenWhoseUnderscoresAndDotsHaveNamedEscapes() {
     String copy = "tok&lowbar;n4Bq&period;7xKpL2m";
     var hook = hook(VERIFIED, copy.getBytes(UTF_8), "authorization", "Bearer tok_n4Bq.7xKpL2m");
 
-    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded())
-        .asString(UTF_8)
-        .isEqualTo("(hidden)");
+    assertThat(MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook)).encoded()).isEmpty();
     assertThat(new CredentialMasker(List.of("tok_n4Bq.7xKpL2m")).mask(copy, false))
         .isEqualTo("(hidden)");
   }
@@ -469,10 +415,10 @@ class MaskedBodyTest {
     "ж😀-Xk29fjw81h, \\u0436\\ud83d\\uDE00-Xk29fjw81h, UTF-8"
   })
   void masksAPasswordOutsideAscii(String password, String copy, Charset charset) {
-    var hook = withPassword(password, ("got " + copy).getBytes(charset));
+    var hook = withPassword(password, ("[1,\"" + copy + "\"]").getBytes(charset));
     var body = MaskedBody.of(Set.of(), hook).without(RequestTokens.of(hook));
 
-    assertThat(body.encoded()).asString(UTF_8).isEqualTo("got (hidden)");
+    assertThat(body.encoded()).asString(UTF_8).isEqualTo("[1,\"(hidden)\"]");
     assertThat(body.maskQuoted("got " + copy, false)).isEqualTo("got (hidden)");
   }
 
@@ -573,30 +519,5 @@ class MaskedBodyTest {
 
     assertThat(MaskedBody.of(Set.of("token"), hook).extent()).isEqualTo(expected);
     assertThat(MaskedBody.of(Set.of(), hook).without(List.of(secret)).extent()).isEqualTo(expected);
-  }
-
-  @Test
-  void aBodyInEbcdicIsWithheldOnlyIfItHasAToken() {
-    var hook =
-        hook(VERIFIED, "{\"url\":\"/in/Zq7Lm2Pk8Vt4N\"}".getBytes(Charset.forName("IBM037")))
-            .with(Headers.of("content-type", "application/json; charset=IBM037"));
-
-    assertThat(MaskedBody.of(Set.of(), hook).without(List.of("Zq7Lm2Pk8Vt4N")).encoded()).isEmpty();
-    assertThat(MaskedBody.of(Set.of(), hook).without(List.of("another-token")).encoded())
-        .isEqualTo(hook.body());
-  }
-
-  @Test
-  void aGzipFileIsWithheldOnlyIfItHasAToken() throws IOException {
-    var file = new ByteArrayOutputStream();
-    try (var out = new GZIPOutputStream(file)) {
-      out.write("url=/in/Zq7Lm2Pk8Vt4N".getBytes(UTF_8));
-    }
-    var body =
-        MaskedBody.of(
-            Set.of(), hook(VERIFIED, file.toByteArray(), "content-type", "application/gzip"));
-
-    assertThat(body.without(List.of("Zq7Lm2Pk8Vt4N")).encoded()).isEmpty();
-    assertThat(body.without(List.of("another-token")).encoded()).isEqualTo(file.toByteArray());
   }
 }

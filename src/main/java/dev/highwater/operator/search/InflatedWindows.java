@@ -1,15 +1,14 @@
-package dev.highwater.body.masking;
+package dev.highwater.operator.search;
 
 import dev.highwater.body.ContentEncoding;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Searches a compressed body in overlapping windows, and so in constant memory. */
-public final class InflatedWindows {
-  private static final long MAX_BYTES = 64L << 20;
+final class InflatedWindows {
   private static final int WINDOW_BYTES = 128 << 10;
 
-  /** Longer than a token with all its characters escaped. */
+  /** Longer than a searched text with all its characters escaped. */
   private static final int OVERLAP_BYTES = 16 << 10;
 
   private final Predicate<byte[]> wanted;
@@ -21,17 +20,8 @@ public final class InflatedWindows {
     this.wanted = wanted;
   }
 
-  /** Whether a window is wanted, or the body inflates to more than is searched. */
-  static boolean mayHave(ContentEncoding encoding, byte[] body, Predicate<byte[]> wanted) {
-    var windows = new InflatedWindows(wanted);
-    long size = encoding.inflatedLength(body, MAX_BYTES, windows::append);
-    windows.search();
-    return windows.isFound || size > MAX_BYTES;
-  }
-
   /** Whether a window of about the first so many bytes is wanted. */
-  public static boolean has(
-      ContentEncoding encoding, byte[] body, long limit, Predicate<byte[]> wanted) {
+  static boolean has(ContentEncoding encoding, byte[] body, long limit, Predicate<byte[]> wanted) {
     var windows = new InflatedWindows(wanted);
     var _ = encoding.inflatedLength(body, limit, windows::append);
     windows.search();
