@@ -61,13 +61,8 @@
     <google-java-format.version>1.37.0</google-java-format.version>
     <!-- Base image for the 'image' profile; 'scratch' needs no registry but does not run. -->
     <image.base>eclipse-temurin:25-jre</image.base>
-    <!-- The default build leaves out these tests, and runs only these against the jar. The profile
-         'full' runs all, -Dtest and -Dit.test override both lists, and TestSuitesTest checks them. -->
-    <tests.excluded>
-      **/cluster/**/*Test.java, **/*Cluster*Test.java, **/Released*Test.java,
-      **/BrokerSuite.java, **/BrowserSuite.java
-    </tests.excluded>
-    <jar-tests.included>**/KillIT.java, **/FencedDiskIT.java, **/StopIT.java, **/GithubIT.java</jar-tests.included>
+    <!-- The JUnit tag that the default build leaves out. -->
+    <excludedGroups>full</excludedGroups>
     <endurance>false</endurance>
     <!-- Whether a skipped test that .ci/allowed-skips.txt does not list fails the build. -->
     <skips.strict>false</skips.strict>
@@ -374,11 +369,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-suite</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -677,22 +667,8 @@
             <!-- A variable, so that processes started by tests inherit it. -->
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
           </environmentVariables>
-          <!-- The default order depends on the file system. The suites are long and sort early. -->
+          <!-- The default order depends on the file system. -->
           <runOrder>alphabetical</runOrder>
-          <includes>
-            <include>**/*Suite.java</include>
-            <include>**/*Test.java</include>
-          </includes>
-          <excludes>
-            <exclude>${tests.excluded}</exclude>
-            <!-- These run in suites, to share costly set-up. TestSuitesTest checks the list. -->
-            <exclude>**/sink/**/*Test.java</exclude>
-            <exclude>**/Console*Test.java</exclude>
-            <exclude>**/LocalSearchTest.java</exclude>
-            <exclude>**/ReloadTest.java</exclude>
-            <exclude>**/*InterleavingsTest.java</exclude>
-            <exclude>**/*LinearizabilityTest.java</exclude>
-          </excludes>
           <systemPropertyVariables>
             <endurance>${endurance}</endurance>
           </systemPropertyVariables>
@@ -710,9 +686,6 @@
           </environmentVariables>
           <!-- Starts the longest, cluster.faults.ClusterFaultsIT, first, so that the others run beside it. -->
           <runOrder>reversealphabetical</runOrder>
-          <includes>
-            <include>${jar-tests.included}</include>
-          </includes>
           <systemPropertyVariables>
             <test.jar>${project.build.directory}/${project.build.finalName}.jar</test.jar>
             <endurance>${endurance}</endurance>
@@ -762,7 +735,7 @@
         <static-checks.skip>true</static-checks.skip>
       </properties>
     </profile>
-    <!-- './mvnw -Pfast test' runs the tests tagged "fast", in one JVM and without the suites. -->
+    <!-- './mvnw -Pfast test' runs the tests tagged "fast", in one JVM. -->
     <profile>
       <id>fast</id>
       <properties>
@@ -776,9 +749,6 @@
             <configuration>
               <groups>fast</groups>
               <forkCount>1</forkCount>
-              <excludes combine.self="override">
-                <exclude>**/*Suite.java</exclude>
-              </excludes>
             </configuration>
           </plugin>
         </plugins>
@@ -796,20 +766,23 @@
         <format.java>${java.home}/bin/java</format.java>
       </properties>
     </profile>
-    <!-- './mvnw -Pfull verify' runs every test class. FastSuite would repeat some of them. -->
+    <!-- './mvnw -Pfull verify' runs every test class, and -Dtest can name any. -->
     <profile>
       <id>full</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <tests.excluded>**/FastSuite.java</tests.excluded>
-        <jar-tests.included>**/*IT.java</jar-tests.included>
+        <excludedGroups/>
       </properties>
     </profile>
     <!-- './mvnw -Pendurance verify' does the same, with the long fault tests (docs/internals/guarantees.md). -->
     <profile>
       <id>endurance</id>
       <properties>
-        <tests.excluded>**/FastSuite.java</tests.excluded>
-        <jar-tests.included>**/*IT.java</jar-tests.included>
+        <excludedGroups/>
         <endurance>true</endurance>
         <test.jit>4</test.jit>
       </properties>

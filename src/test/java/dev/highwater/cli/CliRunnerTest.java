@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.Programs;
 import dev.highwater.source.certificate.FakeProviderServer;
 import dev.highwater.source.certificate.TestPki;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;

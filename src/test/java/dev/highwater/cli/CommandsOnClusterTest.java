@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import dev.highwater.AdminTokens;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.operator.TestApiClient;
+import dev.highwater.testing.AdminTokens;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,12 +27,14 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands against real nodes, with an application for {@code listen} to forward to. */
+@Tag("full")
 class CommandsOnClusterTest {
   private static final String SOURCES = "/api/v1/tenants/cli/sources/";
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

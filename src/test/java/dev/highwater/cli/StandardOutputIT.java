@@ -3,14 +3,16 @@ package dev.highwater.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.io.File;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
+@Tag("full")
 class StandardOutputIT {
   private static ProcessBuilder command() {
     String java = Programs.jdk("java");

@@ -1,8 +1,10 @@
 package dev.highwater.cluster;
 
 import dev.highwater.operator.ExpressionScenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ClusterExpressionsTest {
   @Test
   void expressionsThatFailAtOneNodeAreFixedAndReplayedAtAnother() throws Exception {

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.operator.TestApiClient;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** One node explains what happened at another. */
+@Tag("full")
 class ClusterTroubleshootingTest {
 
   private final TestCluster cluster = TestCluster.shared();

@@ -16,9 +16,11 @@ import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Forwarding, sub-paths and a sink's rate limit, from the public port to the consumer. */
+@Tag("full")
 class ConsumerOptionsTest {
   private static final String SOURCES = "/api/v1/tenants/options/sources/";
 

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A single node's disk damages one large body, which must not hold up the others. */
+@Tag("full")
 class CorruptBlobTest {
   private static final String TOKEN = "a-token-of-the-consumer-0123456789";
 

@@ -8,8 +8,10 @@ import dev.highwater.cluster.database.SchemaMigrator;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class DatabaseAheadTest {
   @Test
   void aNewDatabaseWhoseClockIsWeeksAheadGetsTheQuarantine() throws StoreException {

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The database is lost together with the node that had taken over a peer's deliveries. */
+@Tag("full")
 class LostOwnerAndDatabaseTest extends TwoNodeFixture {
   @BeforeEach
   void eachNodeRemembersItsPeer() {

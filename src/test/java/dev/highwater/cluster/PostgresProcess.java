@@ -1,7 +1,7 @@
 package dev.highwater.cluster;
 
-import dev.highwater.Programs;
 import dev.highwater.sink.TestPort;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

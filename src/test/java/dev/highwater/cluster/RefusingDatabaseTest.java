@@ -9,6 +9,7 @@ import dev.highwater.cluster.member.Membership;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A database that lets a node join, but fails its hooks or heartbeats. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class RefusingDatabaseTest {
   private static final String CONNECTED = "highwater_cluster_connected";
 

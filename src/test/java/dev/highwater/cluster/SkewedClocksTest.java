@@ -53,6 +53,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Node a starts an hour ahead of the database and node b an hour behind. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class SkewedClocksTest extends TwoNodeFixture {
 
   private static final Duration HOUR = Duration.ofHours(1);

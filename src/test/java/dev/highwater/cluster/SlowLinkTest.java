@@ -3,7 +3,6 @@ package dev.highwater.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.StagedValue;
 import dev.highwater.cluster.member.MemberSession;
@@ -12,6 +11,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.SplitValue;
+import dev.highwater.testing.EnduranceMode;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -20,9 +20,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large hooks on a link of 3 MB/s. All have the full size only in endurance mode. */
+@Tag("full")
 class SlowLinkTest extends TwoNodeFixture {
   private static final int RATE = 3_000_000;
   private static final int FULL_SIZE = 25_000_000;

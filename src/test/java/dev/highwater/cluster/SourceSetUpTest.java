@@ -14,12 +14,14 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Sources that need an admin: one that is offered a secret, and one with a refused setting. */
+@Tag("full")
 class SourceSetUpTest {
   private static final String SOURCE = "/api/v1/tenants/default/sources/app";
   private static final String QUARANTINE = "/api/v1/quarantine";

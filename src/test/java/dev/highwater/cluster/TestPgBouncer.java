@@ -1,6 +1,6 @@
 package dev.highwater.cluster;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node loses a setting that one sink of a stored source needs. */
+@Tag("full")
 class UnmetSinkRequirementTest {
   private static final String CLAIMS = "highwater.claims.external-url";
   private static final String PROBLEMS = "/api/v1/problems";

@@ -3,10 +3,10 @@ package dev.highwater.dispatch;
 import static dev.highwater.dispatch.DispatchRig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.SinkDefinition;
+import dev.highwater.testing.EnduranceMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.dispatch.DeliveryChecker.Rule;
 import dev.highwater.dispatch.DeliveryScenario.Arrival;
 import dev.highwater.dispatch.DeliveryScenario.Failure;
@@ -16,6 +15,7 @@ import dev.highwater.dispatch.DeliveryScenario.Outage;
 import dev.highwater.dispatch.DeliverySimulation.History;
 import dev.highwater.dispatch.SimulatedConsumer.Request;
 import dev.highwater.hook.Delivery;
+import dev.highwater.testing.EnduranceMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -3,12 +3,12 @@ package dev.highwater.dispatch;
 import static dev.highwater.dispatch.DispatchRig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryAttempt;
 import dev.highwater.sink.DeliveryOutcome;
+import dev.highwater.testing.EnduranceMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
-import dev.highwater.AdminTokens;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import dev.highwater.operator.http.ApiSerializationSetup;
+import dev.highwater.testing.AdminTokens;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

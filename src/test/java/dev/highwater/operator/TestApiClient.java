@@ -2,7 +2,7 @@ package dev.highwater.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.AdminTokens;
+import dev.highwater.testing.AdminTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -3,10 +3,10 @@ package dev.highwater.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.Programs;
 import dev.highwater.hook.Hook;
 import dev.highwater.store.DiskFaultInjector;
 import dev.highwater.store.TestStoreSettings;
+import dev.highwater.testing.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -3,7 +3,6 @@ package dev.highwater.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.store.ColumnFamily;
@@ -14,6 +13,7 @@ import dev.highwater.store.StoreSettings;
 import dev.highwater.store.TestStoreSettings;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.rocks.RocksEngine;
+import dev.highwater.testing.EnduranceMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -2,7 +2,7 @@ package dev.highwater.queue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.highwater.EnduranceMode;
+import dev.highwater.testing.EnduranceMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

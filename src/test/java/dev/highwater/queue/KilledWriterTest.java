@@ -3,8 +3,8 @@ package dev.highwater.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.store.DiskFaultInjector;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.highwater.queue;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;

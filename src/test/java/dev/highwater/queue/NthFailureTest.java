@@ -2,8 +2,8 @@ package dev.highwater.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.store.DiskFaultInjector;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Assumptions;

@@ -3,7 +3,7 @@ package dev.highwater.queue;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

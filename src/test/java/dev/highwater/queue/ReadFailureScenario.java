@@ -2,11 +2,11 @@ package dev.highwater.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.store.DiskFaultInjector;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.TestStoreSettings;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

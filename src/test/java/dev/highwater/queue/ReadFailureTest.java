@@ -1,7 +1,7 @@
 package dev.highwater.queue;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.store.DiskFaultInjector;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Assumptions;

@@ -3,11 +3,11 @@ package dev.highwater.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
-import dev.highwater.Programs;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.store.DiskFaultInjector;
 import dev.highwater.store.TestStoreSettings;
+import dev.highwater.testing.EnduranceMode;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;

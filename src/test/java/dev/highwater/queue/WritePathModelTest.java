@@ -1,7 +1,7 @@
 package dev.highwater.queue;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.queue.admission.WritePathModel;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package dev.highwater.queue;
 import static dev.highwater.queue.InterleavingChecker.concurrently;
 import static dev.highwater.queue.InterleavingChecker.must;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.queue.admission.BacklogLimit;
@@ -11,6 +10,7 @@ import dev.highwater.queue.admission.LockFreeIntakeLimiter;
 import dev.highwater.queue.admission.QuarantineProperties;
 import dev.highwater.queue.admission.QuarantineQuota;
 import dev.highwater.queue.rollback.FenceMarkerFile;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;

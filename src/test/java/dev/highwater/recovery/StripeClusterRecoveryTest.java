@@ -22,12 +22,14 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery from Stripe on real nodes, in both modes. */
+@Tag("full")
 class StripeClusterRecoveryTest {
   private static final String SOURCE = "/api/v1/tenants/default/sources/pay";
   private static final Duration EARLIER = Duration.ofMinutes(2);

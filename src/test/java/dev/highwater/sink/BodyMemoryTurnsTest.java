@@ -11,9 +11,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The budget holds three bodies of 8 MiB, each of another sink. */
+@Tag("full")
 class BodyMemoryTurnsTest {
   private static final int MIB = 1 << 20;
   private static final DeliveryOutcome FAILED = new DeliveryOutcome.Transient("failed", null, null);

@@ -3,8 +3,10 @@ package dev.highwater.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class FullBrokerClassifierTest {
   private long now;
   private final FullBrokerClassifier classifier = new FullBrokerClassifier("full", () -> now);

@@ -3,7 +3,7 @@ package dev.highwater.sink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

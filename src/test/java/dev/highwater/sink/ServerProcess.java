@@ -2,7 +2,7 @@ package dev.highwater.sink;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -17,8 +17,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SharedConnectionsTest {
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration NEVER = Duration.ofHours(1);

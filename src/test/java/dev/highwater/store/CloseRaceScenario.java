@@ -3,9 +3,9 @@ package dev.highwater.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.rocks.RocksEngine;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package dev.highwater.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;

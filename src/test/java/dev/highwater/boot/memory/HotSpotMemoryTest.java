@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;

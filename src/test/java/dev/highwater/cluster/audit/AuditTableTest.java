@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With a quota of 3 entries per caller and 5 per pool. Each test has its own pool. */
+@Tag("full")
 class AuditTableTest {
   private static TestDatabase tables;
   private static Database database;

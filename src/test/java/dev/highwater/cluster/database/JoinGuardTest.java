@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release before 1.2.0 never runs beside this one. The databases are those of real releases. */
+@Tag("full")
 class JoinGuardTest {
   private static final String ALIVE =
       "UPDATE hw_member SET takeover_after = 3600000, seen_at = hw_now()";

@@ -14,10 +14,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All clients share one server session, through PgBouncer in transaction mode. */
+@Tag("full")
 class PgBouncerTest {
   @Test
   void migratesAndRunsTransactionsWithoutSessionState(@TempDir Path home) throws Exception {

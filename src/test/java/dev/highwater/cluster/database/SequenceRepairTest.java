@@ -7,8 +7,10 @@ import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.member.MemberSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SequenceRepairTest {
   @Test
   void aRunningNodeGoesOnNumberingInACopyWithoutItsSequences() {

@@ -17,8 +17,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class EncryptedClusterTest {
   private static final String KEYS = "highwater.encryption.keys=";
 

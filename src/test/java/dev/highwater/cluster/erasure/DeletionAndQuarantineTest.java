@@ -49,12 +49,14 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Erasure and quarantine share their tombstones, and so these two nodes. Node a starts alone. */
+@Tag("full")
 class DeletionAndQuarantineTest {
   private static final String SECRET = "test-secret";
   private static TestCluster cluster;

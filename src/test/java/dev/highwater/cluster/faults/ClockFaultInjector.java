@@ -2,7 +2,7 @@ package dev.highwater.cluster.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

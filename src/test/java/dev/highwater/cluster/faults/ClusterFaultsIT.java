@@ -3,9 +3,9 @@ package dev.highwater.cluster.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.faults.HistoryChecker.Rule;
+import dev.highwater.testing.EnduranceMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
@@ -26,6 +27,7 @@ import org.springframework.util.FileSystemUtils;
  * rate} (events per second) and {@code faults} (names, separated by commas). The seed fixes the
  * choices, but not the timing. A failed run keeps its logs, stores and history in {@code target}.
  */
+@Tag("full")
 class ClusterFaultsIT {
   private final SplittableRandom random =
       new SplittableRandom(EnduranceMode.seed(ClusterFaultsIT.class));

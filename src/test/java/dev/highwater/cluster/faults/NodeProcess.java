@@ -2,14 +2,14 @@ package dev.highwater.cluster.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.HighwaterProcess;
-import dev.highwater.Programs;
 import dev.highwater.cluster.TcpProxy;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestPostgres;
 import dev.highwater.operator.TestApiClient;
 import dev.highwater.store.DiskFaultInjector;
+import dev.highwater.testing.HighwaterProcess;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class TransferTurnTest {
   private static final SourceRef BUSY = SourceRef.of("busy");
   private static final SourceRef QUIET = SourceRef.of("quiet");

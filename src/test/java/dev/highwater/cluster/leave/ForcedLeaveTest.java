@@ -25,8 +25,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ForcedLeaveTest {
   @AutoClose private final TestCluster cluster = new TestCluster();
   private final TestNode survivor = cluster.a();

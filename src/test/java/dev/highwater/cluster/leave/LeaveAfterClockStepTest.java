@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class LeaveAfterClockStepTest {
   @Test
   void aDedupeKeyKeepsItsWindow() {

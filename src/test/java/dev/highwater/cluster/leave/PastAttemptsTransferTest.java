@@ -8,8 +8,10 @@ import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.store.StoreException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class PastAttemptsTransferTest {
   private static final int HOOKS = 120;
   private static final int SINKS = 6;

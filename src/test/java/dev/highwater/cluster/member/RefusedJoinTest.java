@@ -9,8 +9,10 @@ import dev.highwater.cluster.TestPostgres;
 import dev.highwater.task.BackgroundTask;
 import dev.highwater.task.TaskStatus;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class RefusedJoinTest {
 
   @Test

@@ -7,8 +7,10 @@ import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.store.ReadBudget;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ClaimWithoutMemoryTest {
   @Test
   void aLargeHookThatWaitsForMemoryHoldsUpNoOtherSink() {

@@ -4,8 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class FullDiskClaimTest {
   @Test
   void aRetriedDeadLetterIsDeliveredAlthoughAnotherHookAwaitsARetry() {

@@ -9,8 +9,10 @@ import dev.highwater.cluster.TestNode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class OrderedRetryHandoverTest {
   private static final Map<String, String> SINKS =
       Map.of(

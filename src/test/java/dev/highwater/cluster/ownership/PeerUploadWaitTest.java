@@ -14,10 +14,12 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The wait after a loss, with a limit of 30 seconds and one peer that is uploading. */
+@Tag("full")
 class PeerUploadWaitTest {
   private final TestDatabase tables = TestPostgres.newDatabase();
   private final AtomicLong now = new AtomicLong();

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members share the turns to probe one sink. The test sets the database's clock. */
+@Tag("full")
 class ProbeTurnExchangeTest {
   private static final Duration NO_UNTRIED = Duration.ofMillis(Long.MAX_VALUE);
   private static final Duration AT_MOST = Duration.ofSeconds(10);

@@ -13,8 +13,10 @@ import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SiblingQueuesTest {
   private static final List<String> SINKS = List.of("one", "two", "dead", "ordered");
 

@@ -59,10 +59,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Search, dead letters and replays cover the hooks of all nodes, at any node. */
+@Tag("full")
 class ClusterRedeliveryTest extends OperatorConformance {
 
   private final TestCluster cluster = TestCluster.shared();

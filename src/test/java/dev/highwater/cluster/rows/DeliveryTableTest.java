@@ -19,11 +19,13 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which report about a delivery wins. Member 1 owns it, and has made one attempt. */
+@Tag("full")
 class DeliveryTableTest {
   private static TestDatabase tables;
   private static Database database;

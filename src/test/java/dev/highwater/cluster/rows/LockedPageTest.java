@@ -9,6 +9,7 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SchemaMigrator;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * With {@code LIMIT} and {@code FOR UPDATE}, each run then finds the next rows. It may also join
  * the page by comparing it with every row of the table.
  */
+@Tag("full")
 class LockedPageTest {
   private static final String FILL =
       """

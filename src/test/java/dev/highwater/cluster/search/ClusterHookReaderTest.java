@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class ClusterHookReaderTest {
   @Test
   void aScanStopsBetweenSlowHooksAndContinuesWithoutAGap() throws StoreException {

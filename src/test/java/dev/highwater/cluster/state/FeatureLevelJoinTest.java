@@ -7,9 +7,11 @@ import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.config.FeatureLevel;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A joining node does not bring settings that a live member does not know. */
+@Tag("full")
 class FeatureLevelJoinTest {
   private static final String LOCAL = "highwater.wal=local";
   private static final String DUAL = "highwater.wal=dual";

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Settings that the previous release does not know are not stored while it is a live member. */
+@Tag("full")
 class FeatureLevelTest {
   private static final String SOURCES = "/api/v1/tenants/default/sources/";
 

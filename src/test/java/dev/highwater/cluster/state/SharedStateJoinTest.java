@@ -13,10 +13,12 @@ import dev.highwater.store.Store;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Nodes bring what they stored with {@code wal: local}. One story, since each start is slow. */
+@Tag("full")
 class SharedStateJoinTest {
   private static final String LOCAL = "highwater.wal=local";
   private static final String DUAL = "highwater.wal=dual";

@@ -22,12 +22,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Cut-off nodes, and databases that lose commits. */
+@Tag("full")
 class SharedStateRecoveryTest {
   private static final List<String> TABLES =
       List.of("hw_state", "hw_state_head", "hw_state_reader", "hw_confirmation");

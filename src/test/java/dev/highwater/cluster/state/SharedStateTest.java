@@ -10,10 +10,12 @@ import dev.highwater.cluster.TestNode;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import java.util.List;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A change at one node is in effect at the other when its response arrives. */
+@Tag("full")
 class SharedStateTest {
   private final TestCluster cluster = TestCluster.shared();
   private final TestNode a = cluster.a();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.config.FeatureLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A usual URL is closed only once every member would keep it closed. */
+@Tag("full")
 class UsualUrlGateTest {
   private static final String SOURCES = "/api/v1/tenants/default/sources/";
 

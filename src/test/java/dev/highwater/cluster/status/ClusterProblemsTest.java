@@ -3,22 +3,24 @@ package dev.highwater.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.ProblemConformance;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.TestPostgres;
+import dev.highwater.notification.ProblemConformance;
 import dev.highwater.operator.TestApiClient;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Problems and notifications on two nodes with a database server of their own. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class ClusterProblemsTest extends ProblemConformance {
   private static TestPostgres postgres;
   private static TestCluster cluster;

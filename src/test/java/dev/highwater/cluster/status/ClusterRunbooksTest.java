@@ -3,11 +3,11 @@ package dev.highwater.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestNode;
 import dev.highwater.cluster.TestPostgres;
+import dev.highwater.testing.EnduranceMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * Creates the condition of each cluster alert, and follows its runbook until the alert ends. The
  * steps that wait for timeouts or a thousand writes run only in endurance mode.
  */
+@Tag("full")
 class ClusterRunbooksTest {
   @TempDir static Path directory;
   private static TestPostgres postgres;

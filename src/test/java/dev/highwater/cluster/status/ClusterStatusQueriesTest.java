@@ -22,9 +22,11 @@ import java.util.OptionalLong;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The status queries on prepared rows, without nodes. */
+@Tag("full")
 class ClusterStatusQueriesTest {
   private final TestDatabase rows = TestPostgres.newDatabase();
   private final Database database = connect(rows, TestPostgres.USER);

@@ -3,9 +3,9 @@ package dev.highwater.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.AdminTokens;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
+import dev.highwater.testing.AdminTokens;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
@@ -17,10 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** What operators see of running nodes. */
+@Tag("full")
 class ClusterStatusTest {
   @Test
   void aNodeWithoutTrafficShowsItsPeersBacklogAndProbesItsBreaker() {

@@ -3,12 +3,12 @@ package dev.highwater.config.reload;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.Programs;
 import dev.highwater.boot.check.StartFailureReporter;
 import dev.highwater.config.OversizedSettings;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.config.reload.ReloadStatus.SourceChanges;
 import dev.highwater.config.reload.ReloadStatus.State;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.highwater.ingest.tomcat;
 
-import static dev.highwater.TestTimeout.DEFAULT_TIMEOUT;
+import static dev.highwater.testing.TestTimeout.DEFAULT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

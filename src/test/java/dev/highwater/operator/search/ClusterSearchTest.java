@@ -3,8 +3,10 @@ package dev.highwater.operator.search;
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.operator.TestApiClient;
+import org.junit.jupiter.api.Tag;
 
 /** One node receives the hooks and the other searches them. */
+@Tag("full")
 class ClusterSearchTest extends SearchApiConformance {
 
   private final TestCluster cluster = TestCluster.shared();

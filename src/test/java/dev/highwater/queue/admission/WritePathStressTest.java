@@ -4,7 +4,6 @@ import static dev.highwater.queue.WritePathRig.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.queue.DurableMarks;
@@ -17,6 +16,7 @@ import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StoreHandle;
+import dev.highwater.testing.EnduranceMode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

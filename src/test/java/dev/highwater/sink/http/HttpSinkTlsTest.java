@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.Programs;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.DeliveryOutcome;
@@ -12,6 +11,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -20,10 +20,12 @@ import java.net.Socket;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class BootstrapProbeTest {
   @Test
   void asksForTlsWhereTheServerExpectsIt() throws Exception {

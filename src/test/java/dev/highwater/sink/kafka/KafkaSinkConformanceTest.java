@@ -20,7 +20,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class KafkaSinkConformanceTest extends BrokerConformance {
   private static @Nullable EmbeddedKafkaCluster cluster;
   private static int topics;

@@ -3,7 +3,6 @@ package dev.highwater.sink.kafka;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.Programs;
 import dev.highwater.aws.FakeSts;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.OutboundProxy;
@@ -12,6 +11,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
+import dev.highwater.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -21,10 +21,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests mutual TLS and IAM login against a real broker. */
+@Tag("full")
 class KafkaTlsTest {
   private static final String PASSWORD = "for-this-test";
 

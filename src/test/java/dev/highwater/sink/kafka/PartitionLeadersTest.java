@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class PartitionLeadersTest {
   private static final byte[] HEALTHY = keyOf(0);
   private static final byte[] LEADERLESS = keyOf(1);

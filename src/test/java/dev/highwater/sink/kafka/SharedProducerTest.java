@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two sinks with one producer, where a broker of the cluster cannot be reached. */
+@Tag("full")
 class SharedProducerTest {
   private static final int BODY = 100 * 1024;
 

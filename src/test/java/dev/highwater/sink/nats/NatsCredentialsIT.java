@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.HighwaterProcess;
 import dev.highwater.sink.FakeServer;
+import dev.highwater.testing.HighwaterProcess;
 import io.nats.client.NKey;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -18,10 +18,12 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Needs a process of its own, because Bouncy Castle loads its native code once. */
+@Tag("full")
 class NatsCredentialsIT {
   private static final String GREETING =
       """

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class NatsSinkConformanceTest extends BrokerConformance {
   @Override
   protected SinkFactory factory(Duration idle) {

@@ -34,10 +34,12 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class NatsSinkTest {
   private static final TestPki.Identity AUTHORITY = TestPki.authority("Test authority");
   private static final String ACK = "{\"stream\":\"S\",\"seq\":1}";

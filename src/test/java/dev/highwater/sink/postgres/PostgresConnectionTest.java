@@ -39,6 +39,7 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /** Whom the sink connects to, and how. The server has a private authority and demands TLS. */
+@Tag("full")
 class PostgresConnectionTest {
   private static final String COMMITTED = "row committed";
   private static final DefaultSslBundleRegistry BUNDLES = new DefaultSslBundleRegistry();

@@ -26,9 +26,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("full")
 class PostgresSinkConformanceTest extends SinkConformance {
   private static final Supplier<TestDatabase> DATABASE =
       SingletonSupplier.of(

@@ -46,6 +46,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.DigestUtils;
 
 /** What ends up in the table of a real server. */
+@Tag("full")
 class PostgresSinkTest {
   private static final AtomicInteger TABLES = new AtomicInteger();
   private static final Duration MINUTE = Duration.ofMinutes(1);

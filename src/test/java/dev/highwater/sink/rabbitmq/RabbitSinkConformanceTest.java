@@ -19,7 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class RabbitSinkConformanceTest extends BrokerConformance {
   @Override
   protected SinkFactory factory(Duration idle) {

@@ -35,11 +35,13 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class RabbitSinkTest {
   private static final DeliveryOutcome BLOCKED =
       transientBecause("the broker has blocked publishing: it is short of memory or disk");

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
  * Promotions among real servers. One attempt must survive each, because a failed one would count
  * towards the circuit breaker.
  */
+@Tag("full")
 class RedisFailoverTest {
 
   private static final String STREAM = "hooks";

@@ -9,12 +9,14 @@ import dev.highwater.sink.egress.EgressPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failed login at a real server names its cause. */
+@Tag("full")
 class RedisLoginTest {
   @TempDir Path directory;
 

@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
 class RedisSinkConformanceTest extends BrokerConformance {
   @Override
   protected SinkFactory factory(Duration idle) {

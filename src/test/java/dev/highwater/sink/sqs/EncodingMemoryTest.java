@@ -7,8 +7,10 @@ import dev.highwater.sink.DeliveryOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class EncodingMemoryTest {
   private static final int MIB = 1 << 20;
   private static final DeliveryOutcome SENT = new DeliveryOutcome.Permanent("sent");

@@ -20,9 +20,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("full")
 class SqsSinkConformanceTest extends BrokerConformance {
   private static @Nullable EmbeddedSqs queues;
   private static int number;

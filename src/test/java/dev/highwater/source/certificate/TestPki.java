@@ -1,6 +1,6 @@
 package dev.highwater.source.certificate;
 
-import dev.highwater.TestRsaKeys;
+import dev.highwater.testing.TestRsaKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

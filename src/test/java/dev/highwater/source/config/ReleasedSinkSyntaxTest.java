@@ -9,10 +9,12 @@ import dev.highwater.source.SourceConfigurationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A stored source must load on all members of a cluster or on none, whatever their release. */
+@Tag("full")
 class ReleasedSinkSyntaxTest {
   @ParameterizedTest
   @CsvSource({

@@ -2,7 +2,7 @@ package dev.highwater.source.signature;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.highwater.Programs;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

@@ -2,7 +2,6 @@ package dev.highwater.source.signature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.hook.Headers;
 import dev.highwater.rules.BodyPath;
 import dev.highwater.source.ProviderRegistry;
@@ -16,6 +15,7 @@ import dev.highwater.source.signature.scheme.SignatureSyntax;
 import dev.highwater.source.signature.scheme.SignedContentTemplate;
 import dev.highwater.source.signature.scheme.TimestampRule;
 import dev.highwater.source.signature.x509.FakeCertificateSource;
+import dev.highwater.testing.EnduranceMode;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package dev.highwater.store.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.DurableMarkFile;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.TestStores;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.testing.EnduranceMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

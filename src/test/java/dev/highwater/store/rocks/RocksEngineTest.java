@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.Programs;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
@@ -18,6 +17,7 @@ import dev.highwater.store.TestStores;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.SplitValue;
+import dev.highwater.testing.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.foreign.MemorySegment;

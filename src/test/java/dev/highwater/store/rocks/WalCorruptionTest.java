@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.highwater.EnduranceMode;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.DataFiles;
 import dev.highwater.store.DurableMarkFile;
@@ -15,6 +14,7 @@ import dev.highwater.store.StoreSettings;
 import dev.highwater.store.TestStoreSettings;
 import dev.highwater.store.TestStores;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.testing.EnduranceMode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

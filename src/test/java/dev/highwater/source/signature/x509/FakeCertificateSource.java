@@ -1,6 +1,6 @@
 package dev.highwater.source.signature.x509;
 
-import dev.highwater.TestRsaKeys;
+import dev.highwater.testing.TestRsaKeys;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

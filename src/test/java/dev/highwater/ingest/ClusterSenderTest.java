@@ -1,0 +1,27 @@
+package dev.highwater.ingest;
+
+import dev.highwater.cluster.TestCluster;
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.operator.TestApiClient;
+import org.junit.jupiter.api.Tag;
+
+/** Senders at a node with {@code wal: dual}. */
+@Tag("full")
+class ClusterSenderTest extends SenderConformance {
+  private final TestCluster cluster = TestCluster.shared();
+
+  @Override
+  TestApiClient api() {
+    return cluster.a().api();
+  }
+
+  @Override
+  TestApiClient provider() {
+    return cluster.a().provider();
+  }
+
+  @Override
+  TestConsumer consumer() {
+    return cluster.consumer();
+  }
+}

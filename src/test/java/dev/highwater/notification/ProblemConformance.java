@@ -1,0 +1,213 @@
+package dev.highwater.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cli.CliRunner;
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.operator.TestApiClient;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What the list, the commands and the notifications say about everyday trouble, in either mode.
+ * Stored sources may reach only 127.0.0.1. The consumer's paths "chat" and "hooks" are notification
+ * targets in the formats slack and json.
+ */
+public abstract class ProblemConformance {
+  private static final String SOURCES = "/api/v1/tenants/default/sources/";
+
+  /** The operator port of the node that gets the hooks. */
+  protected abstract TestApiClient operator();
+
+  protected abstract TestApiClient sender();
+
+  /** The operator port that is asked for problems; in a cluster, a peer's. */
+  protected abstract int observerPort();
+
+  protected abstract TestConsumer receiver();
+
+  private String document(String secret, String url, String sinkSettings) {
+    return """
+    {"type": "bearer", "secrets": ["%s"], "sinks": [{"name": "out", "type": "http", "url": "%s"%s}]}\
+    """
+        .formatted(secret, url, sinkSettings);
+  }
+
+  private void create(String source, String secret, String sinkSettings) {
+    operator()
+        .post(SOURCES + source, document(secret, receiver().url(source), sinkSettings))
+        .is(201);
+  }
+
+  private void replace(String source, String secret, String sinkSettings) {
+    String tag = operator().get(SOURCES + source).is(200).tag();
+    String document = document(secret, receiver().url(source), sinkSettings);
+    operator().call("PUT", SOURCES + source, document, "If-Match", tag).is(200);
+  }
+
+  private String hook(String source, int status) {
+    return sender()
+        .call("POST", "/webhooks/" + source, "{}", "Authorization", "Bearer right")
+        .is(status)
+        .json()
+        .path("id")
+        .asString("");
+  }
+
+  private TestApiClient observer() {
+    return TestApiClient.forOperatorPort(observerPort());
+  }
+
+  private List<JsonNode> problems(String source) {
+    return observer()
+        .get("/api/v1/problems?source=" + source)
+        .is(200)
+        .json()
+        .path("items")
+        .valueStream()
+        .toList();
+  }
+
+  private List<String> causes(String source) {
+    return problems(source).stream()
+        .filter(one -> !one.has("partOf"))
+        .map(one -> one.path("kind").asString())
+        .toList();
+  }
+
+  private JsonNode awaitProblem(String source, String text) {
+    return await(text)
+        .until(
+            () -> problems(source).stream().filter(one -> one.toString().contains(text)).findAny(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  /** Another source's problem shows that the detectors have seen all that came before. */
+  private void awaitDetectors(String source) {
+    create(source, "wrong", "");
+    hook(source, 401);
+    awaitProblem(source, "rejections");
+    operator().delete(SOURCES + source);
+  }
+
+  private String command(String line) {
+    var text = new StringWriter();
+    var out = new PrintWriter(text, true);
+    var _ =
+        new CliRunner(Clock.systemUTC())
+            .run((line + " --url=http://127.0.0.1:" + observerPort()).split(" "), out, out);
+    return text.toString();
+  }
+
+  protected List<String> notified(String target, String field, String about) {
+    return receiver().deliveries().stream()
+        .filter(request -> request.path().equals(target) && request.body().contains(about))
+        .map(request -> JsonMapper.shared().readTree(request.body()).path(field).asString())
+        .toList();
+  }
+
+  @Test
+  protected void aSecretThatNoHookHasProvedIsAProblemFromItsFirstWronglySignedRequest() {
+    create("fresh", "wrong", "");
+    for (int i = 0; i < 3; i++) {
+      sender().call("POST", "/webhooks/fresh", "{}").is(401);
+    }
+    awaitDetectors("after-unsigned");
+    assertThat(problems("fresh")).isEmpty();
+
+    hook("fresh", 401);
+    JsonNode problem = awaitProblem("fresh", "Copy the current secret");
+    assertThat(problem.path("severity").asString()).isEqualTo("critical");
+
+    replace("fresh", "wrong", ", \"timeout\": \"9s\"");
+    awaitDetectors("after-edit");
+    assertThat(problems("fresh")).as("the secret is the same").containsExactly(problem);
+
+    replace("fresh", "wrong-again", "");
+    JsonNode changed = awaitProblem("fresh", "was changed, and no hook has proved it yet");
+    assertThat(changed.path("id")).isEqualTo(problem.path("id"));
+    assertThat(changed.path("severity").asString()).isEqualTo("warning");
+    hook("fresh", 401);
+    awaitProblem("fresh", "Copy the current secret");
+
+    replace("fresh", "right", "");
+    hook("fresh", 200);
+    await().until(() -> problems("fresh").isEmpty());
+    sender().call("POST", "/webhooks/fresh", "{}", "Authorization", "Bearer guess").is(401);
+    awaitDetectors("after-proof");
+    assertThat(problems("fresh")).as("a proved secret").isEmpty();
+  }
+
+  @Test
+  protected void aSinkThatTheEgressPolicyRefusesIsAProblemBeforeItsFirstHook() {
+    operator().post(SOURCES + "barred", document("right", "http://127.0.0.2:9", "")).is(201);
+
+    assertThat(awaitProblem("barred", "not allowed").path("action").asString())
+        .contains("127.0.0.2", "highwater.egress.stored-sources.allow");
+    assertThat(causes("barred")).containsExactly("sink_unusable");
+
+    replace("barred", "right", "");
+    await().until(() -> problems("barred").isEmpty());
+  }
+
+  @Test
+  protected void oneFailedAttemptIsNoProblemInStatusEither() {
+    create("once-failed", "right", ", \"retry\": {\"delays\": [\"1h\"]}");
+    receiver().respondWith("once-failed", 500);
+    String id = hook("once-failed", 200);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(command("status"))
+                    .containsPattern("default/once-failed/out +ok +1 .*HTTP 500"));
+    assertThat(problems("once-failed")).isEmpty();
+    operator().delete("/api/v1/hooks/" + id).is(200);
+  }
+
+  @Test
+  protected void anOrderedSinkThatFailsIsOneProblemWithOneChatMessageAtEachEnd() {
+    create(
+        "in-order",
+        "right",
+        """
+        , "order-by": "source", "retry": {"base": "50ms", "max": "200ms", "attempts": "endless"},
+        "breaker": {"failures": 1, "wait": "1s", "max-wait": "1s"}\
+        """);
+    receiver().respondWith("in-order", 500);
+    String first = hook("in-order", 200);
+    hook("in-order", 200);
+    hook("in-order", 200);
+    await().until(() -> notified("hooks", "type", "in-order").contains("breaker.opened"));
+    await().until(() -> notified("hooks", "type", "in-order").contains("sink.stalled"));
+    await().until(() -> !notified("chat", "text", "in-order").isEmpty());
+    await().until(() -> problems("in-order").size() > 1 && causes("in-order").size() == 1);
+    assertThat(command("problems in-order")).containsOnlyOnce("Action:").contains("Also:");
+
+    await()
+        .until(() -> operator().post("/api/v1/hooks/" + first + "/give-up", null).status() == 202);
+    await().until(() -> notified("hooks", "type", "in-order").contains("dead_letter.first"));
+    receiver().respondWith("in-order", 204);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(notified("hooks", "type", "in-order"))
+                    .contains("breaker.closed", "sink.resumed")
+                    .noneMatch(type -> type.contains("incident")));
+    await().until(() -> notified("chat", "text", "in-order").getLast().contains("no longer"));
+    assertThat(notified("chat", "text", "in-order"))
+        .satisfiesExactly(
+            start -> assertThat(start).contains("HTTP 500").doesNotContain("breaker"),
+            end -> assertThat(end).endsWith("The sink has dead letters."));
+    operator().delete("/api/v1/dead-letters?tenant=default&source=in-order&sink=out");
+  }
+}
