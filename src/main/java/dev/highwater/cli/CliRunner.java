@@ -16,7 +16,6 @@ import org.apache.hc.core5.http.Header;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
-import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -158,32 +157,48 @@ public final class CliRunner {
     if (all.stream().anyMatch(argument -> argument.matches("(--[\\w-]+=)?-[hV].+"))) {
       line.setAllowOptionsAsOptionParameters(true).setPosixClusteredShortOptionsAllowed(false);
     }
-    IParameterExceptionHandler standard = line.getParameterExceptionHandler();
     line.setParameterExceptionHandler(
-        (failure, given) -> {
-          if (failure instanceof UnmatchedArgumentException
-              && all.stream().anyMatch(argument -> argument.matches("(?s)--token(=.*)?"))) {
-            // The standard message would repeat the token, perhaps into a CI log.
-            err.println(
-                "There is no option --token, because other users can see arguments. Use --token-file, or the variable that --help names.");
-            return 2;
-          }
-          if (failure instanceof UnmatchedArgumentException unmatched
-              && !unmatched.isUnknownOption()
-              && all.stream().anyMatch(argument -> argument.matches("(?s)-H.*|--header(=.*)?"))) {
-            // The rest of an unquoted header is often a token too.
-            err.println("There are too many arguments. If a header has a space, put it in quotes.");
-            return 2;
-          }
-          int status = standard.handleParseException(withoutValues(failure), given);
-          // Last, because the usage may have pushed the error off the screen.
-          valueTakenForOption(failure, all)
-              .map(CliRunner::withoutValue)
-              .map("If %1$s is not an option, put it last, after two dashes: -- %1$s"::formatted)
-              .ifPresent(hint -> err.println(TerminalText.escape(hint)));
-          return status;
+        (failure, _) -> {
+          mistakeIn(all, failure).forEach(text -> err.println(TerminalText.escape(text)));
+          err.println(
+              "See `%s --help`."
+                  .formatted(failure.getCommandLine().getCommandSpec().qualifiedName()));
+          return 2;
         });
-    return line.setOut(out).setErr(err).execute(all.toArray(String[]::new));
+    try {
+      return line.setOut(out).setErr(err).execute(all.toArray(String[]::new));
+    } finally {
+      line.getSubcommands().values().stream()
+          .flatMap(command -> command.getMixins().values().stream())
+          .filter(OperatorApiClient.class::isInstance)
+          .forEach(client -> ((OperatorApiClient) client).close());
+    }
+  }
+
+  /** Leaves out the usage, which would push the mistake off the screen. */
+  private static List<String> mistakeIn(List<String> arguments, ParameterException failure) {
+    List<String> lines = new ArrayList<>(List.of(withoutValues(failure).getMessage()));
+    if (failure instanceof UnmatchedArgumentException unmatched) {
+      if (arguments.stream().anyMatch(argument -> argument.matches("(?s)--token(=.*)?"))) {
+        // The standard message would repeat the token, perhaps into a CI log.
+        return List.of(
+            "There is no option --token, because other users can see arguments. Use --token-file, or the variable that --help names.");
+      }
+      if (!unmatched.isUnknownOption()
+          && arguments.stream().anyMatch(argument -> argument.matches("(?s)-H.*|--header(=.*)?"))) {
+        // The rest of an unquoted header is often a token too.
+        return List.of("There are too many arguments. If a header has a space, put it in quotes.");
+      }
+      List<String> similar = unmatched.getSuggestions().stream().limit(3).toList();
+      if (!similar.isEmpty()) {
+        lines.add("Did you mean " + String.join(" or ", similar) + "?");
+      }
+    }
+    valueTakenForOption(failure, arguments)
+        .map(CliRunner::withoutValue)
+        .map("If %1$s is not an option, put it last, after two dashes: -- %1$s"::formatted)
+        .ifPresent(lines::add);
+    return lines;
   }
 
   /** What follows a mistyped option may be a token. */

@@ -305,6 +305,13 @@ final class OperatorApiClient {
     }
   }
 
+  /** Otherwise the JVM's exit waits 0.3 s for the client's selector thread. */
+  void close() {
+    if (client != null) {
+      client.shutdownNow();
+    }
+  }
+
   private static HttpClient newClient(URI target) {
     HttpClient.Builder builder =
         HttpClient.newBuilder()

@@ -696,4 +696,23 @@ class CliRunnerTest extends FakeNodeFixture {
     assertThat(runAt("https://" + authority, "status")).isEqualTo(1);
     assertThat(err.toString()).contains("underscore");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replay, SOURCE, replay",
+    "search --since blah, --since, search",
+    "search --limit 0, --limit, search",
+    "search --sinc 1h, Did you mean --since, search",
+    "erase, --event-id, erase",
+    "status now, now, status",
+    "pull, SINK, pull"
+  })
+  void aMistakeIsNamedWithAPointerToTheHelp(String typed, String mistake, String command) {
+    assertThat(run(typed.split(" "))).isEqualTo(2);
+
+    assertThat(err.toString()).contains(mistake);
+    assertThat(err.toString().lines())
+        .hasSizeLessThanOrEqualTo(3)
+        .endsWith("See `highwater " + command + " --help`.");
+  }
 }
