@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Prints the list of problems for people. */
 record ProblemPrinter(CommandOutput out, Instant now) {
-  private static final int MAX_BRIEF = 10;
+  private static final int MAX_BRIEF = 5;
   private static final String PARTIAL = "The list of problems may be incomplete.";
 
   /** Prints each problem with its cause, action and id. */

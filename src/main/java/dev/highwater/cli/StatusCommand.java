@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints a summary of a node's state. */
 @Command(
     name = "status",
-    description = "Show whether hooks are accepted, what is wrong, and each sink's backlog.")
+    description = "Show whether hooks are accepted, what is wrong, and the sinks' backlogs.")
 final class StatusCommand implements Callable<Integer> {
   private static final List<String> COLUMNS =
       List.of("SINK", "STATE", "WAITING", "OLDEST", "DEAD", "LAST FAILURE");
@@ -32,12 +34,32 @@ final class StatusCommand implements Callable<Integer> {
   private static final List<String> SINK_PROBLEMS =
       List.of("sink_down", "sink_unusable", "stalled", "failing", "not_pulled", "behind");
 
-  private static final int MAX_REPLAY_HINTS = 5;
+  /** With the limit on problems, these make the output fit a screen. */
+  private static final int MAX_SINKS = 15;
+
+  private static final int MAX_SOURCES = 3;
+
+  /** Those that fail come first, then those with dead letters, then the longest backlogs. */
+  private static final Comparator<Row> TROUBLE_FIRST =
+      Comparator.comparing((Row row) -> row.state().equals("ok"))
+          .thenComparing(row -> row.state().equals("paused"))
+          .thenComparingLong(row -> -row.sink().path("deadLetters").asLong())
+          .thenComparingLong(row -> -row.sink().path("pending").asLong());
+
+  private record Row(JsonNode sink, String state) {
+    boolean isIdle() {
+      return state.equals("ok")
+          && sink.path("deadLetters").asLong() + sink.path("pending").asLong() == 0;
+    }
+  }
 
   private final InstantSource clock;
 
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
+
+  @Option(names = "--all", description = "List every sink, not only the worst " + MAX_SINKS + ".")
+  private boolean all;
 
   StatusCommand(InstantSource clock) {
     this.clock = clock;
@@ -92,12 +114,7 @@ final class StatusCommand implements Callable<Integer> {
       new ClusterStatusPrinter(out, now).print(cluster);
     }
     List<JsonNode> sinks = sinks();
-    List<JsonNode> listed = ProblemPrinter.withoutParts(problems);
-    boolean isComplete = !ProblemPrinter.isPartial(problems);
-    TextTable.print(
-        out,
-        COLUMNS,
-        sinks.stream().map(sink -> row(sink, stateOf(sink, listed, isComplete), now)).toList());
+    printSinks(sinks, problems, now);
     printReplayHints(sinks);
     List<JsonNode> recovery = recovery();
     printComparisons(recovery, now);
@@ -118,6 +135,27 @@ final class StatusCommand implements Callable<Integer> {
     status.set("queue", queue).putArray("sinks").addAll(sinks);
     out.json(cluster == null ? status : status.set("cluster", cluster));
     return accepting && !outage ? 0 : 1;
+  }
+
+  private void printSinks(List<JsonNode> sinks, JsonNode problems, Instant now) {
+    List<JsonNode> listed = ProblemPrinter.withoutParts(problems);
+    boolean isComplete = !ProblemPrinter.isPartial(problems);
+    List<Row> rows =
+        sinks.stream()
+            .map(sink -> new Row(sink, stateOf(sink, listed, isComplete)))
+            .sorted(TROUBLE_FIRST)
+            .toList();
+    int shown = all ? rows.size() : Math.min(rows.size(), MAX_SINKS);
+    TextTable.print(
+        out,
+        COLUMNS,
+        rows.stream().limit(shown).map(row -> row(row.sink(), row.state(), now)).toList());
+    if (shown < rows.size()) {
+      out.println(
+          "Sinks not shown: %d, of which %d are ok with nothing waiting. --all lists them."
+              .formatted(
+                  rows.size() - shown, rows.stream().skip(shown).filter(Row::isIdle).count()));
+    }
   }
 
   private JsonNode problems() {
@@ -153,8 +191,14 @@ final class StatusCommand implements Callable<Integer> {
     if (!sources.isEmpty()) {
       out.println();
     }
-    for (JsonNode source : sources) {
-      out.println(SourceName.labelOf(source) + ": " + comparison(source.path("status"), now));
+    sources.stream()
+        .sorted(
+            Comparator.comparing(source -> source.at("/status/nothingMissing").asBoolean(false)))
+        .limit(all ? sources.size() : MAX_SOURCES)
+        .map(source -> SourceName.labelOf(source) + ": " + comparison(source.path("status"), now))
+        .forEach(out::println);
+    if (!all && sources.size() > MAX_SOURCES) {
+      out.println("Sources not shown: " + (sources.size() - MAX_SOURCES) + ". --all lists them.");
     }
   }
 
@@ -208,8 +252,9 @@ final class StatusCommand implements Callable<Integer> {
       out.println();
       out.println("Dead letters are not retried automatically. When the sink has recovered, run:");
       letters.keySet().stream()
-          .limit(MAX_REPLAY_HINTS)
-          .forEach(source -> out.println("  java -jar highwater.jar replay " + source));
+          .sorted(Comparator.comparing(source -> -letters.getOrDefault(source, 0L)))
+          .limit(MAX_SOURCES)
+          .forEach(source -> out.println("  highwater replay " + source));
     }
   }
 

@@ -5,17 +5,20 @@ import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.DeliveryOutcome;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Maintains per-sink delivery meters. Series are removed with their sink, which bounds their
  * number.
  */
 final class DispatchMeters implements AttemptObserver {
-  private record SinkKey(SourceRef source, String name) {}
+  record SinkKey(SourceRef source, String name) {}
 
   private final MeterRegistry registry;
   private final LongSupplier stamp;
@@ -59,5 +62,16 @@ final class DispatchMeters implements AttemptObserver {
     if (meters != null) {
       meters.attemptEnded(outcome, nanos);
     }
+  }
+
+  int count() {
+    return sinks.size();
+  }
+
+  Set<SinkKey> idle() {
+    return sinks.entrySet().stream()
+        .filter(sink -> sink.getValue().isIdle())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 }

@@ -19,8 +19,9 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @ConditionalOnAvailableEndpoint(PrometheusScrapeEndpoint.class)
 class ScrapeConfiguration {
   @Bean
-  StreamingScrapeExtension streamingScrapeExtension(PrometheusRegistry registry) {
-    return new StreamingScrapeExtension(registry);
+  StreamingScrapeExtension streamingScrapeExtension(
+      PrometheusRegistry registry, DispatchMeters sinks) {
+    return new StreamingScrapeExtension(registry, new IdleSeriesFilter(sinks));
   }
 
   @Bean

@@ -20,15 +20,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The meters of one sink. Thread-safe. */
 final class SinkMeters {
+  /** Long enough for several scrapes to see an attempt. */
+  static final Duration IDLE_AFTER = Duration.ofMinutes(5);
+
   private final MeterRegistry registry;
+  private final SinkStats stats;
   private final Tags tags;
   private final Map<String, Timer> attempts = new ConcurrentHashMap<>();
+
+  /** On the registry's monotonic clock. */
+  private volatile long busyUntil;
 
   /** Guarded by this; null after removal. */
   private @Nullable List<Meter> registered = new ArrayList<>();
 
   SinkMeters(MeterRegistry registry, SinkStats sink) {
     this.registry = registry;
+    this.stats = sink;
+    this.busyUntil = now();
     this.tags =
         Tags.of(
             MetricLabel.TENANT.key(),
@@ -93,7 +102,19 @@ final class SinkMeters {
     return then.isEmpty() ? 0 : Math.max(0, stamp.getAsLong() - then.getAsLong()) / 1000.0;
   }
 
+  /** Whether its gauges are at rest, and it has made no attempt lately. */
+  boolean isIdle() {
+    return stats.pending() + stats.deadLetters() + stats.inFlight() == 0
+        && breaker(stats) == 0
+        && now() - busyUntil >= 0;
+  }
+
+  private long now() {
+    return registry.config().clock().monotonicTime();
+  }
+
   void attemptEnded(DeliveryOutcome outcome, long nanos) {
+    busyUntil = now() + IDLE_AFTER.toNanos();
     String result =
         switch (outcome) {
           case DeliveryOutcome.Delivered delivered -> "delivered";

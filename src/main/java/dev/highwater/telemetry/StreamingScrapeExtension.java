@@ -16,8 +16,10 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.export.promethe
 @EndpointWebExtension(endpoint = PrometheusScrapeEndpoint.class)
 final class StreamingScrapeExtension {
   private final PrometheusRegistry registry;
+  private final IdleSeriesFilter filter;
 
-  StreamingScrapeExtension(PrometheusRegistry registry) {
+  StreamingScrapeExtension(PrometheusRegistry registry, IdleSeriesFilter filter) {
+    this.filter = filter;
     this.registry = registry;
   }
 
@@ -27,9 +29,11 @@ final class StreamingScrapeExtension {
     var scrape =
         new ScrapeWriter.Scrape(
             format,
-            includedNames == null
-                ? registry::scrape
-                : () -> registry.scrape(includedNames::contains));
+            () ->
+                filter.apply(
+                    includedNames == null
+                        ? registry.scrape()
+                        : registry.scrape(includedNames::contains)));
     return new WebEndpointResponse<>(scrape, format);
   }
 }

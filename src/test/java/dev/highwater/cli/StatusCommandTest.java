@@ -2,6 +2,9 @@ package dev.highwater.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,7 +111,7 @@ class StatusCommandTest extends FakeNodeFixture {
         .anyMatch(
             line -> line.matches("default/shop/orders +down +12 +2h30m +3 +answered 500, 2m ago"))
         .as("replay hint for the dead letters")
-        .contains("  java -jar highwater.jar replay default/shop");
+        .contains("  highwater replay default/shop");
   }
 
   @Test
@@ -116,5 +119,27 @@ class StatusCommandTest extends FakeNodeFixture {
     queueIs(false);
 
     assertThat(run("status")).isEqualTo(1);
+  }
+
+  @Test
+  void statusOfThousandsOfSinksFitsAScreenWithTroubleFirst() {
+    queueIs(true);
+    String sink =
+        "{\"tenant\":\"t\",\"source\":\"%s\",\"name\":\"out\",\"pending\":%d,\"deadLetters\":%d,\"breaker\":{\"state\":\"%s\"}}";
+    List<String> sinks = new ArrayList<>();
+    IntStream.range(0, 5000).forEach(i -> sinks.add(sink.formatted("idle" + i, 0, 0, "closed")));
+    sinks.add(sink.formatted("busy", 900, 0, "closed"));
+    sinks.add(sink.formatted("dead", 0, 2, "closed"));
+    sinks.add(sink.formatted("down", 1, 0, "open"));
+    responses.put("GET /api/v1/sinks", "{\"items\":" + sinks + "}");
+
+    assertThat(run("status")).isZero();
+    assertThat(out.toString().lines()).hasSizeLessThanOrEqualTo(24);
+    assertThat(out.toString())
+        .containsSubsequence("t/down/out", "t/dead/out", "t/busy/out", "t/idle0/out")
+        .contains("Sinks not shown: 4988, of which 4988 are ok");
+
+    assertThat(run("status", "--all")).isZero();
+    assertThat(out.toString()).contains("t/idle4999/out");
   }
 }

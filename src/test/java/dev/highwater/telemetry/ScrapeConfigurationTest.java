@@ -2,6 +2,7 @@ package dev.highwater.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -24,6 +25,9 @@ class ScrapeConfigurationTest {
         .withConfiguration(
             AutoConfigurations.of(
                 MetricsAutoConfiguration.class, PrometheusMetricsExportAutoConfiguration.class))
+        .withBean(
+            DispatchMeters.class,
+            () -> new DispatchMeters(new SimpleMeterRegistry(), () -> 0, Runnable::run))
         .withUserConfiguration(ScrapeConfiguration.class)
         .withPropertyValues("management.endpoints.web.exposure.include=prometheus", setting)
         .run(
