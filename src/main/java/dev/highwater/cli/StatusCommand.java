@@ -252,7 +252,7 @@ final class StatusCommand implements Callable<Integer> {
       out.println();
       out.println("Dead letters are not retried automatically. When the sink has recovered, run:");
       letters.keySet().stream()
-          .sorted(Comparator.comparing(source -> -letters.getOrDefault(source, 0L)))
+          .sorted(Comparator.comparingLong(source -> -letters.getOrDefault(source, 0L)))
           .limit(MAX_SOURCES)
           .forEach(source -> out.println("  highwater replay " + source));
     }
