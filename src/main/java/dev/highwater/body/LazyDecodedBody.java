@@ -14,7 +14,6 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.redaction.SecretLocations;
-import dev.highwater.turns.MeasuredBody;
 import java.io.Reader;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -34,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Decodes on first use, caches the result, never changes the received bytes and never throws.
  * Confined to one thread. Drop it before waiting: no budget covers the decoded copies.
  */
-public final class LazyDecodedBody implements BodyValues, MeasuredBody {
+public final class LazyDecodedBody implements BodyValues {
+  /** A body up to this size may be parsed into a tree, which takes many times its size. */
+  public static final int MAX_TREE_BYTES = 1 << 20;
+
   public static final int MAX_SCAN_DEPTH = 256;
   static final int MAX_TREE_DEPTH = 64;
   public static final int MAX_VALUE_LENGTH = 8 << 20;
@@ -335,12 +337,19 @@ public final class LazyDecodedBody implements BodyValues, MeasuredBody {
   }
 
   /** Whether reading it can take long: it has over 64 KiB as received or when decompressed. */
-  @Override
   public boolean isLarge() {
     return isOver(MAX_SMALL_BYTES);
   }
 
-  @Override
+  public boolean isOver(int bytes) {
+    return sizeUpTo(bytes) > bytes;
+  }
+
+  public int receivedBytes() {
+    return raw.length;
+  }
+
+  /** The larger of its sizes as received and decompressed. Stops counting just over the limit. */
   public long sizeUpTo(int limit) {
     ContentEncoding encoding =
         raw.length <= limit && ContentEncoding.isDeclared(headers)
@@ -373,12 +382,11 @@ public final class LazyDecodedBody implements BodyValues, MeasuredBody {
     eventsRead += count;
   }
 
-  @Override
   public long eventsRead() {
     return eventsRead;
   }
 
-  @Override
+  /** Frees the decoded copies. The next read decodes the body again. */
   public void dropCopies() {
     decoder = new BodyDecoder(headers, raw);
     claims = null;

@@ -1,6 +1,5 @@
 package dev.highwater.body;
 
-import dev.highwater.turns.ParsingTimeSlice;
 import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -26,7 +25,6 @@ final class StreamingJsonSelector {
 
   private final BytesWithCharset text;
   private final Map<PathSteps, Found> results = new HashMap<>();
-  private final ParsingTimeSlice timeSlice = new ParsingTimeSlice();
 
   StreamingJsonSelector(BytesWithCharset text) {
     this.text = text;
@@ -50,7 +48,6 @@ final class StreamingJsonSelector {
   }
 
   private Found pass(PathSteps path) {
-    timeSlice.pauseIfUsedUp();
     try (JsonParser json = text.parser(JsonDocument.LENIENT, text.trimmedEnd())) {
       Found found = json.nextToken() == null ? Found.UNREADABLE : read(json, path, 0);
       return json.nextToken() == null ? found : Found.UNREADABLE;

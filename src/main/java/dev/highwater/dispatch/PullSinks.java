@@ -6,7 +6,6 @@ import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.PendingLaneUpdate;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.pull.PullSinkSettings;
-import dev.highwater.turns.TimedStep;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +25,6 @@ public final class PullSinks {
    *
    * @param sink for {@link dev.highwater.sink.pull.PullSink#render}
    * @param credentials the secrets of its settings and transform, which its consumer may quote
-   * @param eventReading paces the reading of its items' ids and types
    */
   public record Installed(
       PullAddress address,
@@ -34,8 +32,7 @@ public final class PullSinks {
       PullSinkSettings settings,
       Sink sink,
       SinkStats stats,
-      List<String> credentials,
-      TimedStep eventReading) {
+      List<String> credentials) {
     /** Omits the credentials. */
     @Override
     public String toString() {
@@ -62,14 +59,7 @@ public final class PullSinks {
               .toList();
       installed.put(
           address,
-          new Installed(
-              address,
-              lane.id(),
-              settings,
-              next.sink(),
-              lane.stats(),
-              credentials,
-              new TimedStep(lane.source())));
+          new Installed(address, lane.id(), settings, next.sink(), lane.stats(), credentials));
     } else {
       installed.remove(address);
     }

@@ -21,12 +21,11 @@ import dev.highwater.source.EventRule;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
-import dev.highwater.turns.TimedStep;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -129,11 +128,9 @@ final class SinkInstanceFactory {
     if (!order.readsBody()) {
       return order::valueIn;
     }
-    var reading = new TimedStep(source.ref());
     return hook ->
-        reading
-            .run(LazyDecodedBody.of(hook), () -> Optional.ofNullable(order.valueIn(hook)))
-            .orElse(null);
+        CostlyWorkPool.ATTEMPTS.<@Nullable String>parse(
+            source.ref(), LazyDecodedBody.of(hook), () -> order.valueIn(hook));
   }
 
   private SinkInstance create(
@@ -165,7 +162,7 @@ final class SinkInstanceFactory {
               ProviderSignatures.of(source, definition, transform),
               source.events().equals(EventRule.NONE)
                   ? EventReader.NONE
-                  : EventReader.inTurns(source.ref(), source),
+                  : EventReader.pooled(source.ref(), source),
               need -> {
                 if (!isTolerated.test(definition.name(), need)) {
                   SinkFactoryInput.REFUSE.accept(need);

@@ -14,7 +14,6 @@
     allowedDependencies = {
       "config",
       "hook",
-      "turns",
       "redaction",
       "body",
       "body::batch",

@@ -14,7 +14,7 @@ import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.Source;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,13 +62,7 @@ final class IngestPipeline {
   private final IngestObserver observer;
 
   /** Without it, a burst of slow bodies would be verified for senders that have long gone. */
-  private final Duration maxWaitForTurn;
-
-  /**
-   * Limits how many slow verifications run at once. It is not shared with the work on verified
-   * hooks, because anyone can cause a verification, and one may wait for a key to be fetched.
-   */
-  private final LargeBodyTurns verifications = new LargeBodyTurns();
+  private final Duration maxWaitForPool;
 
   IngestPipeline(
       IntakeLimiter intakeLimiter,
@@ -78,7 +72,7 @@ final class IngestPipeline {
       HeapBodyLimit heapLimit,
       ClientAddressResolver clients,
       IngestObserver observer,
-      Duration maxWaitForTurn) {
+      Duration maxWaitForPool) {
     this.intakeLimiter = intakeLimiter;
     this.intake = intake;
     this.verdicts = verdicts;
@@ -87,7 +81,7 @@ final class IngestPipeline {
     this.maxBodyBytes = Math.min(heapLimit.bytes(), MAX_ARRAY_BYTES);
     this.clients = clients;
     this.observer = observer;
-    this.maxWaitForTurn = maxWaitForTurn;
+    this.maxWaitForPool = maxWaitForPool;
   }
 
   /**
@@ -194,7 +188,7 @@ final class IngestPipeline {
     }
     Checked checked =
         mayBeSlowToVerify(source, received)
-            ? verifyInTurn(source, received)
+            ? verifyInPoolIfCostly(source, received)
             : verify(source, received);
     return switch (checked) {
       case Checked.Event(var verdict) -> {
@@ -260,13 +254,13 @@ final class IngestPipeline {
         || source.isCostlyToRead(received.body().length);
   }
 
-  private Checked verifyInTurn(Source source, UnverifiedRequest received) {
+  private Checked verifyInPoolIfCostly(Source source, UnverifiedRequest received) {
     try {
-      return verifications.run(
+      return CostlyWorkPool.VERIFICATION.runForRequest(
           source.ref(),
           received.view(),
           source.isCostlyToRead(received.body().length),
-          maxWaitForTurn,
+          maxWaitForPool,
           () -> verify(source, received));
     } catch (TimeoutException _) {
       return new Checked.Answered(ProblemResponse.of(IngestErrorCode.OVERLOAD));

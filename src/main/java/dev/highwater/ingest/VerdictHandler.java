@@ -25,7 +25,7 @@ import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerificationFailure;
 import dev.highwater.source.signature.VerifiedRequest;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A request that fails verification is stored only if its source quarantines or flags it; both
  * have separate limits. One that came to a closed usual URL is always quarantined. Thread-safe;
- * runs on the request's thread.
+ * runs on the request's thread, which hands a costly body to a {@link CostlyWorkPool}.
  */
 final class VerdictHandler {
   /** The request attribute that marks a hook as accepted despite a failed verification. */
@@ -55,10 +55,7 @@ final class VerdictHandler {
   private final IngestObserver observer;
   private final IntakeTracer tracer;
   private final ClusterClock clock;
-  private final Duration maxWaitForTurn;
-
-  /** Limits how many large bodies are parsed at once, so that small hooks are not held up. */
-  private final LargeBodyTurns largeBodies = new LargeBodyTurns();
+  private final Duration maxWaitForPool;
 
   VerdictHandler(
       HookSubmitter intake,
@@ -67,7 +64,7 @@ final class VerdictHandler {
       IngestObserver observer,
       IntakeTracer tracer,
       ClusterClock clock,
-      Duration maxWaitForTurn) {
+      Duration maxWaitForPool) {
     this.intake = intake;
     this.sinkIds = sinkIds;
     this.limiter = limiter;
@@ -75,7 +72,7 @@ final class VerdictHandler {
     this.observer = observer;
     this.tracer = tracer;
     this.clock = clock;
-    this.maxWaitForTurn = maxWaitForTurn;
+    this.maxWaitForPool = maxWaitForPool;
   }
 
   /**
@@ -132,7 +129,7 @@ final class VerdictHandler {
     }
     var request = new Admitted(incoming, verified, rates, reservation);
     try {
-      return withTurnIfSlow(request, () -> submit(request));
+      return inPoolIfCostly(request, () -> submit(request));
     } catch (TimeoutException _) {
       return refuseOverloaded(request);
     }
@@ -207,26 +204,25 @@ final class VerdictHandler {
     return numbers;
   }
 
-  /**
-   * Runs the work at once for a small body. For a slow one it first waits for a turn at the CPU.
-   */
-  private IngestProgress withTurnIfSlow(Admitted request, Supplier<IngestProgress> work)
+  private IngestProgress inPoolIfCostly(Admitted request, Supplier<IngestProgress> work)
       throws TimeoutException {
     Source source = request.source();
     LazyDecodedBody body = request.verified().request().view();
     boolean isCostly = source.hasCostlyFilters() || source.isCostlyToRead(request.bodyBytes());
     try {
-      return largeBodies.run(source.ref(), body, isCostly, maxWaitForTurn, work);
+      return CostlyWorkPool.INTAKE.runForRequest(
+          source.ref(), body, isCostly, maxWaitForPool, work);
     } catch (WorkLimitException _) {
       // The body is small but splits into many parts. Nothing was submitted, so it can start again.
-      return largeBodies.run(source.ref(), body, /* isCostly= */ true, maxWaitForTurn, work);
+      return CostlyWorkPool.INTAKE.runForRequest(
+          source.ref(), body, /* isCostly= */ true, maxWaitForPool, work);
     }
   }
 
   private IngestProgress splitAndSubmit(Admitted request, Hook.Content content) {
     Source source = request.source();
     UnverifiedRequest received = request.verified().request();
-    var splitter = new RequestSplitter(source, content, sinkIds, null).onlyFewWithoutTurn();
+    var splitter = new RequestSplitter(source, content, sinkIds, null).onlyFewOffPool();
     return switch (splitter.split(received)) {
       case RequestSplitter.Parts parts -> {
         received.view().countEvents(parts.hooks().all().size() * source.sinks().size());

@@ -10,7 +10,6 @@
     allowedDependencies = {
       "config",
       "hook",
-      "turns",
       "redaction",
       "body",
       "body::batch",

@@ -212,7 +212,6 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
       return NO_EVENT;
     }
     ReadBudget.requireToParse(hook);
-    return sink.eventReading()
-        .run(LazyDecodedBody.of(hook), () -> EventReader.of(source).read(hook));
+    return EventReader.pooled(source.ref(), source).read(hook);
   }
 }

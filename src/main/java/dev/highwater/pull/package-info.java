@@ -7,7 +7,7 @@
     allowedDependencies = {
       "config",
       "hook",
-      "turns",
+      "task",
       "redaction",
       "body",
       "rules::expression",

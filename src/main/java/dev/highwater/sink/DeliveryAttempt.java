@@ -4,7 +4,7 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -155,10 +155,10 @@ public record DeliveryAttempt(
     return Arrays.equals(untransformed().body(), hook.content().body());
   }
 
-  /** Runs work that reads all these bytes once. If they are many, it waits for a turn. */
+  /** Runs work that reads all these bytes once. If they are many, it runs in the pool. */
   public <T> T passOver(byte[] body, Supplier<T> work) throws InterruptedException {
     return body.length > MessageClass.MAX_SMALL_BYTES
-        ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(received.source(), body.length, work)
+        ? CostlyWorkPool.ATTEMPTS.run(received.source(), 0, work)
         : work.get();
   }
 }

@@ -8,7 +8,7 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.rules.expression.ExpressionInput;
 import dev.highwater.rules.expression.ExpressionScope;
-import dev.highwater.turns.TimedStep;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,11 +32,12 @@ public interface EventReader {
   /** Takes {@link DeliveryAttempt#received}, since a transform may drop what the rules read. */
   Event read(Hook.Content received);
 
-  /** Like {@link #of}, but waits for a turn if the body is costly to read. */
-  static EventReader inTurns(SourceRef ref, ExpressionScope source) {
+  /** Like {@link #of}, but uses the pool if the body is costly to read. */
+  static EventReader pooled(SourceRef ref, ExpressionScope source) {
     EventReader reader = of(source);
-    var reading = new TimedStep(ref);
-    return received -> reading.run(LazyDecodedBody.of(received), () -> reader.read(received));
+    return received ->
+        CostlyWorkPool.ATTEMPTS.parse(
+            ref, LazyDecodedBody.of(received), () -> reader.read(received));
   }
 
   /**

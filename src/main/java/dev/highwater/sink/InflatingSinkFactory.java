@@ -1,11 +1,10 @@
 package dev.highwater.sink;
 
-import static dev.highwater.turns.LargeBodyTurns.OF_ATTEMPTS;
-
 import dev.highwater.body.ContentEncoding;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.springframework.util.unit.DataSize;
@@ -76,7 +75,7 @@ public final class InflatingSinkFactory implements SinkFactory {
       boolean isLarge = body.isLarge();
       Supplier<Long> measure = () -> encoding.inflatedLength(content.body(), maxBytes);
       long length =
-          isLarge ? OF_ATTEMPTS.runInterruptibly(content.source(), body, measure) : measure.get();
+          isLarge ? CostlyWorkPool.ATTEMPTS.run(content.source(), 0, measure) : measure.get();
       if (length < 0) {
         return new DeliveryOutcome.NotSent(
             "the body does not inflate as its Content-Encoding says", true);
@@ -89,13 +88,12 @@ public final class InflatingSinkFactory implements SinkFactory {
             "the body inflates to more than this heap allows: " + rangeOf(budgetBytes));
       }
       Supplier<DeliveryAttempt> inflate = () -> inflated(attempt, encoding, (int) length);
-      long bytes = Math.max(length, content.body().length);
       return memory.holding(
           length,
           () ->
               sink.deliver(
                   isLarge
-                      ? OF_ATTEMPTS.runInterruptibly(content.source(), bytes, inflate)
+                      ? CostlyWorkPool.ATTEMPTS.run(content.source(), 0, inflate)
                       : inflate.get()));
     }
 

@@ -9,7 +9,7 @@
       "net",
       "aws",
       "hook",
-      "turns",
+      "task",
       "redaction",
       "body",
       "body::batch",

@@ -9,7 +9,6 @@
       "net",
       "config::reload",
       "hook",
-      "turns",
       "redaction",
       "body",
       "body::batch",

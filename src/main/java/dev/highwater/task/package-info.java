@@ -1,6 +1,9 @@
-/** Background tasks, and the order in which the parts of a node start and stop. */
+/**
+ * Background tasks, the pools for costly work on bodies, and the order in which the parts of a node
+ * start and stop.
+ */
 @NullMarked
-@ApplicationModule(allowedDependencies = "store")
+@ApplicationModule(allowedDependencies = {"hook", "body", "store"})
 package dev.highwater.task;
 
 import org.jspecify.annotations.NullMarked;

@@ -16,7 +16,7 @@ import dev.highwater.queue.ClockHistory;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.RememberedVersion;
 import dev.highwater.store.codec.TimeValue;
-import dev.highwater.turns.TakenTurns;
+import dev.highwater.task.BusyPool;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -121,12 +121,12 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
-  void aLargeBatchIsComparedInATurnThatOtherSinksDoNotWaitFor() throws StoreException {
+  void aLargeBatchIsComparedInThePoolThatOtherSinksDoNotWaitFor() throws StoreException {
     FakeSink sink = configure(VERSION);
     FakeSink other = rig.sink("default", "small", "main");
     rig.start();
 
-    try (var _ = new TakenTurns()) {
+    try (var _ = new BusyPool()) {
       sendLargeBatch(5, "a");
       sendLargeBatch(4, "a");
       sendLargeBatch(3, "b");
@@ -139,12 +139,12 @@ class NewestStateTest extends KeyedOrderFixture {
   }
 
   @Test
-  void aBatchOfManySmallEventsIsComparedInATurnToo() throws StoreException {
+  void aBatchOfManySmallEventsIsComparedInThePoolToo() throws StoreException {
     FakeSink sink = configure(VERSION);
     FakeSink other = rig.sink("default", "small", "main");
     rig.start();
 
-    try (var _ = new TakenTurns()) {
+    try (var _ = new BusyPool()) {
       for (int version : new int[] {5, 4, 6}) {
         rig.acceptBodies(
             "default",

@@ -8,8 +8,6 @@ import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import dev.highwater.body.batch.Batch.End;
 import dev.highwater.body.batch.Batch.Items;
-import dev.highwater.turns.LargeBodyTurns;
-import dev.highwater.turns.ParsingTimeSlice;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +18,6 @@ final class BatchVisit {
   private final LazyDecodedBody body;
   private final List<PathSteps> lists;
   private final Predicate<BodyValues> wanted;
-  private final ParsingTimeSlice timeSlice = new ParsingTimeSlice();
   private int events;
   private boolean hasSkippedItems;
   private End end = End.ALL_VISITED;
@@ -115,10 +112,6 @@ final class BatchVisit {
   }
 
   private End runEvent(BodyValues event) {
-    if (events > 0) {
-      timeSlice.pauseIfUsedUp();
-      LargeBodyTurns.shareLongTurn();
-    }
     body.countEvents(1);
     if (++events > Batch.MAX_EVENTS) {
       end = End.UNREADABLE;

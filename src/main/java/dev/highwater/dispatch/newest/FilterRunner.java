@@ -13,7 +13,7 @@ import dev.highwater.store.ReadBudget;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.UnreadableValueException;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * seconds for a batch, and all lanes share the dispatch thread. So a long run moves to a thread of
  * its own, and only its lane waits.
  *
- * <p>Owned by the dispatch thread. Each sink has at most one such run, which holds no body until
- * its turn and shares only the queue of finished runs.
+ * <p>Owned by the dispatch thread. Each sink has at most one such run, which holds no body until it
+ * has a thread of the pool, and shares only the queue of finished runs.
  */
 public final class FilterRunner {
   private static final Logger log = LoggerFactory.getLogger(FilterRunner.class);
@@ -106,7 +106,7 @@ public final class FilterRunner {
       return known != null ? known : briefly.get();
     } catch (WorkLimitException e) {
       var run = new Run(lane, lane.source(), sink, hook.seq(), key);
-      Thread.ofVirtual().name("highwater-filter").start(() -> runInTurn(run));
+      Thread.ofVirtual().name("highwater-filter").start(() -> runInPool(run));
       sink.filterResults().expect();
       throw e;
     }
@@ -127,12 +127,12 @@ public final class FilterRunner {
     }
   }
 
-  private void runInTurn(Run run) {
+  private void runInPool(Run run) {
     Map<Check, Object> result = Map.of();
     try {
       result =
           ReadBudget.PROCESS.inBackground(
-              () -> LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(run.source(), () -> check(run)));
+              () -> CostlyWorkPool.ATTEMPTS.run(run.source(), 0, () -> check(run)));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | OutOfMemoryError e) {

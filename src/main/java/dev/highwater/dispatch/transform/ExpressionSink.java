@@ -18,7 +18,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.source.Source;
 import dev.highwater.store.ReadBudget;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -139,7 +139,7 @@ public final class ExpressionSink implements Sink {
 
   private DeliveryOutcome deliver(DeliveryAttempt attempt, int allowedBytes)
       throws InterruptedException {
-    return switch (planInTurn(attempt, allowedBytes)) {
+    return switch (planInPoolIfCostly(attempt, allowedBytes)) {
       case Send(var transformed) -> withoutCredentials(sink.deliver(transformed));
       case Withhold(var outcome) -> outcome;
       case Reserve(int bytes) -> memory.holding(bytes, () -> deliver(attempt, bytes));
@@ -157,16 +157,17 @@ public final class ExpressionSink implements Sink {
   }
 
   /**
-   * A costly expression, a large body or an envelope takes long, so it waits for a turn. The
+   * A costly expression, a large body or an envelope takes long, so it runs in the pool. The
    * envelope is loaded only then, because no budget covers the copies of waiting attempts.
    */
-  private Plan planInTurn(DeliveryAttempt attempt, int allowedBytes) throws InterruptedException {
+  private Plan planInPoolIfCostly(DeliveryAttempt attempt, int allowedBytes)
+      throws InterruptedException {
     if (filter.rules().isEmpty() && transform.isEmpty()) {
       return new Send(attempt);
     }
     boolean isCostly = filter.averageSteps() + transform.averageSteps() > Expression.COSTLY_STEPS;
     LazyDecodedBody body = LazyDecodedBody.of(attempt.received());
-    if (!isCostly && !LargeBodyTurns.OF_ATTEMPTS.needsTurn(source.ref(), body)) {
+    if (!isCostly && !CostlyWorkPool.ATTEMPTS.isCostly(source.ref(), body)) {
       var lacksEnvelope = new AtomicBoolean();
       Plan plan =
           plan(
@@ -184,13 +185,10 @@ public final class ExpressionSink implements Sink {
         return plan;
       }
     }
-    // Waits for the envelope's memory outside the turn, for which those who hold it may be waiting.
+    // Waits for the envelope's memory outside the pool, for which those who hold it may be waiting.
     Supplier<Plan> work = () -> plan(attempt, allowedBytes, envelopes);
     return ReadBudget.PROCESS.inAnyAccount(
-        () ->
-            body.storedEnvelope() == null
-                ? LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source.ref(), body, work)
-                : LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(source.ref(), work));
+        () -> CostlyWorkPool.ATTEMPTS.run(source.ref(), body.receivedBytes(), work));
   }
 
   private Plan plan(DeliveryAttempt attempt, int allowedBytes, EnvelopeSource from) {
@@ -198,7 +196,7 @@ public final class ExpressionSink implements Sink {
     try {
       HookFilter.Verdict verdict = filter.judge(input);
       if (!filter.rules().isEmpty()) {
-        LargeBodyTurns.OF_ATTEMPTS.noteEventsRead(source.ref(), input.body());
+        CostlyWorkPool.ATTEMPTS.noteEventsRead(source.ref(), input.body());
       }
       String mismatch = verdict.mismatch();
       // Without expressions, intake has decided, and the filter only picks the transform's event.

@@ -32,8 +32,7 @@ import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.signature.UnverifiedRequest;
 import dev.highwater.source.signature.VerifiedRequest;
-import dev.highwater.turns.LargeBodyTurns;
-import dev.highwater.turns.ParsingTimeSlice;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -65,7 +64,7 @@ public final class RequestSplitter {
   private static final int MAX_FILTER_STEPS = 4_000_000;
 
   /** Parts take kilobytes each before any budget counts them, and each CPU may be making some. */
-  static final int MAX_PARTS_WITHOUT_TURN = 200;
+  static final int MAX_PARTS_OFF_POOL = 200;
 
   /** Headers that are true only of the whole request, or by which consumers drop duplicates. */
   private static final Pattern OF_WHOLE_REQUEST =
@@ -122,11 +121,11 @@ public final class RequestSplitter {
   }
 
   /**
-   * Makes a split into many parts throw {@link WorkLimitException}, unless the thread has a turn.
-   * Returns this.
+   * Makes a split into many parts throw {@link WorkLimitException}, except in a {@link
+   * CostlyWorkPool}. Returns this.
    */
-  public RequestSplitter onlyFewWithoutTurn() {
-    maxParts = LargeBodyTurns.isInTurn() ? Integer.MAX_VALUE : MAX_PARTS_WITHOUT_TURN;
+  public RequestSplitter onlyFewOffPool() {
+    maxParts = CostlyWorkPool.isPoolThread() ? Integer.MAX_VALUE : MAX_PARTS_OFF_POOL;
     return this;
   }
 
@@ -208,11 +207,7 @@ public final class RequestSplitter {
     IncomingHook stored = carried.equals(envelope.text()) ? null : storeApart(envelope.text());
     HookId storedId = stored == null ? null : stored.content().id();
     List<String> listPath = list.list().asList();
-    var timeSlice = new ParsingTimeSlice();
     for (byte[] element : elements) {
-      timeSlice.pauseIfUsedUp();
-      // Filters on thousands of parts can take a minute.
-      LargeBodyTurns.shareLongTurn((long) IncomingHooks.OBJECT_BYTES_PER_HOOK * hooks.size());
       var part = new HookPart(hooks.size() + 1, count, listPath, carried, storedId);
       List<String> repeated =
           Stream.concat(inHead.stream(), envelope.secretsIn(element, list.charset()).stream())

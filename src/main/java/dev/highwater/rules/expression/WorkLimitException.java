@@ -1,7 +1,7 @@
 package dev.highwater.rules.expression;
 
 /**
- * Work on a body takes more than its thread may spend without a turn. Unlike a failure, it decides
+ * Work on a body takes more than its thread may spend outside a pool. Unlike a failure, it decides
  * nothing.
  */
 public final class WorkLimitException extends RuntimeException {

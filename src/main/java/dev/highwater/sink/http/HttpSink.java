@@ -1,7 +1,5 @@
 package dev.highwater.sink.http;
 
-import dev.highwater.body.LazyDecodedBody;
-import dev.highwater.hook.Headers;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.redaction.CredentialMasker;
@@ -16,7 +14,7 @@ import dev.highwater.sink.http.auth.TokenUnavailableException;
 import dev.highwater.sink.http.transport.Deadline;
 import dev.highwater.sink.http.transport.HttpTransport;
 import dev.highwater.sink.http.transport.Response;
-import dev.highwater.turns.TimedStep;
+import dev.highwater.task.CostlyWorkPool;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -25,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Posts hooks to one URL. The attempt's thread builds the request and waits for the response. */
 final class HttpSink implements Sink {
+  /** Masking a longer error page can take milliseconds, for every attempt in flight. */
+  private static final int MAX_QUICKLY_MASKED_BYTES = 1 << 10;
+
   private final HttpSinkSettings settings;
   private final HttpRequestBuilder writer;
   private final RequestSigner signer;
@@ -33,7 +34,6 @@ final class HttpSink implements Sink {
   private final HttpTransport transport;
   private final HttpOutcomeMapper outcomes;
   private final SinkAttemptBounds bounds;
-  private final TimedStep masking;
 
   HttpSink(
       SourceRef source,
@@ -53,7 +53,6 @@ final class HttpSink implements Sink {
     this.transport = transport;
     this.outcomes = outcomes;
     this.bounds = bounds;
-    this.masking = new TimedStep(source);
   }
 
   @Override
@@ -120,8 +119,11 @@ final class HttpSink implements Sink {
         success.isErrorStatus(status)
             ? outcomes.refused(response.head(), hint == null ? objection : hint)
             : outcomes.retry(response.head(), objection);
-    var page = new LazyDecodedBody(Headers.none(), response.body());
-    return failure.withResponse(masking.run(page, () -> excerptOf(attempt, response)));
+    Supplier<ResponseExcerpt> excerpt = () -> excerptOf(attempt, response);
+    return failure.withResponse(
+        response.body().length > MAX_QUICKLY_MASKED_BYTES
+            ? CostlyWorkPool.ATTEMPTS.runToEnd(attempt.received().source(), 0, excerpt)
+            : excerpt.get());
   }
 
   private ResponseExcerpt excerptOf(DeliveryAttempt attempt, Response response) {

@@ -6,9 +6,9 @@ import dev.highwater.rules.expression.ExpressionException;
 import dev.highwater.rules.expression.ResponseInput;
 import dev.highwater.sink.http.transport.Response;
 import dev.highwater.sink.http.transport.ResponseLimit;
-import dev.highwater.turns.TimedStep;
-import java.util.Optional;
+import dev.highwater.task.CostlyWorkPool;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a response means that the hook was delivered. Thread-safe. */
@@ -17,7 +17,7 @@ final class SuccessRule {
   /** A response is drained up to 64 KiB, so that the connection can be reused. */
   private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
-  private final TimedStep condition;
+  private final SourceRef source;
   private final Set<Integer> statuses;
   private final @Nullable Expression when;
   private final boolean conditionJudgesStatus;
@@ -29,7 +29,7 @@ final class SuccessRule {
    * @throws IllegalArgumentException if the expression is invalid
    */
   SuccessRule(SourceRef source, SuccessSettings settings) {
-    this.condition = new TimedStep(source);
+    this.source = source;
     this.statuses = settings.statuses();
     this.when =
         settings.when() == null
@@ -75,9 +75,10 @@ final class SuccessRule {
     }
     var input =
         new ResponseInput(response.status(), ErrorResponse.headersOf(response), response.body());
-    return condition
-        .run(input.body(), () -> Optional.ofNullable(objection(when, input)))
-        .orElse(null);
+    Supplier<@Nullable String> test = () -> objection(when, input);
+    return when.averageSteps() > Expression.COSTLY_STEPS
+        ? CostlyWorkPool.ATTEMPTS.runToEnd(source, 0, test)
+        : CostlyWorkPool.ATTEMPTS.parse(source, input.body(), test);
   }
 
   private static @Nullable String objection(Expression when, ResponseInput input) {

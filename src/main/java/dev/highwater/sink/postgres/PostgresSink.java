@@ -11,7 +11,7 @@ import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkAttemptBounds;
 import dev.highwater.sink.SinkFactoryInput;
-import dev.highwater.turns.TimedStep;
+import dev.highwater.task.CostlyWorkPool;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class PostgresSink implements Sink {
   private final SinkFactoryInput spec;
   private final Duration timeout;
-  private final TimedStep building;
   private final SharedConnections<PostgresEndpoint, BatchWriter>.Membership endpoint;
 
   PostgresSink(
@@ -40,7 +39,6 @@ final class PostgresSink implements Sink {
       SharedConnections<PostgresEndpoint, BatchWriter>.Membership endpoint) {
     this.spec = spec;
     this.timeout = timeout;
-    this.building = new TimedStep(spec.source());
     this.endpoint = endpoint;
   }
 
@@ -48,8 +46,10 @@ final class PostgresSink implements Sink {
   public DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException {
     EventReader.Event event = spec.events().read(attempt.received());
     InboxRow row =
-        building.run(
-            LazyDecodedBody.of(attempt.received()), () -> InboxRow.of(spec, attempt, event));
+        CostlyWorkPool.ATTEMPTS.parse(
+            attempt.received().source(),
+            LazyDecodedBody.of(attempt.received()),
+            () -> InboxRow.of(spec, attempt, event));
     Duration allowed = AttemptTimeout.forSize(timeout, row.size());
     long deadline = System.nanoTime() + allowed.toNanos();
     var unanswered = new AtomicInteger();

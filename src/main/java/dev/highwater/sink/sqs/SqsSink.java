@@ -69,7 +69,7 @@ final class SqsSink implements Sink {
     if (message.bytes() > settings.maxBytes().toBytes()) {
       return outcomes.tooLarge(message.bytes());
     }
-    // Reading the group's id may wait for a turn, which must not use up the timeout.
+    // Reading the group's id may wait for the pool, which must not use up the timeout.
     SendMessageRequest request = request(message, attempt);
     Duration timeout = AttemptTimeout.forSize(settings.timeout(), message.bytes());
     try {

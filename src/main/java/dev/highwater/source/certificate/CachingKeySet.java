@@ -6,7 +6,9 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.source.signature.key.KeySet;
 import dev.highwater.source.signature.key.SenderKeys;
 import dev.highwater.source.signature.key.SignedBytes;
+import dev.highwater.task.CostlyWorkPool;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -168,11 +170,17 @@ final class CachingKeySet implements SenderKeys {
   }
 
   private Result fetchAndCheck(Fetch fetch, boolean isKnown, SignedBytes signed, int heldBytes) {
+    // By id alone: the repeated verification must not fetch again because the keys are now fresh.
     ProviderFetchCoordinator.Outcome<Keys> outcome =
-        failures.around(
-            source,
-            () -> fetches.get(fetch, isKnown, heldBytes, server.host(), () -> download(fetch.id())),
-            fetches::lastingFailure);
+        CostlyWorkPool.awaitOffPool(
+            List.of(this, fetch.id()),
+            () ->
+                failures.around(
+                    source,
+                    () ->
+                        fetches.get(
+                            fetch, isKnown, heldBytes, server.host(), () -> download(fetch.id())),
+                    fetches::lastingFailure));
     return switch (outcome) {
       case ProviderFetchCoordinator.Fetched(var keys) -> new Checked(keys.verifies().test(signed));
       case ProviderFetchCoordinator.RetryLater(var after) -> new Unavailable(after);

@@ -4,10 +4,11 @@ import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -144,12 +145,17 @@ final class ProviderFetchCoordinator<K, V> {
    * @param heldBytes the size of the request body held while waiting
    * @param host for logging
    */
-  @SuppressWarnings("ReferenceEquality") // whose future it is
   Outcome<V> get(K key, boolean isKnown, int heldBytes, String host, Callable<V> work) {
     Outcome<V> recent = recent(key);
-    if (recent != null) {
-      return recent;
-    }
+    return recent != null
+        ? recent
+        : CostlyWorkPool.awaitOffPool(
+            List.of(this, key), () -> fetchOrJoin(key, isKnown, heldBytes, host, work));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // whose future it is
+  private Outcome<V> fetchOrJoin(
+      K key, boolean isKnown, int heldBytes, String host, Callable<V> work) {
     if (!limits.waiters().enter(source, heldBytes)) {
       return new RetryLater<>(BUSY_RETRY_AFTER);
     }
@@ -161,10 +167,10 @@ final class ProviderFetchCoordinator<K, V> {
         return new RetryLater<>(BUSY_RETRY_AFTER);
       }
       if (shared != own) {
-        return LargeBodyTurns.whileWaiting(shared::join);
+        return shared.join();
       }
       var task = FetchTask.start(work, limits.timeout(), () -> limits.slots().release(source));
-      LargeBodyTurns.whileWaiting(() -> own.complete(await(task, host)));
+      own.complete(await(task, host));
       return own.join();
     } finally {
       // Otherwise an Error would leave the others waiting.

@@ -32,7 +32,7 @@ import dev.highwater.source.ProviderRegistry;
 import dev.highwater.source.Source;
 import dev.highwater.source.config.SourceFixture;
 import dev.highwater.source.signature.UnverifiedRequest;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.CostlyWorkPool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -593,26 +593,27 @@ class RequestSplitterTest {
   }
 
   @Test
-  void manyPartsAreMadeOnlyInATurn() throws TimeoutException {
+  void manyPartsAreMadeOnlyInThePool() throws TimeoutException {
     Source source = source("$");
     var few =
         request(
             "/webhooks/shop",
-            Collections.nCopies(RequestSplitter.MAX_PARTS_WITHOUT_TURN, 1).toString());
+            Collections.nCopies(RequestSplitter.MAX_PARTS_OFF_POOL, 1).toString());
     var many =
         request(
             "/webhooks/shop",
-            Collections.nCopies(RequestSplitter.MAX_PARTS_WITHOUT_TURN + 1, 1).toString());
+            Collections.nCopies(RequestSplitter.MAX_PARTS_OFF_POOL + 1, 1).toString());
     Function<UnverifiedRequest, RequestSplitter.Outcome> split =
         request ->
             new RequestSplitter(source, contentOf(source, request), (_, _) -> 1, null)
-                .onlyFewWithoutTurn()
+                .onlyFewOffPool()
                 .split(request);
 
-    RequestSplitter.Outcome inTurn =
-        new LargeBodyTurns().run(SHOP, many.view(), true, Duration.ZERO, () -> split.apply(many));
+    RequestSplitter.Outcome inPool =
+        CostlyWorkPool.INTAKE.runForRequest(
+            SHOP, many.view(), true, Duration.ZERO, () -> split.apply(many));
 
-    assertThat(inTurn).isInstanceOf(RequestSplitter.Parts.class);
+    assertThat(inPool).isInstanceOf(RequestSplitter.Parts.class);
     assertThat(split.apply(few)).isInstanceOf(RequestSplitter.Parts.class);
     assertThatThrownBy(() -> split.apply(many)).isInstanceOf(WorkLimitException.class);
   }

@@ -24,7 +24,8 @@ import dev.highwater.source.Source;
 import dev.highwater.store.ReadAccount;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.UsedReadBudget;
-import dev.highwater.turns.LargeBodyTurns;
+import dev.highwater.task.BusyPool;
+import dev.highwater.task.CostlyWorkPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ class StoredEnvelopesTest {
   }
 
   @Test
-  void attemptsThatMustLoadAnEnvelopeTakeTurnsAndCanBeInterrupted() throws Exception {
+  void attemptsThatMustLoadAnEnvelopeUseThePoolAndCanBeInterrupted() throws Exception {
     int cpus = Runtime.getRuntime().availableProcessors();
     List<FutureTask<DeliveryOutcome>> attempts = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
@@ -81,9 +82,10 @@ class StoredEnvelopesTest {
         attempts.add(new FutureTask<>(() -> other.deliver(PART)));
         Thread thread = Thread.ofPlatform().daemon().start(attempts.getLast());
         threads.add(thread);
-        await().until(() -> thread.getState() == Thread.State.WAITING);
+        await().until(() -> BusyPool.isWaiting(thread));
       }
 
+      queried.join();
       assertThat(queries.get()).isBetween(1, Math.max(1, cpus - 1));
       threads.getLast().interrupt();
       assertThatThrownBy(attempts.getLast()::get).hasCauseInstanceOf(InterruptedException.class);
@@ -96,7 +98,7 @@ class StoredEnvelopesTest {
   }
 
   @Test
-  void anAttemptThatWaitsForMemoryLeavesItsTurnToThoseWhoHoldIt() throws Exception {
+  void anAttemptThatWaitsForMemoryLeavesThePoolToThoseWhoHoldIt() throws Exception {
     isLocal = true;
     List<FutureTask<DeliveryOutcome>> attempts = new ArrayList<>();
     try (var _ = UsedReadBudget.take()) {
@@ -107,8 +109,7 @@ class StoredEnvelopesTest {
       await().until(() -> ReadBudget.PROCESS.waiting() >= attempts.size());
 
       var turn =
-          new FutureTask<>(
-              () -> LargeBodyTurns.OF_ATTEMPTS.runInterruptibly(ENVELOPE.source(), () -> true));
+          new FutureTask<>(() -> CostlyWorkPool.ATTEMPTS.run(ENVELOPE.source(), 0, () -> true));
       Thread.startVirtualThread(turn);
       assertThat(turn).succeedsWithin(NOT_FOREVER);
     }

@@ -19,7 +19,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
 import dev.highwater.sink.egress.EgressPolicy;
-import dev.highwater.turns.TakenTurns;
+import dev.highwater.task.BusyPool;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -149,14 +149,14 @@ class SuccessRuleTest {
   }
 
   @Test
-  void onlyAResponseThatInflatesToALargeOneWaitsForATurn() throws Exception {
+  void onlyAResponseThatInflatesToALargeOneWaitsForThePool() throws Exception {
     String padded = "{\"ok\":true,\"n\":" + new Random(1).ints(30_000, 0, 4).boxed().toList() + "}";
     String gzip = new String(ExpressionFixtures.gzip(padded), ISO_8859_1);
     var large = new FutureTask<>(() -> deliver(OK, 200, gzip, "Content-Encoding: gzip"));
-    try (var _ = TakenTurns.medium()) {
+    try (var _ = new BusyPool()) {
       Thread attempt = Thread.ofPlatform().daemon().start(large);
 
-      await().until(() -> Arrays.toString(attempt.getStackTrace()).contains("LargeBodyTurns"));
+      await().until(() -> Arrays.toString(attempt.getStackTrace()).contains("CostlyWorkPool"));
       assertDelivered(deliver(OK, 200, "{\"ok\":true}"), 200);
       assertThat(large.isDone()).isFalse();
     }

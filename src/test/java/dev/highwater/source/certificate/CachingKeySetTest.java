@@ -11,11 +11,14 @@ import dev.highwater.source.Source;
 import dev.highwater.source.config.YamlSource;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.key.KeySet;
+import dev.highwater.task.CostlyWorkPool;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,6 +139,27 @@ class CachingKeySetTest {
     assertThat(server.fetches()).isEqualTo(2);
     server.advance(CachingKeySet.MAX_AGE_IN_OUTAGE);
     assertThat(send(OLD)).isEqualTo("unavailable");
+  }
+
+  @Test
+  void aCostlyVerificationFetchesOnceAndHoldsNoThreadMeanwhile() throws Exception {
+    var pool = CostlyWorkPool.VERIFICATION;
+    var stacks = new AtomicReference<String>();
+    server.duringFetch(
+        () ->
+            stacks.set(
+                Thread.getAllStackTraces().entrySet().stream()
+                    .filter(thread -> thread.getKey().getName().startsWith("highwater-intake-"))
+                    .map(thread -> Arrays.toString(thread.getValue()))
+                    .collect(Collectors.joining())));
+    server.publish(OLD);
+
+    assertThat(pool.run(source.ref(), 0, () -> send(NEW))).isEqualTo("no_match");
+    assertThat(server.fetches()).isEqualTo(1);
+    assertThat(stacks.get()).isNotEmpty().doesNotContain("CachingKeySet");
+
+    server.publish(NEW);
+    assertThat(pool.run(source.ref(), 0, () -> send(NEW))).isEqualTo("verified");
   }
 
   @Test

@@ -14,7 +14,7 @@ import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.TestAttempts;
-import dev.highwater.turns.TakenTurns;
+import dev.highwater.task.BusyPool;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +24,7 @@ import org.springframework.util.unit.DataSize;
 
 /** The steps of an attempt that pass over a large body leave a CPU to intake. */
 @Tag("fast")
-class AttemptTurnsTest {
+class CostlyAttemptsTest {
 
   /** Reads the message key, as a broker's sink does. */
   private static final class KeyedSinkFactory implements SinkFactory {
@@ -71,10 +71,10 @@ class AttemptTurnsTest {
     var delivered = new DeliveryOutcome.Delivered(detail);
     var large = new FutureTask<>(() -> sink.deliver(paddedBy(300_000)));
 
-    try (var _ = TakenTurns.medium()) {
+    try (var _ = new BusyPool()) {
       assertThat(sink.deliver(paddedBy(2_000))).isEqualTo(delivered);
       Thread thread = Thread.ofPlatform().daemon().start(large);
-      await().until(() -> large.isDone() || thread.getState() == Thread.State.WAITING);
+      await().until(() -> large.isDone() || BusyPool.isWaiting(thread));
       assertThat(large.isDone()).isNotEqualTo(waits);
     }
 
