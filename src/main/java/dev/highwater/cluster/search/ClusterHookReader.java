@@ -152,12 +152,6 @@ final class ClusterHookReader {
       }
       return List.copyOf(discarded);
     }
-
-    DeliverySummary summary(long seq) {
-      return DeliverySummary.of(
-          deliveries(seq).stream().map(HookWithDeliveries.SinkDelivery::delivery).toList(),
-          !discardedSinks().isEmpty());
-    }
   }
 
   /** Leaves out hooks that no longer exist. */
@@ -216,6 +210,7 @@ final class ClusterHookReader {
             shortlist == null
                 ? HookIndexQueries.newest(tx, sources, below, size)
                 : shortlist.stream().filter(seq -> seq < below).limit(size).toList();
+        seqs = seqs.stream().filter(seq -> seq >= criteria.fromSeq()).toList();
         OptionalLong rest = offer(matches(seqs));
         if (rest.isPresent() || seqs.size() < size) {
           return rest;
@@ -243,7 +238,8 @@ final class ClusterHookReader {
                 SELECT CASE WHEN bool_or(state = {DEAD}) THEN 'DEAD'
                   WHEN bool_or(state = {PENDING}) THEN 'PENDING' ELSE 'DELIVERED' END AS state,
                   coalesce(sum(octet_length(detail)), 0) AS detail_bytes
-                FROM hw_delivery WHERE hook_id = h.id AND sink <> ?) d
+                FROM hw_delivery WHERE hook_id = h.id AND sink <> ?
+                  AND (split_part(sink, '/', 3) = ?) IS NOT FALSE) d
               WHERE seq = ANY (?) AND received_at BETWEEN ? AND ?
                 AND (tenant = ?) IS NOT FALSE AND (source = ?) IS NOT FALSE
               ORDER BY seq DESC""",
@@ -255,6 +251,7 @@ final class ClusterHookReader {
                       row.getLong("detail_bytes"),
                       AggregateDeliveryStatus.valueOf(row.getString("state"))),
               SinkPath.ARCHIVE,
+              criteria.sink(),
               seqs.stream().mapToLong(Long::longValue).toArray(),
               criteria.since(),
               criteria.until(),
@@ -303,15 +300,17 @@ final class ClusterHookReader {
 
     private void offer(Match match, ValuePrefix content, Routing routing) throws SQLException {
       try {
-        DeliverySummary deliveries = routing.summary(match.seq());
-        if (!criteria.matches(deliveries)) {
+        var all = routing.deliveries(match.seq());
+        DeliverySummary deliveries = criteria.select(all, routing.discardedSinks());
+        if (deliveries == null) {
           return;
         }
         Optional<HookHead> hook = hooks.head(tx, match.id(), match.seq(), content);
         if (hook.isPresent() && collector.needsBody(hook.get())) {
           hook = hooks.whole(tx, hook.get());
         }
-        hook.ifPresent(found -> collector.offer(found, deliveries));
+        hook.filter(found -> criteria.matchesGroup(found, all))
+            .ifPresent(found -> collector.offer(found, deliveries));
       } catch (UnreadableValueException e) {
         collector.corrupt(match.seq(), match.id(), String.valueOf(e.getMessage()));
       }

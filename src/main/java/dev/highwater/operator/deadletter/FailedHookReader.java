@@ -8,6 +8,9 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.notification.NotificationService;
+import dev.highwater.operator.http.ApiException;
+import dev.highwater.operator.search.HookProgress;
+import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookWithDeliveries;
 import dev.highwater.redaction.RequestSecrets;
@@ -24,7 +27,7 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what only its hook can tell about a failed delivery. Thread-safe. */
-record FailedHookReader(
+public record FailedHookReader(
     FailedDeliveryReader reader,
     HookSearch hooks,
     SourceDirectory sources,
@@ -79,10 +82,42 @@ record FailedHookReader(
     return found;
   }
 
+  /**
+   * Narrows a search of one sink's deliveries to a group of failures.
+   *
+   * @throws ApiException if no group can have that id
+   */
+  public HookQuery inGroup(HookQuery query, String id) {
+    FailureState state = FailureGroup.stateOf(id);
+    if (state == null) {
+      throw ApiException.notFound("There is no such group; take its id from the list of failures.");
+    }
+    return query.inGroup(
+        state == FailureState.DEAD ? HookProgress.DEAD : HookProgress.RETRYING,
+        (whole, delivery) ->
+            FailureGroup.of(
+                    state,
+                    Failure.of(delivery),
+                    describeLoaded(whole, Failure.responseOf(delivery)))
+                .id()
+                .equals(id));
+  }
+
   private FailedHook describe(HookHead start, @Nullable ResponseExcerpt response)
       throws StoreException {
-    EventRule rule = sources.eventRuleOf(start.content());
-    HookHead head = hooks.withEventFields(start, rule);
+    HookHead head = hooks.withEventFields(start, sources.eventRuleOf(start.content()));
+    if (response != null
+        && response.isText()
+        && !head.isWhole()
+        && sources.hasSecretFields(head.content())) {
+      HookWithDeliveries whole = hooks.find(head.content().id());
+      return whole == null ? describeLoaded(head, null) : describeLoaded(whole.head(), response);
+    }
+    return describeLoaded(head, response);
+  }
+
+  private FailedHook describeLoaded(HookHead head, @Nullable ResponseExcerpt response) {
+    EventRule rule = sources.eventRuleOf(head.content());
     var headers = sources.secretsOf(head.content()).masked().headers();
     var body = rule.shownBodyOf(head);
     return new FailedHook(
@@ -93,17 +128,9 @@ record FailedHookReader(
   }
 
   /** A consumer may quote a secret, also in an escaped form that only the parsed message shows. */
-  private String messageOf(HookHead head, ResponseExcerpt response) throws StoreException {
+  private String messageOf(HookHead head, ResponseExcerpt response) {
     Hook.Content hook = head.content();
-    boolean needsBody = sources.hasSecretFields(hook);
-    if (needsBody && !head.isWhole()) {
-      HookWithDeliveries whole = hooks.find(hook.id());
-      if (whole == null) {
-        return "";
-      }
-      hook = whole.hook().content();
-    }
-    if (needsBody) {
+    if (sources.hasSecretFields(hook)) {
       ReadBudget.requireToParse(hook);
     }
     RequestSecrets secrets = sources.quotableSecretsOf(hook, notifications.credentials());

@@ -57,7 +57,8 @@ final class HookByStatusScan {
                   && rows.add(RowKind.ORDER, sinkIds)
                   && rows.add(RowKind.DUE, sinkIds);
           // A header search may read many hooks anyway, so the index would only add cost.
-          case DELIVERED -> query.header() == null && rows.addDelivered(query);
+          case DELIVERED ->
+              query.header() == null && query.sink() == null && rows.addDelivered(query);
         };
     return all ? rows.found.build().sorted().distinct().toArray() : null;
   }

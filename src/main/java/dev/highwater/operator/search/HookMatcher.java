@@ -22,6 +22,7 @@ public final class HookMatcher {
   private final SourceDirectory sources;
   private final List<Glob> types;
   private final @Nullable BodyText text;
+  private final @Nullable WholeWords words;
   private HookPage.Scanned scanned = HookPage.Scanned.NOTHING;
 
   public HookMatcher(HookQuery query, SourceDirectory sources) {
@@ -29,6 +30,7 @@ public final class HookMatcher {
     this.sources = sources;
     this.types = query.eventType() == null ? List.of() : typesIn(query.eventType());
     this.text = query.text() == null ? null : new BodyText(query.text());
+    this.words = query.words() == null ? null : new WholeWords(query.words());
   }
 
   /** Includes the whole text, because a type may itself have a comma. */
@@ -54,19 +56,26 @@ public final class HookMatcher {
       if (start.neededMore() || !eventMatches) {
         return start.neededMore();
       }
-      if (text != null) {
+      if (text != null || words != null || query.group() != null) {
         return true;
       }
     }
     return EventFieldReads.reserve(head, sources.eventRuleOf(head.content().source()));
   }
 
+  /**
+   * Tests all but the deliveries.
+   *
+   * @throws dev.highwater.store.codec.UnreadableValueException if the query's words might be where
+   *     they cannot be read
+   */
   public boolean matches(HookHead head) {
     Hook.Content hook = head.content();
     scanned = new HookPage.Scanned(scanned.hooks() + 1, hook.arrivedAt());
     return matchesHeaders(hook)
         && (!testsEvent() || matchesEvent(hook, shownBodyOf(head)))
-        && matchesText(hook);
+        && matchesText(hook)
+        && (words == null || words.isIn(hook));
   }
 
   private boolean matchesHeaders(Hook.Content hook) {

@@ -3,6 +3,7 @@ package dev.highwater.operator.search;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
@@ -14,6 +15,7 @@ import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -41,6 +43,7 @@ final class HookPageScan implements AutoCloseable {
   private final ReverseDeliveryReader deliveries;
   private final List<HookSummary> found = new ArrayList<>();
   private final List<CorruptHook> corrupt = new ArrayList<>();
+  private final Map<SourceRef, Map<Integer, String>> sinkNames = new HashMap<>();
   private final long startNanos;
   private int examined;
   private long bytes;
@@ -101,7 +104,7 @@ final class HookPageScan implements AutoCloseable {
 
   private void examine(long seq) throws StoreException {
     Map<Integer, Delivery> bySink = null;
-    if (query.state() != null) {
+    if (query.state() != null && query.sink() == null) {
       bySink = deliveries.of(seq);
       // Only the hook's row shows a discarded delivery, so it may match in either way.
       if (!query.matches(DeliverySummary.of(bySink.values(), false))
@@ -124,8 +127,13 @@ final class HookPageScan implements AutoCloseable {
     bytes += hook.bodyBytes();
     if (matcher.matches(hook)) {
       bySink = bySink == null ? deliveries.of(seq) : bySink;
-      var summary = DeliverySummary.of(bySink.values(), !discardedSinks(hook, bySink).isEmpty());
-      if (query.matches(summary)) {
+      SourceRef source = hook.content().source();
+      if (!sinkNames.containsKey(source)) {
+        sinkNames.put(source, LocalHookSearch.namesOf(handle, source));
+      }
+      var named = LocalHookSearch.named(hook, bySink, sinkNames.get(source));
+      DeliverySummary summary = query.select(named.deliveries(), named.discardedSinks());
+      if (summary != null && query.matchesGroup(hook, named.deliveries())) {
         found.add(matcher.summaryOf(hook, summary));
       }
     }

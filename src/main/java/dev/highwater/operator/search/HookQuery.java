@@ -1,9 +1,14 @@
 package dev.highwater.operator.search;
 
+import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
+import dev.highwater.hook.HookHead;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.operator.search.HookWithDeliveries.SinkDelivery;
 import dev.highwater.source.EventIds;
+import java.util.List;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param eventId the exact id
  * @param eventType one type, or several with commas, in any case; {@code *} matches any text
  * @param text to find in the body, in any case
+ * @param sink a hook must have a delivery to it, which alone decides its state and progress
+ * @param group tests that delivery and its whole hook for a group of failures
+ * @param words like {@code text}, but see {@link WholeWords}. Secrets are not masked for it
+ * @param fromSeq the lowest seq
  */
 public record HookQuery(
     @Nullable String tenant,
@@ -26,7 +35,11 @@ public record HookQuery(
     @Nullable String eventId,
     @Nullable String eventType,
     @Nullable String text,
-    @Nullable HookProgress progress) {
+    @Nullable HookProgress progress,
+    @Nullable String sink,
+    @Nullable BiPredicate<HookHead, Delivery> group,
+    @Nullable String words,
+    long fromSeq) {
   public static final HookQuery ALL = new HookQuery(null, null, null, 0, Long.MAX_VALUE, null);
 
   /**
@@ -57,6 +70,23 @@ public record HookQuery(
     }
   }
 
+  /** Creates a query for hooks, whatever their sinks. */
+  public HookQuery(
+      @Nullable String tenant,
+      @Nullable String source,
+      @Nullable AggregateDeliveryStatus state,
+      long since,
+      long until,
+      @Nullable Header header,
+      @Nullable String eventId,
+      @Nullable String eventType,
+      @Nullable String text,
+      @Nullable HookProgress progress) {
+    this(
+        tenant, source, state, since, until, header, eventId, eventType, text, progress, null, null,
+        null, 0);
+  }
+
   /** Creates a query without criteria for the event or the body. */
   public HookQuery(
       @Nullable String tenant,
@@ -73,6 +103,32 @@ public record HookQuery(
         source.tenant(), source.name(), null, 0, Long.MAX_VALUE, null, eventId, null, null, null);
   }
 
+  /** Returns a copy for the hooks from that seq on, and of that source unless it is null. */
+  public HookQuery narrowed(@Nullable SourceRef to, long seq) {
+    return new HookQuery(
+        to == null ? tenant : to.tenant(),
+        to == null ? source : to.name(),
+        state,
+        since,
+        until,
+        header,
+        eventId,
+        eventType,
+        text,
+        progress,
+        sink,
+        group,
+        words,
+        seq);
+  }
+
+  /** Returns a copy for the deliveries with that progress which pass the test. */
+  public HookQuery inGroup(HookProgress failed, BiPredicate<HookHead, Delivery> test) {
+    return new HookQuery(
+        tenant, source, state, since, until, header, eventId, eventType, text, failed, sink, test,
+        words, fromSeq);
+  }
+
   /** What to look up in the event index; null if any id matches. */
   public @Nullable String indexedEventId() {
     return eventId == null ? null : EventIds.indexedAs(eventId);
@@ -83,7 +139,24 @@ public record HookQuery(
         && (source == null || source.equals(ref.name()));
   }
 
-  public boolean matches(DeliverySummary deliveries) {
+  /** Summarizes the deliveries that the query is about; null if they do not match. */
+  public @Nullable DeliverySummary select(List<SinkDelivery> deliveries, List<String> discarded) {
+    var summary =
+        DeliverySummary.bySink(
+            deliveries.stream().filter(one -> sink == null || sink.equals(one.sink())).toList(),
+            discarded.stream().filter(name -> sink == null || sink.equals(name)).toList());
+    boolean lacksSink =
+        sink != null && summary.sinks().isEmpty() && progress != HookProgress.FILTERED;
+    return !lacksSink && matches(summary) ? summary : null;
+  }
+
+  public boolean matchesGroup(HookHead hook, List<SinkDelivery> deliveries) {
+    return group == null
+        || deliveries.stream()
+            .anyMatch(one -> one.sink().equals(sink) && group.test(hook, one.delivery()));
+  }
+
+  boolean matches(DeliverySummary deliveries) {
     return (state == null || state == deliveries.progress().state())
         && (progress == null || progress == deliveries.progress());
   }

@@ -89,7 +89,15 @@ public final class LocalHookSearch implements HookSearch {
       long last = Math.min(detector.durableSeq(), below - 1);
       var search =
           new SeqByTimeSearch(handle, queue.arrivals(), query.since(), query.until(), last);
-      page = page(handle, query, search.ranges(), limit);
+      List<SeqByTimeSearch.Range> ranges =
+          search.ranges().stream()
+              .filter(range -> range.end() > query.fromSeq())
+              .map(
+                  range ->
+                      new SeqByTimeSearch.Range(
+                          Math.max(range.from(), query.fromSeq()), range.end()))
+              .toList();
+      page = page(handle, query, ranges, limit);
     } catch (UnreadableValueException e) {
       throw new StoreException("an index row is corrupt: " + e.getMessage(), e);
     }
@@ -251,12 +259,14 @@ public final class LocalHookSearch implements HookSearch {
     if (hook == null) {
       return null;
     }
-    Map<Integer, String> names = namesOf(handle, hook.content().source());
-    Function<Integer, String> nameOf = sinkId -> names.getOrDefault(sinkId, "#" + sinkId);
-    Map<Integer, Delivery> bySink;
     try (var deliveries = new ReverseDeliveryReader(handle, seq)) {
-      bySink = deliveries.of(seq);
+      return named(hook, deliveries.of(seq), namesOf(handle, hook.content().source()));
     }
+  }
+
+  static HookWithDeliveries named(
+      HookHead hook, Map<Integer, Delivery> bySink, Map<Integer, String> names) {
+    Function<Integer, String> nameOf = sinkId -> names.getOrDefault(sinkId, "#" + sinkId);
     return new HookWithDeliveries(
         hook,
         bySink.values().stream()
@@ -265,8 +275,7 @@ public final class LocalHookSearch implements HookSearch {
         HookPageScan.discardedSinks(hook, bySink).stream().map(nameOf).toList());
   }
 
-  private static Map<Integer, String> namesOf(StoreHandle handle, SourceRef source)
-      throws StoreException {
+  static Map<Integer, String> namesOf(StoreHandle handle, SourceRef source) throws StoreException {
     Map<Integer, String> names = new HashMap<>();
     handle
         .rows(RowKind.SINK_BY_NAME)
