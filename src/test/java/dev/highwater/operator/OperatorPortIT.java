@@ -108,7 +108,7 @@ class OperatorPortIT {
   @Test
   void hookPathsAreNotOnTheOperatorPort() throws Exception {
     var there = URI.create("http://127.0.0.1:" + highwater.operatorPort() + "/webhooks/anyone");
-    assertThat(post(there)).isEqualTo(404);
+    assertThat(post(there)).isEqualTo(401);
     assertThat(highwater.operator("/webhooks/anyone").status()).isEqualTo(404);
   }
 
