@@ -48,6 +48,9 @@ public record HookPath(String prefix, boolean hasToken, String subPath) {
 
   /** The token of the catch URL to which the hook was sent, or null. */
   public static @Nullable String tokenOf(Hook.Content hook) {
+    if (!hook.target().contains("/in/")) {
+      return null;
+    }
     HookPath path = of(hook.source(), hook.target());
     Matcher token = TOKEN.matcher(hook.target());
     return path.hasToken() && token.find(path.prefix().length() - 1) ? token.group() : null;

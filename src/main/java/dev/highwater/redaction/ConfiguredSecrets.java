@@ -5,11 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -108,19 +109,22 @@ public final class ConfiguredSecrets {
    * therefore repeat.
    */
   List<String> repeatableIn(Hook.Content hook) {
-    return values.stream()
-        .filter(
-            value ->
-                ofUrls.contains(value)
-                    || hook.target().contains(value)
-                    || isIn(hook.headers(), value))
-        .flatMap(value -> Stream.of(value, SecretText.decode(value)))
-        .distinct()
-        .toList();
+    Set<String> found = new LinkedHashSet<>();
+    for (String value : values) {
+      if (ofUrls.contains(value) || hook.target().contains(value) || isIn(hook.headers(), value)) {
+        Collections.addAll(found, value, SecretText.decode(value));
+      }
+    }
+    return List.copyOf(found);
   }
 
   private static boolean isIn(Headers headers, String value) {
-    return IntStream.range(0, headers.size()).anyMatch(i -> headers.value(i).contains(value));
+    for (int i = 0; i < headers.size(); i++) {
+      if (headers.value(i).contains(value)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

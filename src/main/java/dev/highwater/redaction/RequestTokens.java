@@ -36,6 +36,12 @@ public final class RequestTokens {
       Pattern.compile(
           "(?i)(?:token|api[_-]?key|secret|password) ?= ?(?:\"([^\"]++)\"|([^\\s\",;=][^\\s\",;]*+))");
 
+  private static final List<String> HEADERS_WITH_TOKENS =
+      Stream.concat(
+              Stream.of("authorization", "cookie", SecretLocations.RECORDED_HEADER),
+              SecretLocations.TOKEN_HEADERS.stream())
+          .toList();
+
   private RequestTokens() {}
 
   /**
@@ -43,11 +49,11 @@ public final class RequestTokens {
    */
   public static List<String> of(
       SecretLocations source, ConfiguredSecrets configured, Hook.Content hook) {
-    return Stream.concat(
-            of(hook.with(source.recordIn(hook.headers()))).stream(),
-            configured.repeatableIn(hook).stream())
-        .distinct()
-        .toList();
+    List<String> own = of(hook.with(source.recordIn(hook.headers())));
+    List<String> repeatable = configured.repeatableIn(hook);
+    return repeatable.isEmpty()
+        ? own
+        : Stream.concat(own.stream(), repeatable.stream()).distinct().toList();
   }
 
   /** Those of them that the hook alone reveals. */
@@ -66,6 +72,9 @@ public final class RequestTokens {
   }
 
   private static List<String> of(Hook.Content hook, List<String> hidden) {
+    if (!mayHaveAny(hook)) {
+      return List.of();
+    }
     Stream<String> inQuery = Stream.empty();
     if (hook.target().indexOf('?') >= 0) {
       inQuery =
@@ -99,6 +108,16 @@ public final class RequestTokens {
         .flatMap(RequestTokens::withDecoded)
         .distinct()
         .toList();
+  }
+
+  /** Most hooks have none of the places above, and a search asks for the tokens of each hook. */
+  private static boolean mayHaveAny(Hook.Content hook) {
+    for (String name : HEADERS_WITH_TOKENS) {
+      if (hook.headers().first(name) != null) {
+        return true;
+      }
+    }
+    return hook.target().indexOf('?') >= 0 || HookPath.tokenOf(hook) != null;
   }
 
   /** A scheme may send its token in hex or Base64, and the body repeat it as text. */

@@ -3,7 +3,6 @@ package dev.highwater.operator.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.highwater.body.ContentEncoding;
 import dev.highwater.body.FormField;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.hook.Headers;
@@ -13,6 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -65,14 +65,6 @@ final class BodyText {
     var decoded =
         new LazyDecodedBody(
             headers, body.length > MAX_BYTES ? Arrays.copyOf(body, MAX_BYTES) : body);
-    ContentEncoding encoding = ContentEncoding.of(headers, body);
-    if (encoding != null
-        && encoding != ContentEncoding.NONE
-        && !decoded.canInflate()
-        && InflatedWindows.has(
-            encoding, body, MAX_BYTES, window -> isInText(headers, new String(window, UTF_8)))) {
-      return true;
-    }
     // A label can be wrong, so the form is also searched as UTF-8.
     return isInForm(decoded.form().textInNamedCharset())
         || isInText(headers, decoded.text())
@@ -129,24 +121,30 @@ final class BodyText {
   }
 
   private boolean isInClaims(String text, int levels) {
-    return levels > 0
-        && text.contains(".e")
-        && CLAIMS
-            .matcher(text)
-            .results()
-            .limit(MAX_TOKENS)
-            .map(token -> token.group(1))
-            .filter(encoded -> encoded.length() % 4 != 1)
-            .map(encoded -> new String(Base64.getUrlDecoder().decode(encoded), UTF_8))
-            .filter(claims -> claims.strip().endsWith("}"))
-            .anyMatch(claims -> isInPlainOrJson(claims) || isInClaims(claims, levels - 1));
+    if (levels == 0 || !text.contains(".e")) {
+      return false;
+    }
+    Matcher token = CLAIMS.matcher(text);
+    for (int from = 0, n = 0; n < MAX_TOKENS && find(token, text, ".e", from); n++) {
+      from = token.end();
+      String encoded = token.group(1);
+      String claims =
+          encoded.length() % 4 == 1
+              ? ""
+              : new String(Base64.getUrlDecoder().decode(encoded), UTF_8);
+      if (claims.strip().endsWith("}")
+          && (isInPlainOrJson(claims) || isInClaims(claims, levels - 1))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isInJsonEscapes(String text) {
     String plain = text;
     for (int level = 0; level < MAX_ESCAPE_LEVELS && plain.indexOf('\\') >= 0; level++) {
       int length = plain.length();
-      plain = JSON_ESCAPE.matcher(plain).replaceAll(BodyText::unescape);
+      plain = replaceAll(plain, "\\", JSON_ESCAPE, BodyText::unescape);
       if (plain.length() == length) {
         return false;
       }
@@ -164,20 +162,50 @@ final class BodyText {
     if (text.indexOf('&') < 0) {
       return false;
     }
-    String plain = ENTITY.matcher(text).replaceAll(BodyText::characterOf);
+    String plain = replaceAll(text, "&", ENTITY, BodyText::characterOf);
     return plain.length() < text.length() && folded(plain).contains(wanted);
   }
 
   /**
-   * The JDK's lower case takes quadratic time for the Turkish dotted capital I, and spells a Greek
-   * sigma by its place in the word, so those are replaced first.
+   * Finds the next match, which begins with {@code start}. {@link Matcher#find} would try the
+   * pattern at every character, which takes longer than all the rest of a search.
+   */
+  private static boolean find(Matcher matcher, String text, String start, int from) {
+    for (int at = text.indexOf(start, from); at >= 0; at = text.indexOf(start, at + 1)) {
+      if (matcher.region(at, text.length()).lookingAt()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static String replaceAll(
+      String text, String start, Pattern pattern, Function<MatchResult, String> replacement) {
+    Matcher match = pattern.matcher(text);
+    var replaced = new StringBuilder();
+    int from = 0;
+    for (; find(match, text, start, from); from = match.end()) {
+      replaced.append(text.substring(from, match.start())).append(replacement.apply(match));
+    }
+    return from == 0 ? text : replaced.append(text.substring(from)).toString();
+  }
+
+  /**
+   * {@link String#toLowerCase} is slower, takes quadratic time for the Turkish dotted capital I,
+   * and spells a Greek sigma by its place in the word.
    */
   private static String folded(String text) {
-    return text.replace('İ', 'i')
-        .replace('ı', 'i')
-        .replace('Σ', 'σ')
-        .replace('ς', 'σ')
-        .toLowerCase(Locale.ROOT);
+    char[] chars = text.toCharArray();
+    for (int i = 0; i < chars.length; i++) {
+      char c = chars[i];
+      if (c >= 0x80) {
+        int lower = Character.toLowerCase(Character.codePointAt(chars, i));
+        Character.toChars(lower == 'ı' ? 'i' : lower == 'ς' ? 'σ' : lower, chars, i);
+      } else if ((char) (c - 'A') <= 'Z' - 'A') {
+        chars[i] = (char) (c - 'A' + 'a');
+      }
+    }
+    return new String(chars);
   }
 
   private static String decodeForm(String text) {
@@ -193,13 +221,12 @@ final class BodyText {
         entity.group(2) != null
             ? Integer.parseInt(entity.group(2))
             : Integer.parseInt(entity.group(3), 16);
-    return Matcher.quoteReplacement(Character.toString(codePoint));
+    return Character.toString(codePoint);
   }
 
   private static String unescape(MatchResult escape) {
-    return Matcher.quoteReplacement(
-        escape.group(1) == null
-            ? escape.group(2)
-            : Character.toString(Integer.parseInt(escape.group(1), 16)));
+    return escape.group(1) == null
+        ? escape.group(2)
+        : Character.toString(Integer.parseInt(escape.group(1), 16));
   }
 }

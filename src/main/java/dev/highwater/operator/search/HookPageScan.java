@@ -94,7 +94,7 @@ final class HookPageScan implements AutoCloseable {
       }
       examined++;
       try {
-        examine(seq);
+        examine(candidates, seq);
       } catch (UnreadableValueException e) {
         recordCorrupt(seq, String.valueOf(e.getMessage()));
       }
@@ -102,7 +102,7 @@ final class HookPageScan implements AutoCloseable {
     return SearchCandidateIterator.NONE;
   }
 
-  private void examine(long seq) throws StoreException {
+  private void examine(SearchCandidateIterator candidates, long seq) throws StoreException {
     Map<Integer, Delivery> bySink = null;
     if (query.state() != null && query.sink() == null) {
       bySink = deliveries.of(seq);
@@ -112,7 +112,7 @@ final class HookPageScan implements AutoCloseable {
         return;
       }
     }
-    HookHead hook = HookReader.head(handle, seq);
+    HookHead hook = candidates.head(handle, seq);
     if (hook != null && !hook.content().arrivedWithin(query.since(), query.until())) {
       bytes += hook.bodyBytes();
       return;

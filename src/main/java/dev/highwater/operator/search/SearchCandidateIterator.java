@@ -1,12 +1,16 @@
 package dev.highwater.operator.search;
 
+import dev.highwater.hook.HookHead;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.store.CorruptionTolerantHookCursor;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
+import dev.highwater.store.ValuePrefix;
+import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +25,11 @@ sealed interface SearchCandidateIterator extends AutoCloseable {
 
   long next() throws StoreException;
 
+  /** Reads the hook that {@link #next} has just returned, as {@link HookReader#head} does. */
+  default @Nullable HookHead head(StoreHandle handle, long seq) throws StoreException {
+    return HookReader.head(handle, seq);
+  }
+
   @Override
   void close();
 
@@ -34,6 +43,9 @@ sealed interface SearchCandidateIterator extends AutoCloseable {
     private @Nullable CorruptionTolerantHookCursor cursor;
 
     private long cached;
+
+    /** The current hook's row, if the cursor has read it. */
+    private @Nullable ValuePrefix row;
 
     AllHooks(StoreHandle handle, long from, long below) {
       this.handle = handle;
@@ -52,12 +64,20 @@ sealed interface SearchCandidateIterator extends AutoCloseable {
                 handle, Math.max(from, cached + 1), below, Direction.BACKWARD);
       }
       if (cursor.next()) {
-        var _ = cursor.skipValue();
+        row = cursor.skipValue();
         return HookKeyCodec.seqOfHook(cursor.key());
       }
       close();
+      row = null;
       below = Math.max(from, cached);
       return cached;
+    }
+
+    @Override
+    public @Nullable HookHead head(StoreHandle handle, long seq) throws StoreException {
+      return row != null && row.isWhole()
+          ? HookHead.of(HookCodec.decode(seq, row.bytes()))
+          : HookReader.head(handle, seq);
     }
 
     @Override

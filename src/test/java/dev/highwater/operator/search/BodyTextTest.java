@@ -81,19 +81,6 @@ class BodyTextTest {
   }
 
   @Test
-  void findsTextInABodyThatInflatesBeyondTheBoundsOfFilters() throws IOException {
-    var body = new ByteArrayOutputStream();
-    try (var gzip = new GZIPOutputStream(body)) {
-      gzip.write(
-          ("İ".repeat(3 << 20) + "ada@example.com" + " ".repeat(4 << 20) + "eve@").getBytes(UTF_8));
-    }
-    var headers = Headers.of("Content-Encoding", "gzip");
-
-    assertThat(new BodyText("Ada@example").isIn(headers, body.toByteArray())).isTrue();
-    assertThat(new BodyText("eve@").isIn(headers, body.toByteArray())).isFalse();
-  }
-
-  @Test
   void findsTextInAFormThatIsLabelledAsText() {
     byte[] form = "email=ada%40example.com".getBytes(UTF_8);
 
