@@ -3,6 +3,7 @@ package dev.highwater.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.body.BodyLists.MemberObjects;
+import dev.highwater.config.HeapShares;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ public final class JsonDocument implements BatchItem {
    * A small heap has no room for that beside its largest bodies, so it streams more.
    */
   private static final int MAX_BYTES_AS_TREE =
-      Runtime.getRuntime().maxMemory() < 240_000_000 ? 128 << 10 : LazyDecodedBody.MAX_TREE_BYTES;
+      HeapShares.PROCESS.heapBytes() < 240_000_000 ? 128 << 10 : LazyDecodedBody.MAX_TREE_BYTES;
 
   private static final ObjectReader READER =
       JsonMapper.shared()

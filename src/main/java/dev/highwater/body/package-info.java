@@ -6,7 +6,7 @@
  * {@link dev.highwater.body.JsonDocument} first.
  */
 @NullMarked
-@ApplicationModule(allowedDependencies = {"hook", "redaction"})
+@ApplicationModule(allowedDependencies = {"config", "hook", "redaction"})
 package dev.highwater.body;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.highwater.boot;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.dispatch.AttemptObserver;
 import dev.highwater.dispatch.DeliveryGate;
@@ -93,7 +95,7 @@ class DeliveryConfiguration {
     String version = DeliveryConfiguration.class.getPackage().getImplementationVersion();
     return new HttpsProviderClient(
         wallClock,
-        Runtime.getRuntime().maxMemory(),
+        HeapShares.PROCESS.heapBytes(),
         "Highwater/" + (version == null ? "dev" : version),
         egress.keyServerPolicy(proxy),
         proxy);
@@ -194,8 +196,8 @@ class DeliveryConfiguration {
       ObjectProvider<OpenTelemetryIntakeTracer> traces,
       FatalErrorHandler fatalErrors) {
     OpenTelemetryIntakeTracer collected = traces.getIfAvailable();
-    long heap = Runtime.getRuntime().maxMemory();
-    var inflated = new BodyMemoryBudget(heap / 8);
+    long heap = HeapShares.PROCESS.heapBytes();
+    var inflated = new BodyMemoryBudget(HeapShares.PROCESS.of(Use.INFLATED_BODIES));
     return new Dispatcher(
         properties.cappedTo(heap, OpenFileLimit.PROCESS.attempts()),
         store,
@@ -271,7 +273,7 @@ class DeliveryConfiguration {
       OfferBoard offers,
       ShutdownProperties shutdown) {
     dispatcher.observeOutcomes(outcomes);
-    dispatcher.offerOn(offers, DispatchProperties.maxOffers(Runtime.getRuntime().maxMemory()));
+    dispatcher.offerOn(offers, DispatchProperties.maxOffers(HeapShares.PROCESS.heapBytes()));
 
     return PhasedLifecycle.of(
         Phase.DISPATCH,

@@ -1,5 +1,6 @@
 package dev.highwater.boot;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.ingest.claim.ClaimCheckProperties;
 import dev.highwater.queue.QueueProperties;
@@ -36,7 +37,7 @@ public final class HeapLimitReport {
 
   @EventListener
   void onReady(ApplicationReadyEvent event) {
-    lines(Runtime.getRuntime().maxMemory()).forEach(log::info);
+    lines(HeapShares.PROCESS.heapBytes()).forEach(log::info);
   }
 
   /** One line per reduced limit. */

@@ -3,6 +3,7 @@ package dev.highwater.boot;
 import dev.highwater.boot.memory.HotSpotMemory;
 import dev.highwater.boot.memory.IdleMemoryReclaimer;
 import dev.highwater.boot.memory.NativeHeapTrimmer;
+import dev.highwater.config.HeapShares;
 import dev.highwater.store.StoreSettings;
 import dev.highwater.task.BackgroundTask;
 import org.springframework.beans.factory.BeanFactory;
@@ -14,7 +15,7 @@ public final class MemoryTasks {
   /** Starts daemon threads that run until the process ends. */
   public static void start(BeanFactory node) {
     long cacheBytes = node.getBean(StoreSettings.class).cacheBytes();
-    long configuredBytes = Runtime.getRuntime().maxMemory() + cacheBytes;
+    long configuredBytes = HeapShares.PROCESS.heapBytes() + cacheBytes;
     HotSpotMemory.ofThisProcess()
         .ifPresent(
             memory -> {

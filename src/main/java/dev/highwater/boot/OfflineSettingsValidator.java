@@ -2,6 +2,8 @@ package dev.highwater.boot;
 
 import dev.highwater.cluster.ClusterProperties;
 import dev.highwater.cluster.database.Database;
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.SinkValidator;
@@ -163,7 +165,7 @@ public final class OfflineSettingsValidator implements AutoCloseable {
     List<Source> all =
         DeliveryConfiguration.readSources(settings, settings, calls, new WatchedFiles()).all();
     boolean hasClaims = bind(binder, ClaimCheckProperties.class).externalUrl() != null;
-    var inflated = new BodyMemoryBudget(ANY_HEAP / 8);
+    var inflated = new BodyMemoryBudget(new HeapShares(ANY_HEAP).of(Use.INFLATED_BODIES));
     List<SinkFactory> factories =
         transports.getBeansOfType(SinkFactory.class).values().stream()
             .map(factory -> new InflatingSinkFactory(factory, inflated))

@@ -1,5 +1,6 @@
 package dev.highwater.cli;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.http.ForwardedPart;
 import java.net.URI;
@@ -48,7 +49,7 @@ final class PullCommand implements Callable<Integer> {
   private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
   /** Above this many characters of running bodies, no more are pulled. Each takes a few bytes. */
-  private static final long MAX_HELD_CHARS = Runtime.getRuntime().maxMemory() / 32;
+  private static final long MAX_HELD_CHARS = HeapShares.PROCESS.heapBytes() / 32;
 
   private final AtomicLong heldChars = new AtomicLong();
   private final Clock clock;

@@ -47,7 +47,7 @@ final class SettingsFileLimits {
   private int documents;
 
   SettingsFileLimits(Resource file) {
-    this(file, Runtime.getRuntime().maxMemory());
+    this(file, HeapShares.PROCESS.heapBytes());
   }
 
   SettingsFileLimits(Resource file, long heap) {

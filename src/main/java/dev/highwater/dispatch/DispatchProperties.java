@@ -1,5 +1,7 @@
 package dev.highwater.dispatch;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -15,8 +17,8 @@ import org.springframework.util.unit.DataSize;
  *     consumer from 16 up to 256
  * @param maxRows maximum deliveries that are running or have an unwritten outcome, {@code slots} to
  *     65536
- * @param maxBytes maximum body bytes held by running attempts, at least 1 MB, capped at a sixteenth
- *     of the heap; one body that does not fit runs beside them
+ * @param maxBytes maximum body bytes held by running attempts, at least 1 MB, capped at 4% of the
+ *     heap; one body that does not fit runs beside them
  * @param maxBacklog pending deliveries per sink at which its source responds with {@code 503
  *     backlog_full}; at least 1
  * @param maxBacklogBytes pending body bytes per sink at which its source responds with {@code 503
@@ -42,12 +44,10 @@ public record DispatchProperties(
   private static final Duration MAX_AGE = Duration.ofDays(3650);
 
   /** An attempt's HTTPS connection holds about 75 KiB of buffers, even while it waits. */
-  private static final long HEAP_PER_SLOT = 512 * 1024;
+  private static final long BYTES_PER_SLOT = 75 * 1024;
 
-  /**
-   * An offer or lease of a pull sink takes up to about 1 KiB, so they get an eighth of the heap.
-   */
-  private static final long HEAP_PER_OFFER = 8 * 1024;
+  /** An offer or lease of a pull sink takes up to about 1 KiB. */
+  private static final long BYTES_PER_OFFER = 1024;
 
   public DispatchProperties {
     check(maxBacklog >= 1, "highwater.dispatch.max-backlog must be at least 1, not " + maxBacklog);
@@ -113,8 +113,11 @@ public record DispatchProperties(
 
   /** The same if only so many attempts can have a file descriptor. */
   public DispatchProperties cappedTo(long heap, int maxAttempts) {
-    var fits = DataSize.ofBytes(Math.max(heap / 16, 1 << 20));
-    int slotsThatFit = Math.clamp(Math.min(heap / HEAP_PER_SLOT, maxAttempts), 64, 1024);
+    var shares = new HeapShares(heap);
+    var fits = DataSize.ofBytes(Math.max(shares.of(Use.DELIVERED_BODIES), 1 << 20));
+    int slotsThatFit =
+        Math.clamp(
+            Math.min(shares.of(Use.ATTEMPT_CONNECTIONS) / BYTES_PER_SLOT, maxAttempts), 64, 1024);
     return new DispatchProperties(
         slots == null && slotsThatFit < totalSlots() ? Integer.valueOf(slotsThatFit) : slots,
         perSink,
@@ -133,7 +136,8 @@ public record DispatchProperties(
    * @param heap maximum heap size in bytes
    */
   public static int maxOffers(long heap) {
-    return Math.clamp(heap / HEAP_PER_OFFER, 1, Integer.MAX_VALUE);
+    return Math.clamp(
+        new HeapShares(heap).of(Use.PULL_OFFERS) / BYTES_PER_OFFER, 1, Integer.MAX_VALUE);
   }
 
   public static DispatchProperties defaults() {

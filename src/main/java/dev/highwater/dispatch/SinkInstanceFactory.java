@@ -1,6 +1,8 @@
 package dev.highwater.dispatch;
 
 import dev.highwater.body.LazyDecodedBody;
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.config.SettingFlaws;
 import dev.highwater.dispatch.instance.ProviderSignatures;
 import dev.highwater.dispatch.instance.SinkInstance;
@@ -43,7 +45,7 @@ final class SinkInstanceFactory {
   private final EnvelopeSource envelopes;
   private final Map<String, SinkFactory> factories = new TreeMap<>();
   private final BodyMemoryBudget transformedBodies =
-      new BodyMemoryBudget(Runtime.getRuntime().maxMemory() / 8);
+      new BodyMemoryBudget(HeapShares.PROCESS.of(Use.TRANSFORMED_BODIES));
 
   /**
    * Indexes the factories by type.

@@ -171,9 +171,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     long bytes = rendered.getFirst().bytes() + SlicedHookReader.surplusHeapOf(rendered.getFirst());
     if (before + bytes <= MAX_BYTES || batch.items().isEmpty()) {
       memory.accept(bytes);
-      batch
-          .items()
-          .add(new PullItem(lease, hook.receivedAt(), eventOf(sink, hook), rendered.getFirst()));
+      batch.items().add(new PullItem(lease, hook.receivedAt(), eventOf(hook), rendered.getFirst()));
     } else {
       batch.surplus().add(lease.id());
     }
@@ -206,7 +204,7 @@ record PullItemLoader(LeaseBoard board, SourceDirectory sources) {
     }
   }
 
-  private EventReader.Event eventOf(PullSinks.Installed sink, Hook.Content hook) {
+  private EventReader.Event eventOf(Hook.Content hook) {
     Source source = sources.find(hook.source());
     if (source == null || source.events().equals(EventRule.NONE)) {
       return NO_EVENT;

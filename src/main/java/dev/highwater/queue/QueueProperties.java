@@ -1,5 +1,7 @@
 package dev.highwater.queue;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -9,7 +11,7 @@ import org.springframework.util.unit.DataSize;
  * Settings of the write path.
  *
  * @param maxGroup maximum hooks per write, 1 to 4096
- * @param maxGroupBytes maximum body bytes per write, 1 MB to 64 MB, capped at 1/32 of the heap; a
+ * @param maxGroupBytes maximum body bytes per write, 1 MB to 64 MB, capped at 0.8% of the heap; a
  *     larger body is written alone
  * @param maxRecords maximum hooks being received, queued or committed, 2 to 1000000; further ones
  *     get {@code 503 overload}
@@ -57,9 +59,9 @@ public record QueueProperties(
   public QueueProperties cappedToHeap(long heap) {
     return new QueueProperties(
         maxGroup,
-        smaller(maxGroupBytes, heap / 32),
+        smaller(maxGroupBytes, new HeapShares(heap).of(Use.WRITE_GROUP) / 3),
         maxRecords,
-        smaller(maxBytes, heap / 4),
+        smaller(maxBytes, new HeapShares(heap).of(Use.RECEIVED_BODIES)),
         commitDeadline,
         stallAfter);
   }

@@ -1,5 +1,6 @@
 package dev.highwater.queue;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.queue.admission.BacklogLimit;
 import dev.highwater.queue.admission.DrainGate;
 import dev.highwater.queue.admission.LockFreeIntakeLimiter;
@@ -98,7 +99,7 @@ class WriteQueueConfiguration {
 
   @Bean
   LockFreeIntakeLimiter intakeBudget(QueueProperties settings, MultiTenantFlag tenancy) {
-    QueueProperties capped = settings.cappedToHeap(Runtime.getRuntime().maxMemory());
+    QueueProperties capped = settings.cappedToHeap(HeapShares.PROCESS.heapBytes());
     return new LockFreeIntakeLimiter(capped.maxRecords(), capped.maxBytes().toBytes(), tenancy);
   }
 
@@ -111,7 +112,7 @@ class WriteQueueConfiguration {
       StartupRollback.State start)
       throws StoreException {
     // Depends on the rollback, which deletes unacknowledged entries.
-    QueueProperties capped = settings.cappedToHeap(Runtime.getRuntime().maxMemory());
+    QueueProperties capped = settings.cappedToHeap(HeapShares.PROCESS.heapBytes());
     var quota = new QuarantineQuota(quarantine, capped, tenancy);
     quota.loadUsage(store);
     return quota;
@@ -165,7 +166,7 @@ class WriteQueueConfiguration {
         marker,
         backlog.getIfAvailable(() -> BacklogLimit.NONE),
         quarantine,
-        settings.cappedToHeap(Runtime.getRuntime().maxMemory()),
+        settings.cappedToHeap(HeapShares.PROCESS.heapBytes()),
         System::nanoTime,
         observer.getIfAvailable(() -> QueueObserver.NONE),
         undelivered,

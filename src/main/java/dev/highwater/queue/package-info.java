@@ -18,7 +18,8 @@
  * </ul>
  */
 @NullMarked
-@ApplicationModule(allowedDependencies = {"hook", "store", "store::codec", "store::disk", "task"})
+@ApplicationModule(
+    allowedDependencies = {"config", "hook", "store", "store::codec", "store::disk", "task"})
 package dev.highwater.queue;
 
 import org.jspecify.annotations.NullMarked;

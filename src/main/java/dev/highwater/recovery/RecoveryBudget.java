@@ -1,5 +1,7 @@
 package dev.highwater.recovery;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -9,7 +11,6 @@ import java.util.stream.Stream;
 final class RecoveryBudget {
   static final int MAX_PENDING = 5_000;
   private static final int MIN_PENDING = 50;
-  private static final int HEAP_DIVISOR = 16;
 
   /** For a pending delivery and its part of the settled ones. */
   private static final int BYTES_PER_PENDING = 400;
@@ -20,11 +21,11 @@ final class RecoveryBudget {
   private final List<Semaphore> calls =
       Stream.generate(() -> new Semaphore(CALLS_PER_HOST, true)).limit(8).toList();
 
-  private final long heapBytes;
+  private final long bytes;
   private volatile int sources = 1;
 
   RecoveryBudget(long heapBytes) {
-    this.heapBytes = heapBytes;
+    this.bytes = new HeapShares(heapBytes).of(Use.RECOVERY);
   }
 
   void shareAmong(int count) {
@@ -33,8 +34,7 @@ final class RecoveryBudget {
 
   /** How many missed deliveries one source may work on at a time. */
   int maxPending() {
-    return Math.clamp(
-        heapBytes / HEAP_DIVISOR / BYTES_PER_PENDING / sources, MIN_PENDING, MAX_PENDING);
+    return Math.clamp(bytes / BYTES_PER_PENDING / sources, MIN_PENDING, MAX_PENDING);
   }
 
   Semaphore callsTo(URI url) {

@@ -1,5 +1,6 @@
 package dev.highwater.recovery;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.recovery.RecoveryStore.CheckRequest;
 import dev.highwater.sink.ProviderApiClient;
@@ -42,7 +43,7 @@ public final class RecoveryService implements SourceChangeListener, MonitoredTas
   /** Changes before the start. Listeners hear of them before the directory does. */
   private final Map<SourceRef, Source> early = new HashMap<>();
 
-  private final RecoveryBudget budget = new RecoveryBudget(Runtime.getRuntime().maxMemory());
+  private final RecoveryBudget budget = new RecoveryBudget(HeapShares.PROCESS.heapBytes());
 
   private @Nullable Loss loss;
   private boolean started;

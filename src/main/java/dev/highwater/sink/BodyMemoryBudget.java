@@ -111,6 +111,11 @@ public final class BodyMemoryBudget {
     this.total = new Pool(bytes);
   }
 
+  public long capacity() {
+    return total.size;
+  }
+
+  /** A larger body counts as this much. */
   public long bytesPerSink() {
     return total.size / 4;
   }

@@ -44,7 +44,7 @@ public final class InflatingSinkFactory implements SinkFactory {
       return factory.create(spec);
     }
     long maxBytes = inflateMax.toBytes();
-    long sinkBudgetBytes = shared.bytesPerSink();
+    long sinkBudgetBytes = shared.capacity();
     if (maxBytes < UNIT_BYTES) {
       throw new IllegalArgumentException(rangeOf(sinkBudgetBytes));
     }
@@ -59,7 +59,7 @@ public final class InflatingSinkFactory implements SinkFactory {
     return KEY
         + " must be 1KB to "
         + budgetBytes / UNIT_BYTES
-        + "KB, which is a thirty-second of the heap (-Xmx)";
+        + "KB, which is 3.2% of the heap (-Xmx)";
   }
 
   private record InflatingSink(

@@ -1,5 +1,7 @@
 package dev.highwater.sink;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -38,7 +40,8 @@ import org.slf4j.LoggerFactory;
 public final class SharedConnections<K, C> {
   private static final Logger log = LoggerFactory.getLogger(SharedConnections.class);
 
-  private static final int HEAP_DIVISOR = 16;
+  /** The kinds of connection that divide one share: HTTP/2, the brokers, and a second for Kafka. */
+  private static final int KINDS = 8;
 
   private final String name;
   private final Duration idleTimeout;
@@ -82,7 +85,8 @@ public final class SharedConnections<K, C> {
    * @param idleTimeout how long an unused connection stays open
    */
   public SharedConnections(String name, Duration idleTimeout, Connector<K, C> connector) {
-    this(name, idleTimeout, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, connector);
+    this(
+        name, idleTimeout, HeapShares.PROCESS.of(Use.UNUSED_BROKER_CONNECTIONS) / KINDS, connector);
   }
 
   SharedConnections(

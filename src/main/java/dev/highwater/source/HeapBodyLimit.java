@@ -1,5 +1,6 @@
 package dev.highwater.source;
 
+import dev.highwater.config.HeapShares;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -8,7 +9,7 @@ import org.springframework.util.unit.DataSize;
  * never wait for each other, so the heap must have room for all of them.
  */
 public record HeapBodyLimit(long heapBytes) {
-  public static final HeapBodyLimit PROCESS = new HeapBodyLimit(Runtime.getRuntime().maxMemory());
+  public static final HeapBodyLimit PROCESS = new HeapBodyLimit(HeapShares.PROCESS.heapBytes());
 
   /** The highest {@code max-body} that a source may have. */
   public static final String HIGHEST_SETTING = "64MB";

@@ -1,5 +1,7 @@
 package dev.highwater.store;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.SplitValue;
 import java.util.Collections;
@@ -17,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. No lock is held during a call into the engine.
  */
 final class PrefixCache {
-  /** A 64th of the heap, and at most 16 MiB. */
+  /** At most 16 MiB. */
   static final int CAPACITY =
-      Math.clamp(Runtime.getRuntime().maxMemory() / 64 / ValuePrefix.MAX_BYTES, 1, 256);
+      Math.clamp(HeapShares.PROCESS.of(Use.PREFIX_CACHE) / ValuePrefix.MAX_BYTES, 1, 256);
 
   /** Guarded by this. */
   private final NavigableMap<BodyRowKey, Entry> entries = new TreeMap<>();

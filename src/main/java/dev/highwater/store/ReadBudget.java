@@ -1,6 +1,8 @@
 package dev.highwater.store;
 
 import dev.highwater.body.DecodingBounds;
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.hook.Hook;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadBudget {
 
-  public static final ReadBudget PROCESS = new ReadBudget(Runtime.getRuntime().maxMemory() / 4);
+  public static final ReadBudget PROCESS = new ReadBudget(HeapShares.PROCESS.of(Use.READ_BODIES));
 
   /** Not charged: the number of threads bounds such reads, and they should never wait. */
   static final long FREE_BYTES = 1 << 20;

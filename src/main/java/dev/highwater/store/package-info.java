@@ -8,7 +8,7 @@
  * <p>Unreadable data is reported, never treated as empty, and a closed native handle is never used.
  */
 @NullMarked
-@ApplicationModule(allowedDependencies = {"hook", "body", "net"})
+@ApplicationModule(allowedDependencies = {"config", "hook", "body", "net"})
 package dev.highwater.store;
 
 import org.jspecify.annotations.NullMarked;

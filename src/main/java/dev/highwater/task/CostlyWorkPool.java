@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.highwater.body.LazyDecodedBody;
+import dev.highwater.config.HeapShares;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.store.ReadBudget;
 import java.time.Duration;
@@ -105,7 +106,7 @@ public final class CostlyWorkPool {
 
   /** One source leaves one of several CPUs to the others. */
   private static CostlyWorkPool ofThisProcess(String name) {
-    long heap = Runtime.getRuntime().maxMemory();
+    long heap = HeapShares.PROCESS.heapBytes();
     int cpus = Runtime.getRuntime().availableProcessors();
     return new CostlyWorkPool(
         name,

@@ -3,7 +3,7 @@
  * start and stop.
  */
 @NullMarked
-@ApplicationModule(allowedDependencies = {"hook", "body", "store"})
+@ApplicationModule(allowedDependencies = {"config", "hook", "body", "store"})
 package dev.highwater.task;
 
 import org.jspecify.annotations.NullMarked;

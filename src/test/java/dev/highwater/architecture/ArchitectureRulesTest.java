@@ -462,6 +462,17 @@ class ArchitectureRulesTest {
   }
 
   @Test
+  void oneRecordDividesTheHeap() {
+    check(
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("HeapShares")
+            .should()
+            .callMethod(Runtime.class, "maxMemory")
+            .because("a budget takes its share from HeapShares, where they add up to one heap"));
+  }
+
+  @Test
   void executorsAreNamedAndBounded() {
     check(
         noClasses()

@@ -42,8 +42,8 @@ class HeapLimitReportTest {
         .anyMatch(
             line ->
                 line.startsWith(
-                    "highwater.archive.segment-size is 64 MB, but was reduced to 16 MB"));
-    assertThat(large.lines(1 << 30)).noneMatch(line -> line.contains("archive"));
+                    "highwater.archive.segment-size is 64 MB, but was reduced to 8 MB"));
+    assertThat(large.lines(4L << 30)).noneMatch(line -> line.contains("archive"));
   }
 
   @Test
@@ -52,9 +52,9 @@ class HeapLimitReportTest {
         .containsExactly(
             "highwater.queue.max-bytes is 512 MB, but was reduced to 32 MB to fit the heap "
                 + "of 128 MB (-Xmx)",
-            "highwater.queue.max-group-bytes is 8 MB, but was reduced to 4 MB to fit the "
+            "highwater.queue.max-group-bytes is 8 MB, but was reduced to 1 MB to fit the "
                 + "heap of 128 MB (-Xmx)",
-            "highwater.dispatch.max-bytes is 128 MB, but was reduced to 8 MB to fit the "
+            "highwater.dispatch.max-bytes is 128 MB, but was reduced to 5 MB to fit the "
                 + "heap of 128 MB (-Xmx)");
   }
 
@@ -68,7 +68,7 @@ class HeapLimitReportTest {
             line ->
                 assertThat(line)
                     .startsWith(
-                        "highwater.dispatch.max-bytes is 128 MB, but was reduced to 64 MB"));
+                        "highwater.dispatch.max-bytes is 128 MB, but was reduced to 40 MB"));
     assertThat(report.lines(DataSize.ofGigabytes(4).toBytes())).isEmpty();
   }
 
@@ -79,6 +79,6 @@ class HeapLimitReportTest {
     assertThat(claiming.lines(DataSize.ofMegabytes(512).toBytes()))
         .last()
         .asString()
-        .startsWith("highwater.claims.max-bytes is 64 MB, but was reduced to 32 MB");
+        .startsWith("highwater.claims.max-bytes is 64 MB, but was reduced to 6 MB");
   }
 }

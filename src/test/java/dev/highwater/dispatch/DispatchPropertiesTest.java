@@ -27,8 +27,8 @@ class DispatchPropertiesTest {
 
   @Test
   void defaultSlotsShrinkToFitTheHeapButConfiguredOnesDoNot() {
-    assertThat(bind().cappedToHeap(512L << 20).totalSlots()).isEqualTo(1024);
-    assertThat(bind().cappedToHeap(256L << 20).totalSlots()).isEqualTo(512);
+    assertThat(bind().cappedToHeap(2L << 30).totalSlots()).isEqualTo(1024);
+    assertThat(bind().cappedToHeap(256L << 20).totalSlots()).isEqualTo(209);
     assertThat(bind().cappedTo(512L << 20, 256).totalSlots()).isEqualTo(256);
     assertThat(bind().cappedToHeap(1).totalSlots()).isEqualTo(64);
     assertThat(bind("max-rows", "100").cappedToHeap(256L << 20).totalSlots()).isEqualTo(100);
@@ -77,7 +77,7 @@ class DispatchPropertiesTest {
 
   @Test
   void capsBodyBytesToAFractionOfTheHeap() {
-    assertThat(bind().cappedToHeap(256L << 20).maxBytes()).isEqualTo(DataSize.ofMegabytes(16));
+    assertThat(bind().cappedToHeap(250L << 20).maxBytes()).isEqualTo(DataSize.ofMegabytes(10));
     assertThat(bind().cappedToHeap(8L << 30)).isEqualTo(bind());
     assertThat(bind("max-backlog-bytes", "1GB").cappedToHeap(1).maxBacklogBytes())
         .isEqualTo(DataSize.ofGigabytes(1));

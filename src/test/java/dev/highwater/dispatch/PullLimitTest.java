@@ -44,8 +44,8 @@ class PullLimitTest {
 
   @Test
   void theLimitFollowsTheHeap() {
-    assertThat(DispatchProperties.maxOffers(256L << 20)).isEqualTo(32_768);
-    assertThat(DispatchProperties.maxOffers(1L << 30)).isEqualTo(131_072);
+    assertThat(DispatchProperties.maxOffers(256L << 20)).isEqualTo(3_932);
+    assertThat(DispatchProperties.maxOffers(1L << 30)).isEqualTo(15_728);
   }
 
   @Test

@@ -15,7 +15,7 @@ class QueuePropertiesTest {
     QueueProperties small = defaults.cappedToHeap(128L << 20);
 
     assertThat(small.maxBytes()).isEqualTo(DataSize.ofMegabytes(32));
-    assertThat(small.maxGroupBytes()).isEqualTo(DataSize.ofMegabytes(4));
+    assertThat(small.maxGroupBytes().toMegabytes()).isEqualTo(1);
     assertThat(small.maxRecords()).isEqualTo(defaults.maxRecords());
   }
 

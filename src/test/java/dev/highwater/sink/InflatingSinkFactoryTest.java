@@ -217,7 +217,7 @@ class InflatingSinkFactoryTest {
 
   @Test
   void rejectsInvalidInflateMax() {
-    for (String bad : List.of("2MB", "1B", "much")) {
+    for (String bad : List.of("5MB", "1B", "much")) {
       assertThatThrownBy(() -> sink("asks", Map.of("inflate-max", bad)))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageStartingWith("inflate-max ");

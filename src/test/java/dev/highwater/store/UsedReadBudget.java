@@ -1,13 +1,15 @@
 package dev.highwater.store;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.time.Duration;
 
 /** Holds the whole budget of the nodes that run in this process, until it is closed. */
 public record UsedReadBudget(ReadAccount large, ReadAccount small) implements AutoCloseable {
-  /** Small reads have a thirty-second of the heap to themselves. */
+  /** Small reads have an eighth of the budget to themselves. */
   public static UsedReadBudget take() {
     return new UsedReadBudget(
-        reserve(Long.MAX_VALUE), reserve(Runtime.getRuntime().maxMemory() / 32));
+        reserve(Long.MAX_VALUE), reserve(HeapShares.PROCESS.of(Use.READ_BODIES) / 8));
   }
 
   private static ReadAccount reserve(long bytes) {

@@ -7,6 +7,7 @@ import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.InstalledSinks;
 import dev.highwater.cluster.rows.LocalCopyUpdate;
 import dev.highwater.cluster.rows.LocalSinkNames;
+import dev.highwater.config.HeapShares;
 import dev.highwater.queue.FatalErrorHandler;
 import dev.highwater.queue.HookSubmitter;
 import dev.highwater.queue.QueueObserver;
@@ -101,6 +102,6 @@ class ReplicatorConfiguration {
   }
 
   private static QueueProperties capped(QueueProperties settings) {
-    return settings.cappedToHeap(Runtime.getRuntime().maxMemory());
+    return settings.cappedToHeap(HeapShares.PROCESS.heapBytes());
   }
 }

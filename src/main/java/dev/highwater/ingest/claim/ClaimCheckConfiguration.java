@@ -1,5 +1,6 @@
 package dev.highwater.ingest.claim;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.hook.BasePath;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
@@ -32,7 +33,7 @@ class ClaimCheckConfiguration {
       ClaimSigningKey key,
       MultiTenantFlag tenancy,
       ClaimCheckHookLookup hooks) {
-    long bytes = properties.within(Runtime.getRuntime().maxMemory()).maxBytes().toBytes();
+    long bytes = properties.within(HeapShares.PROCESS.heapBytes()).maxBytes().toBytes();
     return new StoreClaimCheckReader(key, new ClaimDownloadBudget(bytes, tenancy), hooks);
   }
 

@@ -1,5 +1,7 @@
 package dev.highwater.ingest.claim;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.net.URI;
 import java.net.URISyntaxException;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +14,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param externalUrl enables claim checks: the public port as consumers reach it, such as {@code
  *     https://hooks.example.com}
- * @param maxBytes total size of concurrent downloads, at least 1 MB, capped at a sixteenth of the
- *     heap; a larger body needs all of it, and small ones have a quarter more
+ * @param maxBytes total size of concurrent downloads, at least 1 MB, capped at 1.2% of the heap; a
+ *     larger body needs all of it, and small ones have a quarter more
  */
 @ConfigurationProperties("highwater.claims")
 public record ClaimCheckProperties(
@@ -67,7 +69,8 @@ public record ClaimCheckProperties(
 
   /** These settings with {@code maxBytes} capped for a heap of that many bytes. */
   public ClaimCheckProperties within(long heap) {
-    long max = Math.max(heap / 16, MIN_BYTES);
+    // Small downloads have a quarter more.
+    long max = Math.max(new HeapShares(heap).of(Use.CLAIM_DOWNLOADS) * 4 / 5, MIN_BYTES);
     return maxBytes.toBytes() <= max
         ? this
         : new ClaimCheckProperties(externalUrl, DataSize.ofBytes(max));

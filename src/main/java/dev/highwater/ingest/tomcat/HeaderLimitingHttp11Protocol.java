@@ -1,5 +1,7 @@
 package dev.highwater.ingest.tomcat;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.io.IOException;
 import org.apache.coyote.Adapter;
 import org.apache.coyote.Processor;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeaderLimitingHttp11Protocol extends LenientHostProtocol {
   private final PublicNioEndpoint endpoint;
   private final HeaderMemoryBudget headerBudget =
-      new HeaderMemoryBudget(Runtime.getRuntime().maxMemory() / 16);
+      new HeaderMemoryBudget(HeapShares.PROCESS.of(Use.EXTRA_HEADERS));
 
   /** Called by Tomcat. */
   public HeaderLimitingHttp11Protocol() {

@@ -3,6 +3,8 @@ package dev.highwater.ingest.tomcat;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.ingest.ClientAddressResolver;
 import dev.highwater.ingest.IngestObserver;
 import dev.highwater.ingest.IntakeProperties;
@@ -39,9 +41,6 @@ public final class PublicPortCustomizer
    * connections: 125 KiB with TLS at a header limit of 16 KiB. The limit of 32 KiB adds 16 KiB.
    */
   private static final int BYTES_PER_CONNECTION = 128 * 1024;
-
-  /** Connections may use about a quarter of the heap. */
-  private static final int HEAP_DIVISOR = 4;
 
   /** Each costs a file descriptor and its kernel buffer, but no buffer on the heap. */
   private static final int MAX_WAITING_CONNECTIONS = 8192;
@@ -107,7 +106,7 @@ public final class PublicPortCustomizer
         http2.setMaxConcurrentStreamExecution((int) http2.getMaxConcurrentStreams());
       }
     }
-    boundConnections(http, Runtime.getRuntime().maxMemory());
+    boundConnections(http, HeapShares.PROCESS.heapBytes());
     // Port 0 is that of --check, whose trial node must not accept real hooks.
     InheritedSocket inherited = connector.getPort() > 0 ? InheritedSocket.find() : null;
     if (inherited != null) {
@@ -151,8 +150,10 @@ public final class PublicPortCustomizer
   }
 
   static int maxConnectionsFor(long heap) {
-    return (int)
-        Math.min(Integer.MAX_VALUE, Math.max(1, heap / HEAP_DIVISOR / BYTES_PER_CONNECTION));
+    return Math.clamp(
+        new HeapShares(heap).of(Use.PUBLIC_CONNECTIONS) / BYTES_PER_CONNECTION,
+        1,
+        Integer.MAX_VALUE);
   }
 
   /** Whether the listening socket outlives this process, so that a stop refuses nobody. */

@@ -1,5 +1,7 @@
 package dev.highwater.ingest.tomcat;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -12,8 +14,8 @@ import java.util.function.Predicate;
  * for their thread to start. Those need only a CPU, so the wait is short. Thread-safe.
  */
 final class StreamPacingExecutor implements Executor {
-  /** A stream has about 192 KiB of buffers, and all of them may use a quarter of the heap. */
-  static final long MAX_STREAMS = Runtime.getRuntime().maxMemory() / 4 / (192 * 1024);
+  /** A stream has about 192 KiB of buffers. */
+  static final long MAX_STREAMS = HeapShares.PROCESS.of(Use.HTTP2_STREAMS) / (192 * 1024);
 
   /** As many as one connection may open at once. */
   static final int MAX_UNSTARTED = 100;

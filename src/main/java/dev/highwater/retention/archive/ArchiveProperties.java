@@ -1,5 +1,7 @@
 package dev.highwater.retention.archive;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.retention.objectstore.S3Properties;
 import dev.highwater.retention.objectstore.StorageLocation;
 import java.time.Duration;
@@ -49,7 +51,10 @@ public record ArchiveProperties(
 
   /** A segment is built in memory, which a small heap shows to be scarce. At least the default. */
   public DataSize segmentSizeWithin(long heap) {
-    return DataSize.ofBytes(Math.min(segmentSize.toBytes(), Math.max(8 << 20, heap / 16)));
+    return DataSize.ofBytes(
+        Math.min(
+            segmentSize.toBytes(),
+            Math.max(8 << 20, new HeapShares(heap).of(Use.ARCHIVE_SEGMENT))));
   }
 
   /** The location, or null if archiving is disabled. */

@@ -1,5 +1,6 @@
 package dev.highwater.retention.archive;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.retention.objectstore.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
@@ -105,7 +106,7 @@ record SegmentName(long generation, long first, long last, long from, long to, l
 
   /** Lists all segments in arrival order. */
   static List<SegmentName> list(ObjectStore objects) throws IOException {
-    return list(objects, Runtime.getRuntime().maxMemory());
+    return list(objects, HeapShares.PROCESS.heapBytes());
   }
 
   /** Fails if the list would take more than a quarter of that heap. */

@@ -1,5 +1,6 @@
 package dev.highwater.retention.archive;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.queue.WriteQueueStatusReader;
@@ -186,7 +187,7 @@ final class SegmentWriter {
   }
 
   private boolean isFull() {
-    return builder.size() >= settings.segmentSizeWithin(Runtime.getRuntime().maxMemory()).toBytes()
+    return builder.size() >= settings.segmentSizeWithin(HeapShares.PROCESS.heapBytes()).toBytes()
         || skipped.size() >= MAX_SKIPPED;
   }
 

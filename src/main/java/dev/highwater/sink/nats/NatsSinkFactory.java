@@ -1,5 +1,7 @@
 package dev.highwater.sink.nats;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.sink.BrokerFailover;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
@@ -25,7 +27,12 @@ public final class NatsSinkFactory implements SinkFactory {
 
   NatsSinkFactory(
       EgressPolicySelector egress, TlsBundles bundles, EgressDialer dialer, Duration idle) {
-    this(egress, bundles, dialer, idle, new NatsSendBuffers(Runtime.getRuntime().maxMemory() / 32));
+    this(
+        egress,
+        bundles,
+        dialer,
+        idle,
+        new NatsSendBuffers(HeapShares.PROCESS.of(Use.NATS_BUFFERS)));
   }
 
   NatsSinkFactory(

@@ -1,5 +1,7 @@
 package dev.highwater.sink.sqs;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.DeliveryOutcome;
 import java.util.concurrent.Semaphore;
@@ -24,7 +26,7 @@ final class EncodingMemory {
 
   EncodingMemory(long heap) {
     this.maxBodyBytes = Math.max(ALWAYS_ALLOWED_BYTES, heap / 4 / COPIES);
-    this.budget = new BodyMemoryBudget(heap / 8);
+    this.budget = new BodyMemoryBudget(new HeapShares(heap).of(Use.SQS_COPIES));
   }
 
   /** A sink's share, and its place in the queue for larger bodies, which keeps that fair. */

@@ -1,5 +1,6 @@
 package dev.highwater.sink.sqs;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.SharedConnections;
 import dev.highwater.sink.Sink;
@@ -23,7 +24,7 @@ final class SqsSinkFactory implements SinkFactory {
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
   private final EgressPolicySelector egress;
-  private final EncodingMemory memory = new EncodingMemory(Runtime.getRuntime().maxMemory());
+  private final EncodingMemory memory = new EncodingMemory(HeapShares.PROCESS.heapBytes());
   private final SharedConnections<SqsClientSpec, SqsClient> clients;
 
   SqsSinkFactory(EgressPolicySelector egress, OutboundProxy proxy) {

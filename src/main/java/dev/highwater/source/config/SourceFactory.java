@@ -1,6 +1,7 @@
 package dev.highwater.source.config;
 
 import dev.highwater.config.DeclaredSettings;
+import dev.highwater.config.HeapShares;
 import dev.highwater.config.InvalidSettingException;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.IpAddressRange;
@@ -86,7 +87,7 @@ final class SourceFactory {
     DedupeRule dedupe = dedupe(key + ".dedupe", provider, properties.dedupe());
     long maxBody =
         properties.maxBody() == null
-            ? provider.maxBodyWithin(Runtime.getRuntime().maxMemory())
+            ? provider.maxBodyWithin(HeapShares.PROCESS.heapBytes())
             : properties.maxBody().toBytes();
     SuccessResponse success = success(key + ".response", provider, properties.response());
     List<IpAddressRange> allowFrom = allowFrom(key + ".allow-from", properties.allowFrom());

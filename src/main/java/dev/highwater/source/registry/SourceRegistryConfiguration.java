@@ -1,5 +1,6 @@
 package dev.highwater.source.registry;
 
+import dev.highwater.config.HeapShares;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.admission.IntakeLimiter;
@@ -92,7 +93,7 @@ class SourceRegistryConfiguration {
         catchUrls,
         removed,
         properties,
-        Runtime.getRuntime().maxMemory(),
+        HeapShares.PROCESS.heapBytes(),
         clock.source());
   }
 

@@ -1,5 +1,7 @@
 package dev.highwater.source.registry;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -46,7 +48,7 @@ public record StoredSourcesProperties(
 
   /** The heap that all sources may hold. The rest is for traffic and for the node itself. */
   static long heapForSources(long heap) {
-    return Math.max(heap / 8, Math.min(heap / 2, heap - DataSize.ofMegabytes(48).toBytes()));
+    return new HeapShares(heap).of(Use.SOURCES);
   }
 
   /** The same while all their sinks fail, as they do together when they share a consumer. */

@@ -45,8 +45,8 @@ class ClaimCheckPropertiesTest {
   @Test
   void capsDownloadBytesAtASixteenthOfTheHeap() {
     var properties = new ClaimCheckProperties(null, MAX);
-    assertThat(properties.within(4L << 30).maxBytes()).isEqualTo(MAX);
-    assertThat(properties.within(256 << 20).maxBytes()).isEqualTo(DataSize.ofMegabytes(16));
+    assertThat(properties.within(8L << 30).maxBytes()).isEqualTo(MAX);
+    assertThat(properties.within(250 << 20).maxBytes()).isEqualTo(DataSize.ofMegabytes(3));
     assertThatThrownBy(() -> new ClaimCheckProperties(null, DataSize.ofKilobytes(1)))
         .hasMessageStartingWith("highwater.claims.max-bytes must be at least 1MB");
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.dispatch.transform.ExpressionSink;
 import dev.highwater.dispatch.transform.TransformCompiler;
 import dev.highwater.hook.EnvelopeIds;
@@ -122,7 +124,7 @@ class StoredEnvelopesTest {
   void selectingReadsALocalEnvelopeOnlyIfMemoryIsFree() {
     isLocal = true;
     try (var _ = holdAllOfOnePool(Long.MAX_VALUE);
-        var _ = holdAllOfOnePool(Runtime.getRuntime().maxMemory() / 4 / 8)) {
+        var _ = holdAllOfOnePool(HeapShares.PROCESS.of(Use.READ_BODIES) / 8)) {
       assertThat(selects()).succeedsWithin(NOT_FOREVER).isEqualTo(false);
     }
 

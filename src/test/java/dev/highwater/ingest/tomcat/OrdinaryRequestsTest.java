@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.ingest.PublicPortFixture;
@@ -150,7 +152,7 @@ class OrdinaryRequestsTest extends PublicPortFixture {
   @Test
   void unfinishedRequestsWithManyHeadersShareABudgetThatOrdinaryRequestsDoNotNeed()
       throws IOException {
-    long fitting = Runtime.getRuntime().maxMemory() / 16 / 400 / 3900;
+    long fitting = HeapShares.PROCESS.of(Use.EXTRA_HEADERS) / 400 / 3900;
     List<RawHttpClient> unfinished = new ArrayList<>();
     try {
       // Ends early once the budget is used up.

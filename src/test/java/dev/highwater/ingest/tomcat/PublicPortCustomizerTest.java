@@ -11,9 +11,9 @@ class PublicPortCustomizerTest {
   @Test
   void connectionLimitScalesWithTheHeap() {
     assertThat(PublicPortCustomizer.maxConnectionsFor(DataSize.ofMegabytes(512).toBytes()))
-        .isEqualTo(1024);
+        .isEqualTo(491);
     assertThat(PublicPortCustomizer.maxConnectionsFor(DataSize.ofGigabytes(4).toBytes()))
-        .isEqualTo(8192);
+        .isEqualTo(3932);
   }
 
   @Test

@@ -42,7 +42,7 @@ class EncodingMemoryTest {
       await().until(() -> thread.getState() == Thread.State.WAITING);
     }
 
-    assertThat(memory.holding(memory.join("t"), MIB, () -> SENT)).isSameAs(SENT);
+    assertThat(memory.holding(memory.join("t"), 80 << 10, () -> SENT)).isSameAs(SENT);
     assertThat(started).hasValue(1);
     response.complete(SENT);
     await().until(() -> started.get() == 2);

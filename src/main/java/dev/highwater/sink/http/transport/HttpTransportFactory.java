@@ -1,5 +1,7 @@
 package dev.highwater.sink.http.transport;
 
+import dev.highwater.config.HeapShares;
+import dev.highwater.config.HeapShares.Use;
 import dev.highwater.net.OpenFileLimit;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.sink.SharedConnections;
@@ -10,11 +12,8 @@ import org.apache.hc.core5.reactor.DefaultConnectingIOReactor;
 
 /** Creates transports, which share I/O threads. Thread-safe. */
 public final class HttpTransportFactory {
-  /** As many as one sink may open, so that a sink alone never loses one to the limit. */
-  private static final int MIN_IDLE_CONNECTIONS = 256;
-
-  /** With TLS, a connection's buffers take about a tenth of that. */
-  private static final long HEAP_PER_IDLE_CONNECTION = 1 << 20;
+  /** The buffers of a connection with TLS. */
+  private static final long BYTES_PER_CONNECTION = 75 * 1024;
 
   private final Semaphore idlePermits;
   private final EgressResolver.Lookup lookup;
@@ -33,8 +32,8 @@ public final class HttpTransportFactory {
         Math.min(
             OpenFileLimit.PROCESS.idleSinkConnections(),
             Math.clamp(
-                Runtime.getRuntime().maxMemory() / HEAP_PER_IDLE_CONNECTION,
-                MIN_IDLE_CONNECTIONS,
+                HeapShares.PROCESS.of(Use.IDLE_HTTP_CONNECTIONS) / BYTES_PER_CONNECTION,
+                1,
                 Integer.MAX_VALUE)));
   }
 
