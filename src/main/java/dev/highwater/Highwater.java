@@ -64,7 +64,7 @@ import org.springframework.context.annotation.Import;
       @ComponentScan.Filter(
           type = FilterType.REGEX,
           pattern =
-              "dev\\.highwater\\.operator\\.(?!(audit|deadletter|drain|search|security)\\.).*")
+              "dev\\.highwater\\.operator\\.(?!(audit|deadletter|drain|replay|search|security)\\.).*")
     })
 // Spring Boot reads every class of this package in search of Jackson mixins, of which there are
 // none. The default is the whole application.

@@ -6,18 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable snapshot of a job that redelivers hooks or releases quarantine entries. Each step
- * stores a new snapshot in the same group as its deliveries, so none is requeued twice.
+ * An immutable snapshot of a job that acts on many hooks or quarantine entries. Each step that
+ * sends stores a new snapshot in the same group as its deliveries, so none is requeued twice.
  *
  * @param id also recorded on the job's deliveries
  * @param key the idempotency key, or empty
+ * @param source of a search that spans sources, the one that the job has come to
  * @param sinks target sink names; for quarantine jobs, empty means all matching sinks
  * @param from the earliest arrival time; for dead letters, the earliest timestamp
  * @param to the latest such time; never after job creation, so new failures are not replayed again
  * @param lastSeq the highest seq at job creation
- * @param total dead letters, quarantine entries or seqs to scan; seqs may belong to other sources
+ * @param total dead letters, quarantine entries or hooks to go through
  * @param perSecond maximum deliveries per second
  * @param createdAt wall-clock time in Unix milliseconds
  * @param note why the job stopped or waits, what a finished job could not replay, or empty
@@ -52,6 +54,9 @@ public record ReplayJob(
   public static final String WAITING_FOR_UPLOADS =
       "waiting until the nodes have uploaded what the cluster's database lacks";
 
+  /** Follows a sink's name in the note of a job that paused for its breaker. */
+  public static final String NOT_REACHED = " was not reached";
+
   /** The cause that the note gives for one of the {@link #refusingSinks}. */
   public static final String REFUSES =
       "its deliveries become dead letters again (resume the replay to try it again)";
@@ -61,6 +66,13 @@ public record ReplayJob(
    * resume replaces in every release.
    */
   public ReplayJob {
+    if (state.isFinished() && choice.search() != null) {
+      // The text is part of a body, which an erasure could not remove from here.
+      Search search = choice.search();
+      choice =
+          choice.with(
+              new Search(search.action(), search.criteria(), "", search.asOf(), search.isRetry()));
+    }
     boolean waits = state == State.RUNNING && note.startsWith(WAITING_FOR);
     progress =
         state.isFinished()
@@ -162,13 +174,46 @@ public record ReplayJob(
     }
   }
 
+  /** What a job does. The names are stored. */
+  public enum Action {
+    REPLAY,
+    GIVE_UP,
+    DISCARD,
+    ERASE,
+    RELEASE,
+    RELEASE_UNVERIFIED,
+    /** Deletes quarantined requests. */
+    DELETE
+  }
+
+  /**
+   * A job's selection in the words of the search.
+   *
+   * @param criteria encoded by the API, without the text
+   * @param text to find in bodies; empty if there is none or the job has ended
+   * @param asOf the timestamp of the preview; deliveries that changed later are left alone
+   * @param isRetry whether dead letters {@linkplain Delivery#asRetriedDeadLetter give way} to newer
+   *     state
+   */
+  public record Search(Action action, String criteria, String text, long asOf, boolean isRetry) {
+
+    /** Omits the text. */
+    @Override
+    public String toString() {
+      return action + " as of " + asOf;
+    }
+  }
+
   /**
    * Selects the hooks to replay.
    *
    * @param was the outcomes to include; at least one
    * @param filter header and body conditions in sink-filter syntax; empty matches all
+   * @param search null for a job that every release can run
    */
-  public record HookSelection(Set<PriorOutcome> was, Map<String, String> filter) {
+  public record HookSelection(
+      Set<PriorOutcome> was, Map<String, String> filter, @Nullable Search search) {
+
     /** Everything that went to the sink. */
     public static final HookSelection DEFAULT =
         new HookSelection(Set.of(PriorOutcome.DELIVERED, PriorOutcome.DEAD), Map.of());
@@ -179,6 +224,19 @@ public record ReplayJob(
       }
       was = Set.copyOf(was);
       filter = Map.copyOf(filter);
+    }
+
+    public HookSelection(Set<PriorOutcome> was, Map<String, String> filter) {
+      this(was, filter, null);
+    }
+
+    HookSelection with(Search other) {
+      return new HookSelection(was, filter, other);
+    }
+
+    /** Whether the job adds deliveries, and so needs its sinks and waits for them. */
+    public boolean sends() {
+      return search == null || search.action() == Action.REPLAY;
     }
 
     /** Whether selecting runs its own filter or those of the sinks. */
@@ -231,18 +289,62 @@ public record ReplayJob(
    * A job's counts, and the position of the sink that is furthest behind.
    *
    * @param sink the current sink index for dead letters, or the node generation for the archive
-   * @param at the next dead letter's timestamp
+   * @param at the next dead letter's timestamp. For a job that sends nothing, the hooks that it
+   *     could not search or, if it goes newest first, the seq below which it continues
    * @param seq the next seq
    * @param passed items scanned, out of {@link ReplayJob#total}
-   * @param moved deliveries requeued
+   * @param moved deliveries requeued, or whatever else the job has changed
    * @param skipped deliveries that changed after the scan, or quarantine entries that are missing,
-   *     still fail verification or are handshakes
+   *     still fail verification or are handshakes; for an erasure, the batches that it left
    */
   public record Cursor(int sink, long at, long seq, long passed, long moved, long skipped) {
     /** Where a job begins. */
     public static Cursor from(long seq) {
       return new Cursor(0, 0, seq, 0, 0, 0);
     }
+  }
+
+  public Action action() {
+    if (choice.search() != null) {
+      return choice.search().action();
+    }
+    return switch (kind) {
+      case DEAD_LETTERS, STORED, ARCHIVED -> Action.REPLAY;
+      case PEN -> Action.RELEASE;
+      case PEN_UNVERIFIED -> Action.RELEASE_UNVERIFIED;
+    };
+  }
+
+  /** See {@link HookSelection#sends}. */
+  public boolean sends() {
+    return choice.sends();
+  }
+
+  /** See {@link Search#isRetry}. */
+  public boolean isRetry() {
+    return kind == Kind.DEAD_LETTERS || (choice.search() != null && choice.search().isRetry());
+  }
+
+  /** Returns a copy whose range ends at that time, and whose search is as of that timestamp. */
+  public ReplayJob until(long end, long asOf) {
+    Search search = choice.search();
+    HookSelection next =
+        search == null
+            ? choice
+            : choice.with(
+                new Search(
+                    search.action(), search.criteria(), search.text(), asOf, search.isRetry()));
+    return new ReplayJob(
+        id, key, kind, source, sinks, next, from, end, lastSeq, total, perSecond, createdAt, cursor,
+        state, note);
+  }
+
+  /** Returns a copy at the start of another source, with the same counts. */
+  public ReplayJob atSource(SourceRef next, List<String> nextSinks) {
+    var start = new Cursor(0, 0, 0, cursor.passed(), cursor.moved(), cursor.skipped());
+    return new ReplayJob(
+        id, key, kind, next, nextSinks, choice, from, to, lastSeq, total, perSecond, createdAt,
+        start, state, note);
   }
 
   /** Whether the job delivers to this sink. */
@@ -273,7 +375,11 @@ public record ReplayJob(
             cursor.passed() + step.passed(),
             cursor.moved() + step.moved(),
             cursor.skipped() + step.skipped());
-    return with(perSecond, next, last ? State.DONE : state, last && hasWaitingNote() ? "" : note);
+    return with(
+        perSecond,
+        next,
+        last && !state.isFinished() ? State.DONE : state,
+        last && hasWaitingNote() ? "" : note);
   }
 
   /** Whether the note is about a wait, which means nothing once the job has stopped running. */

@@ -47,7 +47,8 @@
       "retention::archive",
       "recovery",
       "replay",
-      "replay::deadletter"
+      "replay::deadletter",
+      "replay::job"
     })
 package dev.highwater.operator;
 

@@ -13,6 +13,7 @@ import dev.highwater.replay.deadletter.DeadLetterService;
 import dev.highwater.replay.deadletter.FailedDeliveryReader;
 import dev.highwater.replay.deadletter.LocalDeadLetterService;
 import dev.highwater.replay.deadletter.LocalFailedDeliveryReader;
+import dev.highwater.replay.job.JobSelector;
 import dev.highwater.replay.job.LocalReplayService;
 import dev.highwater.replay.job.LocalReplayStorage;
 import dev.highwater.replay.job.QuarantineReplayScanner;
@@ -79,6 +80,7 @@ class LocalReplayConfiguration {
       Store store,
       QuarantineService quarantine,
       DeadLetterExpiry expiry,
+      JobSelector selector,
       SinkIds sinkIds,
       Dispatcher dispatcher,
       WriteQueueStatusReader queue,
@@ -89,11 +91,13 @@ class LocalReplayConfiguration {
         new LocalReplayStorage(
             replays,
             new StoredHookReplayScanner(store),
+            selector,
             quarantine,
             sinkIds,
             dispatcher,
             queue,
             obligations),
+        selector,
         dispatcher.stats(),
         new QuarantineReplayScanner(store, quarantine, queue),
         archive,

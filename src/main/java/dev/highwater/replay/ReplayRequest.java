@@ -69,6 +69,10 @@ public record ReplayRequest(
     sinks = sinks.stream().distinct().toList();
   }
 
+  public ReplayRequest withoutKey() {
+    return new ReplayRequest("", kind, source, sinks, choice, from, to, perSecond);
+  }
+
   static boolean isValidRate(int perSecond) {
     return perSecond >= 1 && perSecond <= MAX_PER_SECOND;
   }

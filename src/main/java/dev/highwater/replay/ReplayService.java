@@ -4,6 +4,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayOutcomeCounts;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.replay.job.ReplayEstimator;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +54,9 @@ public abstract class ReplayService {
 
   /** A range may start this far in the future, because the caller's clock can be ahead. */
   private static final long MAX_SKEW_MILLIS = 30_000;
+
+  /** Above every seq. A search's range is bounded by time until its preview narrows it. */
+  private static final long OPEN_END = 1L << 59;
 
   private final SourceDirectory sources;
   private final InstantSource clock;
@@ -86,9 +91,14 @@ public abstract class ReplayService {
   /** Counts the jobs in a state without blocking. */
   public abstract long count(ReplayJob.State state);
 
-  /** Returns the jobs that have paused themselves or stopped a sink, without blocking. */
+  /**
+   * Returns the jobs that have paused themselves or stopped a sink, without blocking. Leaves out
+   * erasures, which only admins see.
+   */
   public List<ReplayJob> selfPaused() {
-    return resumable().stream().filter(job -> !job.note().equals(BY_OPERATOR)).toList();
+    return resumable().stream()
+        .filter(job -> !job.note().equals(BY_OPERATOR) && job.action() != ReplayJob.Action.ERASE)
+        .toList();
   }
 
   /** Returns the {@linkplain ReplayJob#isResumable resumable} jobs. Must not block. */
@@ -119,25 +129,34 @@ public abstract class ReplayService {
 
   /** Creates and starts a job, or returns the existing one with the same idempotency key. */
   public ReplayOperationResult create(ReplayRequest request) throws StoreException {
+    ReplayOperationResult drafted = draft(request);
+    return drafted instanceof ReplayOperationResult.Done(var draft) ? add(draft.job()) : drafted;
+  }
+
+  /** Like {@link #create}, but stores nothing: the job can be previewed before it is added. */
+  public ReplayOperationResult draft(ReplayRequest request) throws StoreException {
     ReplayStatus existing = findByKey(request.source(), request.key());
     if (existing != null) {
       return new ReplayOperationResult.AlreadyExists(existing);
     }
     Source source = sources.find(request.source());
-    if (source == null) {
+    boolean sends = request.choice().sends();
+    if (source == null && sends) {
       return new ReplayOperationResult.NoSuchSource(request.source());
     }
-    List<String> names = source.sinks().stream().map(SinkDefinition::name).toList();
+    List<String> names =
+        source == null ? List.of() : source.sinks().stream().map(SinkDefinition::name).toList();
     for (String sink : request.sinks()) {
-      if (!names.contains(sink)) {
+      if (sends && !names.contains(sink)) {
         return new ReplayOperationResult.NoSuchSink(request.source(), sink);
       }
     }
-    boolean useRequestedSinks = request.kind().isQuarantine() || !request.sinks().isEmpty();
+    boolean useRequestedSinks =
+        request.kind().isQuarantine() || !sends || !request.sinks().isEmpty();
     List<String> sinks = useRequestedSinks ? request.sinks() : names;
     ReplayJob job;
     try {
-      long latest = latestTimestamp(request.source(), sinks);
+      long latest = latestTimestamp(request.source(), sends ? sinks : names);
       long arrival = clockHistory().latestArrival(latest);
       long now = clock.millis();
       long start = request.from() - MAX_SKEW_MILLIS;
@@ -157,6 +176,7 @@ public abstract class ReplayService {
             Instant.ofEpochMilli(request.from()), Instant.ofEpochMilli(now));
       }
       job = jobOf(request, sinks, latest, arrival, now);
+      job = job.until(job.to(), latest);
     } catch (StoreException e) {
       log.warn("Failed to create a replay for source {}: {}", request.source(), e.getMessage());
       return new ReplayOperationResult.Refused(
@@ -164,7 +184,7 @@ public abstract class ReplayService {
     } catch (IOException e) {
       return new ReplayOperationResult.NoArchive(String.valueOf(e.getMessage()));
     }
-    return add(job);
+    return new ReplayOperationResult.Done(new ReplayStatus(job, ReplayOutcomeCounts.NONE));
   }
 
   private ReplayJob jobOf(
@@ -177,7 +197,10 @@ public abstract class ReplayService {
         byTimestamp
             ? Math.min(history.lastStampUntil(request.to()), latest)
             : Math.min(request.to(), arrival);
-    ReplayEstimator.Extent extent = estimate(request.kind(), request.source(), sinks, from, to);
+    ReplayEstimator.Extent extent =
+        request.kind() == ReplayJob.Kind.STORED && request.choice().search() != null
+            ? new ReplayEstimator.Extent(0, OPEN_END, 0)
+            : estimate(request.kind(), request.source(), sinks, from, to);
     return new ReplayJob(
         ids.apply(now),
         request.key(),
@@ -234,10 +257,7 @@ public abstract class ReplayService {
     ReplayJob paused = found.job();
     ReplayEstimator.Extent extent;
     try {
-      extent =
-          paused.isRewound()
-              ? estimate(paused.kind(), paused.source(), paused.sinks(), paused.from(), paused.to())
-              : null;
+      extent = paused.isRewound() ? remeasure(paused) : null;
     } catch (IOException e) {
       return new ReplayOperationResult.NoArchive(String.valueOf(e.getMessage()));
     }
@@ -253,6 +273,29 @@ public abstract class ReplayService {
                   : job;
           return next.withState(ReplayJob.State.RUNNING, "");
         });
+  }
+
+  private ReplayEstimator.Extent remeasure(ReplayJob job) throws StoreException, IOException {
+    return job.kind() == ReplayJob.Kind.STORED && job.choice().search() != null
+        ? new ReplayEstimator.Extent(0, OPEN_END, job.total())
+        : estimate(job.kind(), job.source(), job.sinks(), job.from(), job.to());
+  }
+
+  /**
+   * Stores a step that has no deliveries to store with it, unless another node has taken it. It
+   * counts even if the job was paused or cancelled meanwhile, since its work is done.
+   */
+  public void advance(ReplayJob job, UnaryOperator<ReplayJob> step) throws StoreException {
+    ReplayOperationResult result =
+        change(
+            job.id(),
+            stored ->
+                stored.cursor().equals(job.cursor()) && stored.source().equals(job.source())
+                    ? step.apply(stored)
+                    : null);
+    if (result instanceof ReplayOperationResult.Done(var next)) {
+      logIfDone(next.job());
+    }
   }
 
   /** Cancels an unfinished job. Deliveries it already made due still run. */
@@ -288,7 +331,9 @@ public abstract class ReplayService {
   }
 
   protected static void logIfDone(ReplayJob job) {
-    if (job.state() == ReplayJob.State.DONE) {
+    if (job.state() == ReplayJob.State.DONE && !job.sends()) {
+      log.info("Job {} ({}) finished; changed: {}", job.id(), job.action(), job.cursor().moved());
+    } else if (job.state() == ReplayJob.State.DONE) {
       log.info(
           "Replay {} of {} finished; deliveries queued: {}",
           job.id(),
@@ -330,7 +375,7 @@ public abstract class ReplayService {
   }
 
   /** Stores a new job, unless its key is taken or too many are unfinished. */
-  protected abstract ReplayOperationResult add(ReplayJob job) throws StoreException;
+  public abstract ReplayOperationResult add(ReplayJob job) throws StoreException;
 
   /** Applies a transition atomically. It returns null if the job's state does not allow it. */
   protected abstract ReplayOperationResult change(

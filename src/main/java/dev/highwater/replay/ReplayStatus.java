@@ -13,10 +13,7 @@ public record ReplayStatus(ReplayJob job, ReplayOutcomeCounts tally) {
     return job.total() == 0 ? 0 : Math.min(1, (double) job.cursor().passed() / job.total());
   }
 
-  /**
-   * Counts entries not yet scanned. For stored hooks this is an upper bound, since it includes
-   * other sources.
-   */
+  /** Counts entries not yet scanned. Not all of them need match. */
   public long remaining() {
     return job.state() == ReplayJob.State.DONE
         ? 0

@@ -11,6 +11,7 @@ import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,7 +48,21 @@ record DeleteDeliveredWriteCommand(
         || hasRegainedParts(view)) {
       return Decision.reject(false);
     }
-    return Decision.write(obligations.count() == asOf ? removals : withCurrentEventRows(view));
+    List<Change> changes =
+        new ArrayList<>(obligations.count() == asOf ? removals : withCurrentEventRows(view));
+    // An id begins with its hook's arrival.
+    long keptSince =
+        removals.stream()
+            .filter(removal -> removal.is(RowKind.BY_ID))
+            .mapToLong(removal -> HookKeyCodec.idOf(removal.key()).unixMillis() + 1)
+            .max()
+            .orElse(0);
+    byte[] before = view.get(RowKind.MARKER, MetadataKeyCodec.keptSince());
+    if (keptSince > (before == null ? 0 : HookKeyCodec.numberOf(before))) {
+      changes.add(
+          Change.put(RowKind.MARKER, MetadataKeyCodec.keptSince(), HookKeyCodec.number(keptSince)));
+    }
+    return Decision.write(changes);
   }
 
   /** A hook may have been indexed under another event id since the scan. */

@@ -15,6 +15,7 @@ import dev.highwater.operator.PullConformance;
 import dev.highwater.operator.QuarantineConformance;
 import dev.highwater.operator.RecipeConformance;
 import dev.highwater.operator.ReplayConformance;
+import dev.highwater.operator.SelectionConformance;
 import dev.highwater.operator.SenderProofConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
@@ -302,6 +303,14 @@ class LocalSearchTest extends SearchApiConformance {
   class FailureGroups extends FailureGroupConformance {
 
     FailureGroups() {
+      super(node(), node(), LocalSearchTest.consumer);
+    }
+  }
+
+  @Nested
+  class Selections extends SelectionConformance {
+
+    Selections() {
       super(node(), node(), LocalSearchTest.consumer);
     }
   }

@@ -15,6 +15,8 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.operator.replay.SearchingJobSelector;
+import dev.highwater.operator.search.LocalHookSearch;
 import dev.highwater.quarantine.QuarantineRig;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.queue.WritePathRig;
@@ -187,17 +189,20 @@ final class ReplayRig implements AutoCloseable {
     expiry =
         new DeadLetterExpiry(
             letters, path.inspector, path.inspector::stamp, DEAD_LETTER_MAX_AGE, nanos::get);
+    var selector = selectorOf(sources);
     runner =
         new ReplayRunner(
             replays,
             new LocalReplayStorage(
                 replays,
                 new StoredHookReplayScanner(path.store),
+                selector,
                 quarantine,
                 ids,
                 dispatcher,
                 path.inspector,
                 obligations),
+            selector,
             dispatcher.stats(),
             quarantineScanner,
             archive,
@@ -209,6 +214,17 @@ final class ReplayRig implements AutoCloseable {
         new SinkPauseService(
             dispatcher.stats(),
             SinkPauseService.local(path.writer, path.inspector, ids, dispatcher));
+  }
+
+  @SuppressWarnings("NullAway") // These replays have no search to parse, and erase nothing.
+  private SearchingJobSelector selectorOf(SourceDirectory sources) {
+    return new SearchingJobSelector(
+        new LocalHookSearch(path.store, path.inspector),
+        null,
+        sources,
+        letters,
+        null,
+        path.inspector);
   }
 
   private void scan(Runnable search) {

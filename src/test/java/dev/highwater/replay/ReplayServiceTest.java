@@ -286,7 +286,7 @@ class ReplayServiceTest {
     rig.runner.advance();
 
     assertThat(view(job).job().state()).isEqualTo(State.PAUSED);
-    assertThat(view(job).job().note()).contains("other", "breaker is open");
+    assertThat(view(job).job().note()).contains("other", "breaker");
   }
 
   @Test
@@ -391,7 +391,7 @@ class ReplayServiceTest {
 
     advanceUntil(
         () -> view(job).job().state() == State.PAUSED && view(job).tally().delivered() == 200);
-    assertThat(view(job).job().note()).contains("other", "breaker is open");
+    assertThat(view(job).job().note()).contains("other", "breaker");
     assertThat(rig.stats("other").pending()).isLessThanOrEqualTo(ReplayThrottle.MIN_OUTSTANDING);
   }
 

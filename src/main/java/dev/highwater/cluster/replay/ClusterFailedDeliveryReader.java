@@ -36,17 +36,15 @@ record ClusterFailedDeliveryReader(
   /**
    * The index begins with the owner. Among pending deliveries, the oldest have failed most often.
    */
-  private static String bySeq(String state) {
-    return """
+  private static final String PENDING_BY_SEQ =
+      """
     SELECT d.* FROM (SELECT {NO_OWNER} AS number UNION ALL SELECT number FROM hw_member) m,
     LATERAL (
       SELECT * FROM hw_delivery
-      WHERE owner = number AND state = %s AND sink = ? AND seq > ? AND seq <= ?
+      WHERE owner = number AND state = {PENDING} AND sink = ? AND seq > ? AND seq <= ?
       ORDER BY seq LIMIT ?) d
     ORDER BY seq LIMIT ?\
-    """
-        .formatted(state);
-  }
+    """;
 
   private record Row(long seq, DeliveryRow delivery) {
     static Row read(ResultSet row) throws SQLException {
@@ -90,7 +88,7 @@ record ClusterFailedDeliveryReader(
 
   private static Position start(Transaction tx, String path, Scan scan) throws SQLException {
     return switch (scan) {
-      case FAILING, DEAD_BY_SEQ -> new Position(0, 0, number(tx, "SELECT max(seq) FROM hw_hook"));
+      case FAILING -> new Position(0, 0, number(tx, "SELECT max(seq) FROM hw_hook"));
       case OLDEST_DEAD -> new Position(0, 0, number(tx, "SELECT max(due)" + DEAD, path));
       case NEWEST_DEAD -> new Position(Long.MAX_VALUE, 0, 0);
     };
@@ -104,15 +102,8 @@ record ClusterFailedDeliveryReader(
   private static List<Row> rows(Transaction tx, String path, Scan scan, Position from)
       throws SQLException {
     return switch (scan) {
-      case FAILING, DEAD_BY_SEQ ->
-          tx.query(
-              bySeq(scan == Scan.FAILING ? "{PENDING}" : "{DEAD}"),
-              Row::read,
-              path,
-              from.seq(),
-              from.limit(),
-              PAGE_ROWS,
-              PAGE_ROWS);
+      case FAILING ->
+          tx.query(PENDING_BY_SEQ, Row::read, path, from.seq(), from.limit(), PAGE_ROWS, PAGE_ROWS);
       case OLDEST_DEAD ->
           tx.query(
               "SELECT *" + DEAD + "AND (due, seq) > (?, ?) AND due <= ? ORDER BY due, seq LIMIT ?",

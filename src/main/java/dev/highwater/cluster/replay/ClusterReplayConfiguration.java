@@ -23,6 +23,7 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.replay.deadletter.DeadLetterExpiry;
 import dev.highwater.replay.deadletter.DeadLetterService;
 import dev.highwater.replay.deadletter.FailedDeliveryReader;
+import dev.highwater.replay.job.JobSelector;
 import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.source.SourceDirectory;
@@ -105,6 +106,7 @@ class ClusterReplayConfiguration {
       HookTable hooks,
       RedeliveryWatcher watcher,
       ErasureFilter erasures,
+      JobSelector selector,
       ClusterQuarantineService quarantine,
       ArchiveReader archive,
       WriteQueueStatusReader queue,
@@ -120,6 +122,7 @@ class ClusterReplayConfiguration {
             new ClusterReplayStorage(
                 database,
                 replays,
+                selector,
                 hooks,
                 watcher,
                 erasures,
@@ -127,6 +130,7 @@ class ClusterReplayConfiguration {
                 remote,
                 dispatcher,
                 probes),
+            selector,
             new QuarantineReplayScanner(quarantine, queue),
             archive,
             dispatcher.stats())

@@ -22,11 +22,14 @@ record ClusterReplayEstimator(
   /** Keeps the count within the statement timeout. The job still replays all dead letters. */
   private static final int MAX_COUNTED = 1_000_000;
 
+  /** The same for hooks, whose rows are larger. With more, the range of seqs is the estimate. */
+  private static final int MAX_COUNTED_HOOKS = 200_000;
+
   Extent estimate(ReplayJob.Kind kind, SourceRef source, List<String> sinks, long from, long to)
       throws StoreException, IOException {
     return switch (kind) {
       case DEAD_LETTERS -> database.read(tx -> deadLetters(tx, source, sinks, from, to));
-      case STORED -> database.read(tx -> stored(tx, from, to));
+      case STORED -> database.read(tx -> stored(tx, source, from, to));
       case PEN, PEN_UNVERIFIED -> {
         long last = quarantine.lastSeq();
         yield new Extent(0, last, quarantine.count(source, from, to, last));
@@ -76,15 +79,34 @@ record ClusterReplayEstimator(
   }
 
   /** Seqs do not follow arrival times, since hooks can be uploaded late. A long range scans all. */
-  private static Extent stored(Transaction tx, long from, long to) throws SQLException {
+  private static Extent stored(Transaction tx, SourceRef source, long from, long to)
+      throws SQLException {
     List<Long> seqs = HookIndexQueries.receivedBetween(tx, from, to);
-    if (seqs == null) {
-      return tx.query(
-              "SELECT min(seq), max(seq) FROM hw_hook",
-              row -> between(row.getLong(1), row.getLong(2)))
-          .getFirst();
-    }
-    return seqs.isEmpty() ? between(1, 0) : between(Collections.min(seqs), Collections.max(seqs));
+    Extent all =
+        seqs == null
+            ? tx.query(
+                    "SELECT min(seq), max(seq) FROM hw_hook",
+                    row -> between(row.getLong(1), row.getLong(2)))
+                .getFirst()
+            : seqs.isEmpty()
+                ? between(1, 0)
+                : between(Collections.min(seqs), Collections.max(seqs));
+    long hooks =
+        tx.query(
+                """
+            SELECT count(*) FROM (
+              SELECT FROM hw_hook WHERE tenant = ? AND source = ? AND seq BETWEEN ? AND ?
+                AND received_at BETWEEN ? AND ? LIMIT ?) h""",
+                row -> row.getLong(1),
+                source.tenant(),
+                source.name(),
+                all.firstSeq(),
+                all.lastSeq(),
+                from,
+                to,
+                MAX_COUNTED_HOOKS)
+            .getFirst();
+    return hooks < MAX_COUNTED_HOOKS ? new Extent(all.firstSeq(), all.lastSeq(), hooks) : all;
   }
 
   private static Extent between(long first, long last) {

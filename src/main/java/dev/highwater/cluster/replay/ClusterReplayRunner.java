@@ -9,6 +9,7 @@ import dev.highwater.cluster.member.Membership;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.hook.HookId;
 import dev.highwater.replay.ReplayStatus;
+import dev.highwater.replay.job.JobSelector;
 import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.ReplayAdvancer;
 import dev.highwater.replay.job.ReplayStorage;
@@ -62,6 +63,7 @@ final class ClusterReplayRunner {
       ClusterReplayService replays,
       ReplayStartGate gate,
       ReplayStorage storage,
+      JobSelector selector,
       QuarantineReplayScanner quarantine,
       ArchiveReader archive,
       DispatchStats stats) {
@@ -73,7 +75,15 @@ final class ClusterReplayRunner {
     Executor threads = scan -> Thread.ofVirtual().name("highwater-replay-scan").start(scan);
     this.advancer =
         new ReplayAdvancer(
-            replays, storage, stats, quarantine, archive, threads, this::wake, System::nanoTime);
+            replays,
+            storage,
+            selector,
+            stats,
+            quarantine,
+            archive,
+            threads,
+            this::wake,
+            System::nanoTime);
   }
 
   BackgroundTask task() {
@@ -135,7 +145,8 @@ final class ClusterReplayRunner {
     for (ReplayStatus view :
         ReplayJobTable.readableWhere(tx, CLAIMABLE + " FOR UPDATE SKIP LOCKED", member)) {
       HookId id = view.job().id();
-      if (replays.sinksOf(view.job()) != null
+      if (!view.job().sends()
+          || replays.sinksOf(view.job()) != null
           || now - unclaimedSince.computeIfAbsent(id, any -> now) > UNROUTABLE_GRACE.toNanos()) {
         tx.update("UPDATE hw_replay SET runner = ? WHERE id = ?", member, id);
         advancer.restart(id);

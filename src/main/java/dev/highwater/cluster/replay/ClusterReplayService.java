@@ -2,7 +2,9 @@ package dev.highwater.cluster.replay;
 
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
+import dev.highwater.cluster.member.MemberFeatureLevels;
 import dev.highwater.cluster.member.MemberSession;
+import dev.highwater.config.FeatureLevel;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayOutcomeCounts;
@@ -130,13 +132,20 @@ final class ClusterReplayService extends ReplayService {
   }
 
   @Override
-  protected ReplayOperationResult add(ReplayJob job) throws StoreException {
+  public ReplayOperationResult add(ReplayJob job) throws StoreException {
     return write(
         tx -> {
           ReplayJobTable.lockJobList(tx);
           Optional<ReplayStatus> existing = withKey(tx, job.source(), job.key());
           if (existing.isPresent()) {
             return new ReplayOperationResult.AlreadyExists(existing.get());
+          }
+          List<String> older =
+              job.choice().search() == null
+                  ? List.of()
+                  : MemberFeatureLevels.membersBelow(tx, FeatureLevel.SAFE_DEFAULTS);
+          if (!older.isEmpty()) {
+            return new ReplayOperationResult.OlderMembers(older);
           }
           List<String> tenants =
               tx.query(
@@ -192,6 +201,7 @@ final class ClusterReplayService extends ReplayService {
           if (next == null) {
             return new ReplayOperationResult.InvalidState(found.job().state());
           }
+          next = next.note().isEmpty() ? withFinalNote(next) : next;
           ReplayJobTable.update(tx, next);
           return new ReplayOperationResult.Done(new ReplayStatus(next, found.tally()));
         });

@@ -25,6 +25,7 @@ import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.replay.RequestOutcome;
 import dev.highwater.replay.job.ArchiveReplayScanner;
+import dev.highwater.replay.job.JobSelector;
 import dev.highwater.replay.job.QuarantineReplayScanner;
 import dev.highwater.replay.job.ReplayCandidates;
 import dev.highwater.replay.job.ReplayCandidates.Partition;
@@ -55,6 +56,7 @@ final class ClusterReplayStorage implements ReplayStorage {
   private final Database database;
   private final DeliveryRequestSender owners;
   private final ClusterReplayService replays;
+  private final JobSelector selector;
   private final HookTable hooks;
   private final DeliveryRequeuer requeuer;
   private final RedeliveryWatcher watcher;
@@ -68,6 +70,7 @@ final class ClusterReplayStorage implements ReplayStorage {
   ClusterReplayStorage(
       Database database,
       ClusterReplayService replays,
+      JobSelector selector,
       HookTable hooks,
       RedeliveryWatcher watcher,
       ErasureFilter erasures,
@@ -78,6 +81,7 @@ final class ClusterReplayStorage implements ReplayStorage {
     this.database = database;
     this.owners = new DeliveryRequestSender(database, OutcomeObserver.NONE);
     this.replays = replays;
+    this.selector = selector;
     this.hooks = hooks;
     this.requeuer = new DeliveryRequeuer(hooks);
     this.watcher = watcher;
@@ -161,10 +165,9 @@ final class ClusterReplayStorage implements ReplayStorage {
     ReplayJob scanned = pass.scanned();
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
-            ? ReadBudget.PROCESS.inBackground(
-                () ->
-                    database.transaction(
-                        tx -> scanner.stored(tx, scanned, source, pass.sinks(), limit)))
+            ? ReadBudget.PROCESS
+                .inBackground(() -> selector.next(scanned, source, pass.sinks(), limit))
+                .map(pick -> Candidate.of(job.source(), pick))
             : database.transaction(tx -> scanner.deadLetters(tx, scanned, Math.max(1, limit)));
     if (limit == 0 && !found.candidates().isEmpty()) {
       return NEEDS_ROOM;
@@ -184,12 +187,7 @@ final class ClusterReplayStorage implements ReplayStorage {
     Database.Work<ReplayJob> step =
         tx -> {
           int requeued =
-              requeuer.requeue(
-                  tx,
-                  parts.others(),
-                  job.eligible(),
-                  job.id(),
-                  job.kind() == ReplayJob.Kind.DEAD_LETTERS);
+              requeuer.requeue(tx, parts.others(), job.eligible(), job.id(), job.isRetry());
           watcher.watch(tx, parts.others());
           return pass.after(found, retried + requeued);
         };

@@ -3,10 +3,13 @@ package dev.highwater.cluster.replay;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.rows.DeliveryRow;
 import dev.highwater.cluster.rows.HookTable;
+import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.RedeliveryBatch;
+import dev.highwater.replay.job.JobSelector;
 import dev.highwater.replay.job.ReplayCandidates.Partition;
 import dev.highwater.store.codec.DeliveryCodec;
 import java.sql.SQLException;
@@ -38,12 +41,24 @@ final class DeliveryRequeuer {
    * A delivery selected by an earlier read.
    *
    * @param sink its {@link SinkPath}
-   * @param mayCreate whether it is also made if it never existed or was discarded
+   * @param mayCreate whether it is also made if it has no row
+   * @param mayRevive whether it is also made if it was discarded
    * @param wasWithheld whether it counts as delivered but is selected as filtered
    */
-  record Candidate(HookId hook, String sink, boolean mayCreate, boolean wasWithheld) {
+  record Candidate(
+      HookId hook, String sink, boolean mayCreate, boolean mayRevive, boolean wasWithheld) {
     Candidate(HookId hook, String sink, boolean mayCreate) {
-      this(hook, sink, mayCreate, /* wasWithheld= */ false);
+      this(hook, sink, mayCreate, /* mayRevive= */ mayCreate, /* wasWithheld= */ false);
+    }
+
+    static Candidate of(SourceRef source, JobSelector.Pick pick) {
+      boolean isNew = pick.origin() == JobSelector.Origin.NOTHING;
+      return new Candidate(
+          pick.hook(),
+          SinkPath.of(source, pick.sink()),
+          isNew || pick.origin() == JobSelector.Origin.UNKNOWN,
+          isNew,
+          pick.origin() == JobSelector.Origin.WITHHELD);
     }
   }
 
@@ -95,10 +110,12 @@ final class DeliveryRequeuer {
     HookId[] hooks = candidates.stream().map(Candidate::hook).toArray(HookId[]::new);
     String[] sinks = candidates.stream().map(Candidate::sink).toArray(String[]::new);
     boolean[] create = new boolean[hooks.length];
+    boolean[] revive = new boolean[hooks.length];
     boolean[] withheld = new boolean[hooks.length];
     for (int i = 0; i < create.length; i++) {
       withheld[i] = candidates.get(i).wasWithheld();
       create[i] = candidates.get(i).mayCreate() && eligible.contains(PriorOutcome.FILTERED);
+      revive[i] = create[i] && candidates.get(i).mayRevive();
     }
     table.lockExisting(tx, List.of(hooks));
     List<DeliveryRow> reopened =
@@ -106,12 +123,12 @@ final class DeliveryRequeuer {
             "UPDATE hw_delivery d SET "
                 + RESTART
                 + """
-            FROM unnest(?::uuid[], ?::text[], ?::boolean[], ?::boolean[]) c (hook_id, sink, may_create, was_withheld)
+            FROM unnest(?::uuid[], ?::text[], ?::boolean[], ?::boolean[]) c (hook_id, sink, may_revive, was_withheld)
             WHERE d.hook_id = c.hook_id AND d.sink = c.sink AND (d.replay = ?::uuid) IS NOT TRUE
               AND CASE d.state
                 WHEN {PENDING} THEN false
                 WHEN {DEAD} THEN ?
-                WHEN {DISCARDED} THEN c.may_create
+                WHEN {DISCARDED} THEN c.may_revive
                 ELSE ? OR c.was_withheld END
             RETURNING\s"""
                 + DeliveryRow.COLUMNS,
@@ -119,7 +136,7 @@ final class DeliveryRequeuer {
             replay,
             hooks,
             sinks,
-            create,
+            revive,
             withheld,
             replay,
             eligible.contains(PriorOutcome.DEAD),

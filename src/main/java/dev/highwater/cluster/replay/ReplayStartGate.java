@@ -77,7 +77,8 @@ final class ReplayStartGate {
     noteAbsentHooks(job.id());
     ReplayJob ready = job.note().equals(ReplayJob.WAITING_FOR_UPLOADS) ? job.withNote("") : job;
     boolean hasBegun = job.cursor().passed() > 0 || !job.progress().isEmpty();
-    ReplayJob next = hasBegun ? ready : remeasured(ready);
+    // A search stays with what its preview found.
+    ReplayJob next = hasBegun || job.choice().search() != null ? ready : remeasured(ready);
     if (!next.equals(job) && !replays.commitStep(job, _ -> next)) {
       return null;
     }

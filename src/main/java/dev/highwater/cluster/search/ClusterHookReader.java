@@ -99,6 +99,13 @@ final class ClusterHookReader {
         });
   }
 
+  long keptSince() throws StoreException {
+    session.require();
+    return database
+        .read(tx -> tx.first("SELECT purged_before FROM hw_cluster", row -> row.getLong(1)))
+        .orElse(0L);
+  }
+
   /** Returns null if the database has no such hook. */
   @Nullable HookWithDeliveries find(HookId id, boolean withBody) throws StoreException {
     session.require();

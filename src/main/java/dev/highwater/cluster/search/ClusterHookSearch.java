@@ -41,6 +41,11 @@ final class ClusterHookSearch implements HookSearch {
   }
 
   @Override
+  public long keptSince() throws StoreException {
+    return reader.keptSince();
+  }
+
+  @Override
   public @Nullable HookWithDeliveries find(HookId id) throws StoreException {
     return ReadBudget.<@Nullable HookWithDeliveries, StoreException>retrying(
         () -> reader.find(id, true));

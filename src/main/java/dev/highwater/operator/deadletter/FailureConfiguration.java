@@ -35,9 +35,8 @@ class FailureConfiguration {
       FailedDeliveryReader deliveries,
       FailedHookReader hooks,
       DeadLetterService letters,
-      DeliveryRetrier retrier,
-      SourceDirectory sources) {
-    return new FailureGroupService(deliveries, hooks, letters, retrier, sources);
+      DeliveryRetrier retrier) {
+    return new FailureGroupService(deliveries, hooks, letters, retrier);
   }
 
   @Bean

@@ -5,15 +5,16 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.ResponseExcerpt;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.deadletter.FailedHookReader.FailedHook;
+import dev.highwater.operator.search.HookPage;
+import dev.highwater.operator.search.HookProgress;
+import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.search.SelectionScan;
 import dev.highwater.replay.RequestOutcome;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
 import dev.highwater.replay.deadletter.DeadLetterService;
 import dev.highwater.replay.deadletter.FailedDeliveryReader;
 import dev.highwater.replay.deadletter.FailedDeliveryReader.Page;
 import dev.highwater.replay.deadletter.FailedDeliveryReader.Position;
-import dev.highwater.replay.deadletter.FailedDeliveryReader.Scan;
-import dev.highwater.source.Source;
-import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,14 +35,13 @@ record FailureGroupService(
     FailedDeliveryReader deliveries,
     FailedHookReader hooks,
     DeadLetterService letters,
-    DeliveryRetrier retrier,
-    SourceDirectory sources) {
+    DeliveryRetrier retrier) {
 
   /** A list covers 10,000 rows. */
   static final int MAX_PAGES = 50;
 
   private static final int MAX_GROUPS = 200;
-  private static final int MAX_PAGES_PER_CHANGE = 500;
+
   private static final Duration MAX_TIME = Duration.ofSeconds(3);
 
   /** For dead letters, these redeliver and discard. */
@@ -63,7 +63,22 @@ record FailureGroupService(
    * @param notes why deliveries were left as they are, or will change only later
    * @param next where to continue, or null at the group's end
    */
-  record Progress(int changed, int unchanged, List<String> notes, @Nullable Position next) {}
+  record Progress(int changed, int unchanged, List<String> notes, @Nullable Rest next) {}
+
+  /** The seqs that are left. The end keeps out what arrives after the first call. */
+  record Rest(long from, long end) {
+    static Rest parse(String text) {
+      if (!text.matches("\\d{1,18}-\\d{1,18}")) {
+        throw new IllegalArgumentException("invalid cursor");
+      }
+      String[] parts = text.split("-", 2);
+      return new Rest(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+    }
+
+    String text() {
+      return from + "-" + end;
+    }
+  }
 
   Groups list(SourceRef source, String sink, FailureState state) throws StoreException {
     long began = System.nanoTime();
@@ -93,61 +108,41 @@ record FailureGroupService(
    * Applies the action to the group's deliveries, until they end, a page's worth has been handled
    * or time is up.
    *
-   * @param from the previous call's position, or null
+   * @param rest from the previous call, or null
    * @throws dev.highwater.operator.http.ApiException if the call should be repeated, or the sink is
    *     gone
    */
-  Progress change(
-      SourceRef source,
-      String sink,
-      FailureState state,
-      String id,
-      Action action,
-      @Nullable Position from)
+  Progress change(SourceRef source, String sink, String id, Action action, @Nullable Rest rest)
       throws StoreException {
-    long began = System.nanoTime();
-    List<FailureGroup> members = new ArrayList<>();
-    Scan scan = scanToChange(source, sink, state, action);
-    Position next = from;
-    int pages = 0;
-    do {
-      Page page = deliveries.page(source, sink, scan, next);
-      singles(state, page, () -> false).stream()
-          .filter(one -> one.id().equals(id))
-          .forEach(members::add);
-      next = page.next();
-    } while (next != null
-        && members.size() < DeadLetterService.MAX_PAGE_SIZE
-        && ++pages < MAX_PAGES_PER_CHANGE
-        && !isLate(began));
-    List<HookId> ids = members.stream().map(FailureGroup::example).distinct().toList();
-    List<DeadLetterActionResult> results = new ArrayList<>();
-    for (int i = 0; i < ids.size(); i += DeadLetterService.MAX_PAGE_SIZE) {
-      int end = Math.min(ids.size(), i + DeadLetterService.MAX_PAGE_SIZE);
-      results.addAll(apply(state, action, source, ids.subList(i, end), sink));
+    HookQuery query = hooks.inGroup(HookQuery.atSink(source, sink), id);
+    if (rest == null) {
+      HookPage newest = hooks.hooks().page(query, Long.MAX_VALUE, 1);
+      rest =
+          new Rest(
+              0,
+              newest.hooks().isEmpty()
+                  ? newest.next().orElse(0)
+                  : newest.hooks().getFirst().seq() + 1);
     }
-    return progressOf(results, next);
-  }
-
-  /** A redelivered hook joins the end of its order key, and hooks need not have died in order. */
-  private Scan scanToChange(SourceRef ref, String sink, FailureState state, Action action) {
-    if (state == FailureState.FAILING) {
-      return Scan.FAILING;
-    }
-    Source source = sources.find(ref);
-    boolean isOrdered =
-        source != null
-            && source.sinks().stream().anyMatch(one -> one.name().equals(sink) && one.isOrdered());
-    return isOrdered && action == Action.RETRY ? Scan.DEAD_BY_SEQ : Scan.OLDEST_DEAD;
+    List<HookId> ids = new ArrayList<>();
+    long next =
+        new SelectionScan(hooks.hooks(), query, MAX_TIME)
+            .oldestFirst(
+                rest.from(),
+                rest.end(),
+                hook -> ids.size() < DeadLetterService.MAX_PAGE_SIZE && ids.add(hook.id()));
+    return progressOf(
+        apply(query.progress() == HookProgress.DEAD, action, source, ids, sink),
+        next < rest.end() ? new Rest(next, rest.end()) : null);
   }
 
   private List<DeadLetterActionResult> apply(
-      FailureState state, Action action, SourceRef source, List<HookId> ids, String sink)
+      boolean isDead, Action action, SourceRef source, List<HookId> ids, String sink)
       throws StoreException {
     if (action == Action.RETRY) {
       return retrier.retry(source, ids, sink);
     }
-    if (state == FailureState.FAILING) {
+    if (!isDead) {
       return letters.giveUp(ids, sink);
     }
     List<DeadLetterActionResult> results = new ArrayList<>();
@@ -157,8 +152,7 @@ record FailureGroupService(
     return results;
   }
 
-  private static Progress progressOf(
-      List<DeadLetterActionResult> results, @Nullable Position next) {
+  private static Progress progressOf(List<DeadLetterActionResult> results, @Nullable Rest next) {
     int changed = 0;
     Set<String> notes = new LinkedHashSet<>();
     for (DeadLetterActionResult result : results) {

@@ -12,7 +12,6 @@ import dev.highwater.operator.security.Role;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
-import dev.highwater.replay.deadletter.FailedDeliveryReader.Position;
 import dev.highwater.store.StoreException;
 import java.time.Instant;
 import java.util.List;
@@ -160,13 +159,9 @@ final class FailuresController {
   private ProgressView change(
       SourceRef source, String sink, String id, Action action, @Nullable String cursor)
       throws StoreException {
-    FailureState state = FailureGroup.stateOf(id);
-    if (state == null) {
-      throw ApiException.notFound("There is no such group; take its id from the list of failures.");
-    }
-    Position from = cursor == null ? null : ApiPage.parseCursor(cursor, Position::parse);
-    var done = groups.change(source, sink, state, id, action, from);
-    Position next = done.next();
+    var rest = cursor == null ? null : ApiPage.parseCursor(cursor, FailureGroupService.Rest::parse);
+    var done = groups.change(source, sink, id, action, rest);
+    FailureGroupService.Rest next = done.next();
     return new ProgressView(
         done.changed(), done.unchanged(), done.notes(), next == null ? null : next.text());
   }

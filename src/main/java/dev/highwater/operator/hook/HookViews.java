@@ -39,13 +39,15 @@ public final class HookViews {
       List<HookItem> items,
       List<CorruptItem> damaged,
       @Nullable String next,
-      ScanProgress scanned) {
-    static HookList of(HookPage page, ClockHistory history) {
+      ScanProgress scanned,
+      @Nullable RetentionNotice retention) {
+    static HookList of(HookPage page, ClockHistory history, @Nullable RetentionNotice retention) {
       return new HookList(
           page.hooks().stream().map(hook -> HookItem.of(hook, history)).toList(),
           page.corrupt().stream().map(CorruptItem::of).toList(),
           ApiPage.cursorOf(page.next()),
-          ScanProgress.of(page.scanned()));
+          ScanProgress.of(page.scanned()),
+          retention);
     }
   }
 
@@ -120,7 +122,7 @@ public final class HookViews {
    *     sink took it, and discarded if a dead letter of it was discarded or has expired
    */
   @OpenApiName("Hook.Row")
-  record HookItem(
+  public record HookItem(
       String id,
       long seq,
       String tenant,
@@ -135,7 +137,7 @@ public final class HookViews {
       AggregateDeliveryStatus state,
       HookProgress progress,
       @Nullable FailureView lastFailure) {
-    static HookItem of(HookSummary hook, ClockHistory history) {
+    public static HookItem of(HookSummary hook, ClockHistory history) {
       return new HookItem(
           hook.id().toString(),
           hook.seq(),

@@ -20,6 +20,7 @@ import dev.highwater.pull.LeaseBoard;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
 import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.retention.archive.ArchiveProperties;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -45,6 +46,8 @@ final class HooksController {
   private final DeadLetterService letters;
   private final DeliveryRetrier retrier;
   private final HookRedactor secrets;
+  private final SelectionParser parser;
+  private final ArchiveProperties archive;
   private final WriteQueueStatusReader queue;
   private final PullViewReader pulls;
 
@@ -53,6 +56,8 @@ final class HooksController {
       DeadLetterService letters,
       DeliveryRetrier retrier,
       HookRedactor secrets,
+      SelectionParser parser,
+      ArchiveProperties archive,
       WriteQueueStatusReader queue,
       PullSinks pullSinks,
       LeaseBoard leases,
@@ -62,6 +67,8 @@ final class HooksController {
     this.letters = letters;
     this.retrier = retrier;
     this.secrets = secrets;
+    this.parser = parser;
+    this.archive = archive;
     this.queue = queue;
   }
 
@@ -78,10 +85,11 @@ final class HooksController {
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
-    HookQuery query = search.toQuery(secrets);
+    HookQuery query = parser.parse(search);
     return HookViews.HookList.of(
         hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit)),
-        queue.clockHistory());
+        queue.clockHistory(),
+        RetentionNotice.of(query.since(), hooks, archive));
   }
 
   /** Returns a hook with its deliveries. */

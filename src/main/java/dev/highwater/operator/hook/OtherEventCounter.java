@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Counts the events that an action on a search changed only because they share a batch with a
  * match. Holds one body at a time. Made for one page, and confined to its thread.
  */
-final class OtherEventCounter {
+public final class OtherEventCounter {
   private static final Logger log = LoggerFactory.getLogger(OtherEventCounter.class);
 
   private static final EventRule.Events UNKNOWN = new EventRule.Events(List.of(), false);
@@ -31,12 +31,14 @@ final class OtherEventCounter {
   private final HookSearch search;
   private final SourceDirectory sources;
   private final HookMatcher matcher;
+  private final boolean hasWords;
   private long spentNanos;
   private int otherEvents;
   private int uncountedHooks;
   private int batchDeliveries;
 
-  OtherEventCounter(HookSearch search, SourceDirectory sources, HookQuery query) {
+  public OtherEventCounter(HookSearch search, SourceDirectory sources, HookQuery query) {
+    this.hasWords = query.words() != null;
     this.search = search;
     this.sources = sources;
     this.matcher = new HookMatcher(query, sources);
@@ -58,6 +60,17 @@ final class OtherEventCounter {
     if (others > 0 || !events.isComplete()) {
       batchDeliveries += deliveries;
     }
+  }
+
+  /** Whether the hook may hold events that do not match. Words are not traced to one event. */
+  public boolean holdsOthers(HookSummary hook) {
+    if (!(hasWords || matcher.testsEvent()) || !sources.eventRuleOf(hook.source()).readsBatches()) {
+      return false;
+    }
+    EventRule.Events events = eventsOf(hook.id());
+    return !events.isComplete()
+        || (events.all().size() > 1
+            && (hasWords || !events.all().stream().allMatch(matcher::isWanted)));
   }
 
   /** Never fails: the change is made, and an error would make the caller repeat it. */

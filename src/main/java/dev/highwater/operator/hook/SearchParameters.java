@@ -1,17 +1,24 @@
 package dev.highwater.operator.hook;
 
-import dev.highwater.operator.http.ApiException;
-import dev.highwater.operator.http.ApiTimestamps;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.AggregateDeliveryStatus;
 import dev.highwater.operator.search.HookProgress;
-import dev.highwater.operator.search.HookQuery;
-import dev.highwater.sink.ForwardedHeaderSelector;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The query parameters that listing, export, redelivery and giving up share. */
-record SearchParameters(
+/**
+ * Selects hooks, with the same names in a query and in the request for a job.
+ *
+ * @param since the earliest arrival
+ * @param until the latest arrival
+ * @param q a text in the body
+ * @param sink only hooks with a delivery to this sink, which alone then decides state and progress
+ * @param group the id of a group of that sink's failures; needs tenant, source and sink
+ */
+@OpenApiName("Selection")
+public record SearchParameters(
     @RequestParam(required = false) @Nullable String tenant,
     @RequestParam(required = false) @Nullable String source,
     @RequestParam(required = false) @Nullable AggregateDeliveryStatus state,
@@ -19,57 +26,34 @@ record SearchParameters(
     @RequestParam(required = false) @Nullable Instant since,
     @RequestParam(required = false) @Nullable Instant until,
     @RequestParam(required = false) @Nullable String header,
-    @RequestParam(name = "event-id", required = false) @Nullable String eventId,
-    @RequestParam(name = "event-type", required = false) @Nullable String eventType,
-    @RequestParam(required = false) @Nullable String q) {
+    @RequestParam(name = "event-id", required = false) @JsonProperty("event-id")
+        @Nullable String eventId,
+    @RequestParam(name = "event-type", required = false) @JsonProperty("event-type")
+        @Nullable String eventType,
+    @RequestParam(required = false) @Nullable String q,
+    @RequestParam(required = false) @Nullable String sink,
+    @RequestParam(required = false) @Nullable String group) {
 
-  private static final int MAX_TEXT_LENGTH = 256;
+  public SearchParameters withText(@Nullable String text) {
+    return new SearchParameters(
+        tenant, source, state, progress, since, until, header, eventId, eventType, text, sink,
+        group);
+  }
 
-  HookQuery toQuery(HookRedactor secrets) {
-    long from = ApiTimestamps.millis(since, 0);
-    long to = ApiTimestamps.millis(until, Long.MAX_VALUE);
-    ApiTimestamps.checkRange(from, to);
-    if (eventId != null && eventId.isBlank()) {
-      throw ApiException.invalid("event-id must not be empty.");
-    }
-    return new HookQuery(
+  /** Returns a copy with that state, unless it has one. */
+  public SearchParameters orInState(AggregateDeliveryStatus other) {
+    return new SearchParameters(
         tenant,
         source,
-        state,
-        from,
-        to,
-        headerOf(header, secrets),
+        state == null ? other : state,
+        progress,
+        since,
+        until,
+        header,
         eventId,
-        textOf("event-type", eventType == null ? null : eventType.strip()),
-        textOf("q", q),
-        progress);
-  }
-
-  private static @Nullable String textOf(String name, @Nullable String text) {
-    if (text != null && (text.isEmpty() || text.length() > MAX_TEXT_LENGTH)) {
-      throw ApiException.invalid(name + " must have 1 to " + MAX_TEXT_LENGTH + " characters.");
-    }
-    return text;
-  }
-
-  /** Parses {@code name}, {@code name:value} or {@code name=value}. */
-  private static HookQuery.@Nullable Header headerOf(@Nullable String text, HookRedactor secrets) {
-    if (text == null) {
-      return null;
-    }
-    // A name has neither separator, so the first one ends it.
-    String[] parts = text.split("[:=]", 2);
-    String name = parts[0].strip();
-    if (!ForwardedHeaderSelector.isToken(name)) {
-      throw ApiException.invalid("header must be one header, as name, name:value or name=value.");
-    }
-    if (parts.length == 1) {
-      return new HookQuery.Header(name, null);
-    }
-    if (secrets.isSecretHeader(name)) {
-      throw ApiException.invalid(
-          name + " holds secrets, so it can be searched by name but not by value.");
-    }
-    return new HookQuery.Header(name, parts[1].strip());
+        eventType,
+        q,
+        sink,
+        group);
   }
 }

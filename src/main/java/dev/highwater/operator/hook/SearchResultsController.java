@@ -7,6 +7,7 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.ReadBudgetFilter;
+import dev.highwater.operator.search.AggregateDeliveryStatus;
 import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
@@ -17,13 +18,19 @@ import dev.highwater.operator.security.Role;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
 import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.retention.archive.ArchiveProperties;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +58,8 @@ final class SearchResultsController {
   private final HookSearch hooks;
   private final DeadLetterService letters;
   private final HookRedactor secrets;
+  private final SelectionParser parser;
+  private final ArchiveProperties archive;
   private final WriteQueueStatusReader queue;
   private final SourceDirectory sources;
 
@@ -61,19 +70,24 @@ final class SearchResultsController {
       HookSearch hooks,
       DeadLetterService letters,
       HookRedactor secrets,
+      SelectionParser parser,
+      ArchiveProperties archive,
       SourceDirectory sources,
       WriteQueueStatusReader queue) {
     this.sources = sources;
     this.hooks = hooks;
     this.letters = letters;
     this.secrets = secrets;
+    this.parser = parser;
+    this.archive = archive;
     this.queue = queue;
   }
 
   /**
    * Downloads all matching hooks as NDJSON, newest first. A line has the fields of a hook, and its
    * body as body or, if that is not UTF-8, as bodyBase64. A line with error stands for a corrupt
-   * hook or, if it has a cursor, ends an incomplete export.
+   * hook or, if it has a cursor, ends an incomplete export. If retention has deleted hooks of the
+   * period, the headers Highwater-Kept-Since and Highwater-Archive say so.
    */
   @OpenApiName("exportHooks")
   @GetMapping(
@@ -87,7 +101,7 @@ final class SearchResultsController {
       HttpServletRequest request,
       HttpServletResponse response)
       throws StoreException, IOException {
-    HookQuery query = search.toQuery(secrets);
+    HookQuery query = parser.parse(search);
     if (limit != null && limit < 1) {
       throw ApiException.invalid("limit must be 1 or more.");
     }
@@ -105,6 +119,11 @@ final class SearchResultsController {
               query,
               ApiPage.parseCursor(cursor, Long.MAX_VALUE),
               limit == null ? Long.MAX_VALUE : limit);
+      RetentionNotice notice = RetentionNotice.of(query.since(), hooks, archive);
+      if (notice != null) {
+        response.setHeader("Highwater-Kept-Since", notice.keptSince().toString());
+        response.setHeader("Highwater-Archive", notice.archive());
+      }
       response.setContentType(NDJSON);
       response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"hooks.ndjson\"");
       OutputStream out = AuditedDownload.of(request).start(-1);
@@ -138,8 +157,9 @@ final class SearchResultsController {
       @Nullable String next) {}
 
   /**
-   * Redelivers one page of matching hooks. They go to one sink, or to all sinks they were sent to.
-   * Repeat with the returned cursor until there is none.
+   * Redelivers one page of matching hooks. They go to one sink, or to all sinks they were sent to;
+   * if they were selected as dead or pending, only those deliveries do. Repeat with the returned
+   * cursor until there is none.
    */
   @OpenApiName("redeliverMatchingHooks")
   @PostMapping("/redeliver")
@@ -147,14 +167,17 @@ final class SearchResultsController {
   @ResponseStatus(HttpStatus.ACCEPTED)
   ChangedPage redeliver(
       SearchParameters search,
-      @RequestParam(required = false) @Nullable String sink,
       @RequestParam(defaultValue = "200") int limit,
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
-    HookQuery query = search.toQuery(secrets);
-    HookPage page = pageToChange(query, sink, cursor, limit);
+    HookQuery query = queryToChange(search);
+    HookPage page =
+        hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit));
     // In order of arrival, which consumers and ordered sinks expect.
-    List<DeadLetterActionResult> results = letters.redeliver(idsOf(page).reversed(), sink);
+    List<DeadLetterActionResult> results =
+        isAboutFailures(query)
+            ? redeliverFailed(page.hooks().reversed(), query)
+            : letters.redeliver(idsOf(page).reversed(), search.sink());
     return summarize(query, page, results.reversed(), "queued");
   }
 
@@ -168,41 +191,47 @@ final class SearchResultsController {
   @ResponseStatus(HttpStatus.ACCEPTED)
   ChangedPage giveUp(
       SearchParameters search,
-      @RequestParam(required = false) @Nullable String sink,
       @RequestParam(defaultValue = "200") int limit,
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
-    HookQuery query = search.toQuery(secrets);
-    if (query.tenant() == null
-        && sources.all().stream().filter(one -> one.ref().name().equals(query.source())).count()
-            > 1) {
-      throw ApiException.invalid(
-          "Several tenants have a source of that name, so tenant is required.");
-    }
-    HookPage page = pageToChange(query, sink, cursor, limit);
+    HookQuery query = queryToChange(search);
+    HookPage page =
+        hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit));
     // Newest first, like the pages: freeing an order key earlier would send its next match.
-    return summarize(query, page, letters.giveUp(idsOf(page), sink), "given up");
+    return summarize(query, page, letters.giveUp(idsOf(page), search.sink()), "given up");
   }
 
-  private HookPage pageToChange(
-      HookQuery query, @Nullable String sink, @Nullable String cursor, int limit)
-      throws StoreException {
-    if (query.equals(HookQuery.ALL)) {
-      throw ApiException.invalid(
-          "At least one search parameter is required, such as source or event-id.");
-    }
-    if (sink != null && !hasSink(query, sink)) {
+  private HookQuery queryToChange(SearchParameters search) {
+    HookQuery query = parser.parse(search);
+    parser.requireActionable(query);
+    if (search.sink() != null && parser.sourcesOf(query, search.sink()).isEmpty()) {
       throw ApiException.notFound("None of the searched sources has a sink of that name.");
     }
-    return hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit));
+    // Other hooks can be sent to a sink that they never went to.
+    return isAboutFailures(query) ? query : query.withoutSink();
   }
 
-  private boolean hasSink(HookQuery query, String name) {
-    return sources.all().stream()
-        .filter(source -> query.tenant() == null || source.ref().tenant().equals(query.tenant()))
-        .filter(source -> query.source() == null || source.ref().name().equals(query.source()))
-        .flatMap(source -> source.sinks().stream())
-        .anyMatch(sink -> sink.name().equals(name));
+  private static boolean isAboutFailures(HookQuery query) {
+    return query.state() == AggregateDeliveryStatus.DEAD
+        || query.state() == AggregateDeliveryStatus.PENDING;
+  }
+
+  /** Leaves out the sinks that have got a hook. Returns one result for each hook. */
+  private List<DeadLetterActionResult> redeliverFailed(List<HookSummary> found, HookQuery query)
+      throws StoreException {
+    Map<String, List<HookId>> bySink = new TreeMap<>();
+    for (HookSummary hook : found) {
+      hook.deliveries().sinks().stream()
+          .filter(one -> one.progress().state() == query.state())
+          .forEach(
+              one -> bySink.computeIfAbsent(one.sink(), _ -> new ArrayList<>()).add(hook.id()));
+    }
+    Map<HookId, DeadLetterActionResult> results = new HashMap<>();
+    for (var sink : bySink.entrySet()) {
+      var each = letters.redeliver(sink.getValue(), sink.getKey()).iterator();
+      sink.getValue().forEach(id -> results.merge(id, each.next(), DeadLetterActionResult::plus));
+    }
+    return found.stream().map(hook -> Objects.requireNonNull(results.get(hook.id()))).toList();
   }
 
   private static List<HookId> idsOf(HookPage page) {

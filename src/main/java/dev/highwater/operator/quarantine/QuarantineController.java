@@ -41,7 +41,7 @@ import org.springframework.web.bind.annotation.RestController;
 @OpenApiName("Quarantine")
 @RestController
 @RequestMapping("/api/v1/quarantine")
-final class QuarantineController {
+public final class QuarantineController {
   private final QuarantineOperations quarantine;
   private final HookRedactor secrets;
 
@@ -57,9 +57,9 @@ final class QuarantineController {
    * @param bytes the size counted against the quarantine quota
    */
   @OpenApiName("Quarantine.Row")
-  record RequestItem(
+  public record RequestItem(
       String id, String tenant, String source, Instant receivedAt, String reason, long bytes) {
-    static RequestItem of(QuarantineRow row) {
+    public static RequestItem of(QuarantineRow row) {
       return new RequestItem(
           row.id().toString(),
           row.source().tenant(),

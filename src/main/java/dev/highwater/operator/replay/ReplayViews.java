@@ -2,12 +2,13 @@ package dev.highwater.operator.replay;
 
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.operator.hook.HookViews;
+import dev.highwater.operator.hook.RetentionNotice;
+import dev.highwater.operator.hook.SearchParameters;
 import dev.highwater.operator.http.ApiException;
-import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.OpenApiName;
-import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.quarantine.QuarantineController;
 import dev.highwater.queue.ClockHistory;
-import dev.highwater.replay.ReplayRequest;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.source.EventRule;
 import java.time.Instant;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The API's request and response bodies for replays. */
 final class ReplayViews {
-  private static final int DEFAULT_RATE = 100;
+
   private static final String WHOLE_BATCH =
       "If one event of a batch passes the filter, the replay sends the whole batch, with its other"
           + " events.";
@@ -39,11 +40,17 @@ final class ReplayViews {
     RequestedKind(ReplayJob.Kind jobKind) {
       this.jobKind = jobKind;
     }
+
+    ReplayJob.Kind jobKind() {
+      return jobKind;
+    }
   }
 
   /**
-   * A replay job and its progress.
+   * A job and its progress.
    *
+   * @param selection what it was started with, without any text; absent for a release
+   * @param source for a selection that spans sources, the one that a replay has come to
    * @param kind what is replayed; quarantine replays are reported as {@code pen} or {@code
    *     pen-unverified}
    * @param sinks the target sinks; empty for a quarantine replay, which goes to all matching sinks
@@ -54,18 +61,23 @@ final class ReplayViews {
    *     them
    * @param filterNote present if the filter may select events of batches, which are sent whole
    * @param share the fraction processed, from 0 to 1
-   * @param left items remaining; an upper bound for stored hooks
-   * @param due deliveries queued by this replay
+   * @param left hooks, dead letters or requests remaining
+   * @param due deliveries that the job has queued, given up or discarded; or the hooks erased or
+   *     requests deleted
    * @param skipped items skipped because their state had changed, and quarantined requests that
    *     still fail verification or were dropped as handshakes
    * @param delivered queued deliveries that succeeded or were superseded
    * @param superseded those of the delivered that were not sent, because the sink has newer state
    * @param dead queued deliveries that were dead-lettered
+   * @param unsearched for an erasure, the hooks that it left because it could not search them
+   * @param batches for an erasure, the matches that it left because they hold other events too
    */
   @OpenApiName("Replay.Shown")
   record JobView(
       String id,
       @Nullable String key,
+      ReplayJob.Action action,
+      @Nullable SearchParameters selection,
       ReplayJob.Kind kind,
       String tenant,
       String source,
@@ -84,13 +96,19 @@ final class ReplayViews {
       long skipped,
       long delivered,
       long superseded,
-      long dead) {
+      long dead,
+      @Nullable Long unsearched,
+      @Nullable Long batches) {
     static JobView of(ReplayStatus view, ClockHistory history, EventRule events) {
       ReplayJob job = view.job();
       ClockHistory range = job.kind() == ReplayJob.Kind.DEAD_LETTERS ? history : ClockHistory.NONE;
+      ReplayJob.Search search = job.choice().search();
+      boolean erases = job.action() == ReplayJob.Action.ERASE;
       return new JobView(
           job.id().toString(),
           job.key().isEmpty() ? null : job.key(),
+          job.action(),
+          search == null ? null : StoredSearch.of(search).selection(),
           job.kind(),
           job.source().tenant(),
           job.source().name(),
@@ -109,7 +127,9 @@ final class ReplayViews {
           job.cursor().skipped(),
           view.tally().delivered(),
           view.tally().superseded(),
-          view.tally().dead());
+          view.tally().dead(),
+          erases ? job.cursor().at() : null,
+          erases ? job.cursor().skipped() : null);
     }
 
     /** An older node that takes a waiting job over finishes it without clearing the note. */
@@ -165,24 +185,35 @@ final class ReplayViews {
   }
 
   /**
-   * A request to create a replay.
+   * A request to preview or start a job.
    *
-   * @param kind what to replay; defaults to {@code dead-letters}
+   * @param action defaults to {@code replay}
+   * @param selection the hooks or quarantined requests, in place of tenant, source, since and until
+   * @param matching for an erasure, a whole address, number or word in the body
+   * @param wholeBatch whether an erasure also takes hooks that hold other events too
+   * @param preview the token of this request's preview; what arrived or failed since is left alone
+   * @param kind what to replay; defaults to {@code dead-letters}, or with a selection to {@code
+   *     stored}
    * @param tenant defaults to {@code default}
    * @param sinks the target sinks; defaults to all sinks of the source
    * @param since the earliest time at which a hook arrived or, for dead letters, died; not in the
    *     future
    * @param until the end of the time range; defaults to now
-   * @param rate the maximum deliveries per second; defaults to 100
+   * @param rate the maximum deliveries per second; defaults to 100, or to 1,000 if nothing is sent
    * @param key an idempotency key; repeating it returns the existing replay
    * @param was for stored hooks, the delivery states to select
    * @param filter for stored and archived hooks, the rules they must match
    */
   @OpenApiName("Replay.Wish")
   record CreateRequest(
+      ReplayJob.@Nullable Action action,
+      @Nullable SearchParameters selection,
+      @Nullable String matching,
+      @Nullable Boolean wholeBatch,
+      @Nullable String preview,
       @Nullable RequestedKind kind,
       @Nullable String tenant,
-      String source,
+      @Nullable String source,
       @Nullable List<String> sinks,
       @Nullable Instant since,
       @Nullable Instant until,
@@ -191,30 +222,7 @@ final class ReplayViews {
       @Nullable Set<PriorOutcome> was,
       @Nullable List<Rule> filter) {
 
-    @SuppressWarnings("NullAway") // Jackson sets omitted fields to null.
-    ReplayRequest request() {
-      if (source == null) {
-        throw ApiException.invalid("source is required.");
-      }
-      long from = ApiTimestamps.millis(since, 0);
-      long to = ApiTimestamps.millis(until, Long.MAX_VALUE);
-      ApiTimestamps.checkRange(from, to);
-      try {
-        return new ReplayRequest(
-            key == null ? "" : key,
-            kind == null ? ReplayJob.Kind.DEAD_LETTERS : kind.jobKind,
-            TenantAndSourceNameParser.parse(tenant == null ? "default" : tenant, source),
-            sinks == null ? List.of() : sinks,
-            selection(),
-            from,
-            to,
-            rate == null ? DEFAULT_RATE : rate);
-      } catch (IllegalArgumentException e) {
-        throw ApiException.invalid(e.getMessage() + ".");
-      }
-    }
-
-    private ReplayJob.HookSelection selection() {
+    Map<String, String> filterSettings() {
       Map<String, String> settings = new TreeMap<>();
       if (filter != null) {
         for (int i = 0; i < filter.size(); i++) {
@@ -229,8 +237,48 @@ final class ReplayViews {
           }
         }
       }
-      return new ReplayJob.HookSelection(
-          was == null ? ReplayJob.HookSelection.DEFAULT.was() : was, settings);
+      return settings;
+    }
+  }
+
+  /**
+   * What a job would touch.
+   *
+   * @param preview the token to start the job with
+   * @param hooks the hooks or quarantined requests; for the archive, an upper bound
+   * @param deliveries those of the hooks that would be sent, given up or discarded
+   * @param complete false if counting took too long, so that there may be more
+   * @param examples the newest of the hooks
+   * @param requests only for the quarantine, the newest of the requests
+   * @param unsearched hooks that are left because they could not be searched
+   * @param batches matches that hold other events too. An erasure leaves them
+   */
+  @OpenApiName("Replay.Preview")
+  record PreviewView(
+      String preview,
+      long hooks,
+      long deliveries,
+      boolean complete,
+      List<HookViews.HookItem> examples,
+      @Nullable List<QuarantineController.RequestItem> requests,
+      long unsearched,
+      long batches,
+      @Nullable RetentionNotice retention) {
+
+    static PreviewView of(
+        JobPreviewer.Preview found, ClockHistory history, @Nullable RetentionNotice retention) {
+      return new PreviewView(
+          found.token().text(),
+          found.hooks(),
+          found.deliveries(),
+          found.isComplete(),
+          found.examples().stream().map(hook -> HookViews.HookItem.of(hook, history)).toList(),
+          found.requests() == null
+              ? null
+              : found.requests().stream().map(QuarantineController.RequestItem::of).toList(),
+          found.unsearched(),
+          found.batches(),
+          retention);
     }
   }
 

@@ -2,12 +2,20 @@ package dev.highwater.operator.replay;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.highwater.dispatch.BreakerStatus;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.RemoteSinkBacklogs;
+import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.operator.hook.HookRedactor;
+import dev.highwater.operator.hook.RetentionNotice;
+import dev.highwater.operator.hook.SelectionParser;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.security.AuthenticatedCaller;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.replay.ReplayJobFilter;
@@ -16,6 +24,7 @@ import dev.highwater.replay.ReplayPage;
 import dev.highwater.replay.ReplayRequest;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
+import dev.highwater.retention.archive.ArchiveProperties;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.util.List;
@@ -33,7 +42,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Manages replays: bulk redelivery jobs that survive restarts. */
+/** Manages replays and the other jobs, which act on many hooks and survive restarts. */
 @OpenApiName("Replays")
 @RestController
 @RequestMapping("/api/v1/replays")
@@ -41,14 +50,35 @@ final class ReplaysController {
   private final ReplayService replays;
   private final HookRedactor secrets;
   private final SourceDirectory sources;
+  private final JobPlanner planner;
+  private final JobPreviewer previews;
+  private final HookSearch hooks;
+  private final ArchiveProperties archive;
+  private final Dispatcher dispatcher;
+  private final RemoteSinkBacklogs remote;
 
-  ReplaysController(ReplayService replays, HookRedactor secrets, SourceDirectory sources) {
+  ReplaysController(
+      ReplayService replays,
+      HookRedactor secrets,
+      SourceDirectory sources,
+      SelectionParser parser,
+      JobPreviewer previews,
+      HookSearch hooks,
+      ArchiveProperties archive,
+      Dispatcher dispatcher,
+      RemoteSinkBacklogs remote) {
+    this.hooks = hooks;
+    this.archive = archive;
+    this.dispatcher = dispatcher;
+    this.remote = remote;
+    this.planner = new JobPlanner(parser);
+    this.previews = previews;
     this.replays = replays;
     this.secrets = secrets;
     this.sources = sources;
   }
 
-  /** Lists replays, newest first, including finished ones. */
+  /** Lists jobs, newest first, including finished ones. Only an admin sees erasures. */
   @OpenApiName("listReplays")
   @GetMapping
   @RequiresRole(Role.VIEWER)
@@ -63,36 +93,97 @@ final class ReplaysController {
         replays.list(new ReplayJobFilter(tenant, source, state), cursor, ApiPage.limit(limit));
     HookId next = page.next();
     return new ApiPage<>(
-        page.replays().stream().map(this::viewOf).toList(), next == null ? null : next.toString());
+        page.replays().stream().filter(ReplaysController::isVisible).map(this::viewOf).toList(),
+        next == null ? null : next.toString());
   }
 
-  /** Returns a replay with its progress. */
+  /** Returns a job with its progress. */
   @OpenApiName("getReplays")
   @GetMapping("/{id}")
   @RequiresRole(Role.VIEWER)
   ReplayViews.JobView get(@PathVariable HookId id) throws StoreException {
+    return viewOf(find(id));
+  }
+
+  private ReplayStatus find(HookId id) throws StoreException {
     ReplayStatus view = replays.find(id);
-    if (view == null) {
+    if (view == null || !isVisible(view)) {
       throw ApiException.notFound(new ReplayOperationResult.NoSuchReplay(id).message());
     }
-    return viewOf(view);
+    return view;
+  }
+
+  private static boolean isVisible(ReplayStatus view) {
+    return view.job().action() != ReplayJob.Action.ERASE || isAdmin();
+  }
+
+  private static boolean isAdmin() {
+    return AuthenticatedCaller.current().role() == Role.ADMIN;
   }
 
   /**
-   * Creates and starts a replay. If its key is already in use, responds 200 with the existing
-   * replay.
+   * Counts what a job would touch, and returns a token that limits the job to that. Takes the body
+   * that starts a job. An erasure needs an admin.
+   */
+  @OpenApiName("previewReplays")
+  @PostMapping("/preview")
+  @RequiresRole(Role.VIEWER)
+  ReplayViews.PreviewView preview(@RequestBody ReplayViews.CreateRequest body)
+      throws StoreException {
+    if (body.filter() != null && AuthenticatedCaller.current().role() == Role.VIEWER) {
+      // Unlike a search, a filter is not made to keep a secret from many guesses.
+      throw forbidden("A preview with a filter needs the role operator.");
+    }
+    ReplayRequest request = plan(body);
+    ReplayJob draft = statusOf(replays.draft(request.withoutKey())).job();
+    // Retention deletes only hooks whose deliveries have all ended.
+    boolean mayBeDeleted =
+        draft.action() == ReplayJob.Action.ERASE
+            || (draft.kind() == ReplayJob.Kind.STORED && draft.sends());
+    return ReplayViews.PreviewView.of(
+        previews.of(request, draft),
+        replays.clockHistory(),
+        mayBeDeleted ? RetentionNotice.of(request.from(), hooks, archive) : null);
+  }
+
+  private ReplayRequest plan(ReplayViews.CreateRequest body) {
+    if (body.action() == ReplayJob.Action.ERASE && !isAdmin()) {
+      throw forbidden("An erasure needs the role admin.");
+    }
+    ReplayRequest request = planner.plan(body);
+    refuseTestsOfSecrets(body.filter() == null ? List.of() : body.filter());
+    return request;
+  }
+
+  private static ApiException forbidden(String detail) {
+    return new ApiException(HttpStatus.FORBIDDEN, "forbidden", detail);
+  }
+
+  /**
+   * Starts a job that replays, gives up, discards or erases hooks, or releases or deletes
+   * quarantined requests. An erasure needs an admin. If its key is already in use, responds 200
+   * with the existing job.
    */
   @OpenApiName("createReplays")
   @PostMapping
   @RequiresRole(Role.OPERATOR)
   ResponseEntity<ReplayViews.JobView> create(@RequestBody ReplayViews.CreateRequest body)
       throws StoreException {
-    ReplayRequest request = body.request();
-    refuseTestsOfSecrets(body.filter() == null ? List.of() : body.filter());
-    ReplayOperationResult outcome = replays.create(request);
+    ReplayRequest request = plan(body);
+    PreviewToken token =
+        body.preview() == null ? null : PreviewToken.parse(body.preview(), request);
+    ReplayOperationResult outcome = replays.draft(request);
+    if (outcome instanceof ReplayOperationResult.Done(var draft)) {
+      if (token == null && request.choice().search() != null) {
+        token = previews.of(request, draft.job()).token();
+      }
+      outcome = replays.add(token == null ? draft.job() : token.limit(draft.job()));
+    } else if (!isVisible(statusOf(outcome))) {
+      throw ApiException.conflict("That key is in use; choose another.");
+    }
     HttpStatus status =
         outcome instanceof ReplayOperationResult.AlreadyExists ? HttpStatus.OK : HttpStatus.CREATED;
-    return ResponseEntity.status(status).body(viewOrThrow(outcome));
+    return ResponseEntity.status(status).body(viewOf(statusOf(outcome)));
   }
 
   /** The filter sees secrets masked, so such a rule could never do what its author expects. */
@@ -106,7 +197,7 @@ final class ReplaysController {
     }
   }
 
-  /** Pauses, resumes or cancels a replay, or changes its rate. */
+  /** Pauses, resumes or cancels a job, or changes its rate. */
   @OpenApiName("changeReplays")
   @PatchMapping("/{id}")
   @RequiresRole(Role.OPERATOR)
@@ -115,11 +206,12 @@ final class ReplaysController {
     if (change.rate() == null && change.state() == null) {
       throw ApiException.invalid("state or rate is required.");
     }
+    find(id);
     ReplayOperationResult outcome = change.rate() == null ? null : setRate(id, change.rate());
     if (change.state() != null && (outcome == null || isDone(outcome))) {
       outcome = setState(id, change.state());
     }
-    return viewOrThrow(requireNonNull(outcome));
+    return viewOf(statusOf(requireNonNull(outcome)));
   }
 
   private static boolean isDone(ReplayOperationResult outcome) {
@@ -147,24 +239,44 @@ final class ReplaysController {
     };
   }
 
-  /** Deletes a finished replay. */
+  /** Deletes a finished job. */
   @OpenApiName("forgetReplays")
   @DeleteMapping("/{id}")
   @RequiresRole(Role.OPERATOR)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void delete(@PathVariable HookId id) throws StoreException {
-    viewOrThrow(replays.delete(id));
+    statusOf(replays.delete(find(id).job().id()));
   }
 
   private ReplayViews.JobView viewOf(ReplayStatus replay) {
     return ReplayViews.JobView.of(
-        replay, replays.clockHistory(), sources.eventRuleOf(replay.job().source()));
+        withCurrentNote(replay),
+        replays.clockHistory(),
+        sources.eventRuleOf(replay.job().source()));
   }
 
-  private ReplayViews.JobView viewOrThrow(ReplayOperationResult outcome) {
+  /** Nothing runs a paused job, so its stored note outlives the outage. */
+  private ReplayStatus withCurrentNote(ReplayStatus replay) {
+    ReplayJob job = replay.job();
+    boolean isOver =
+        job.state() == ReplayJob.State.PAUSED
+            && job.note().contains(ReplayJob.NOT_REACHED)
+            && dispatcher.stats().sinksOf(job.source()).stream()
+                .filter(sink -> job.note().contains(" " + sink.sink() + ReplayJob.NOT_REACHED))
+                .allMatch(
+                    sink ->
+                        SinkBacklog.of(sink).plus(remote.of(sink)).breaker().state()
+                            == BreakerStatus.State.CLOSED);
+    return isOver
+        ? new ReplayStatus(
+            job.withNote("it paused during an outage that is over; resume it"), replay.tally())
+        : replay;
+  }
+
+  private static ReplayStatus statusOf(ReplayOperationResult outcome) {
     return switch (outcome) {
-      case ReplayOperationResult.Done(var replay) -> viewOf(replay);
-      case ReplayOperationResult.AlreadyExists(var replay) -> viewOf(replay);
+      case ReplayOperationResult.Done(var replay) -> replay;
+      case ReplayOperationResult.AlreadyExists(var replay) -> replay;
       case ReplayOperationResult.NoSuchReplay declined ->
           throw ApiException.notFound(declined.message());
       case ReplayOperationResult.NoSuchSource declined ->
@@ -174,6 +286,8 @@ final class ReplaysController {
       case ReplayOperationResult.StartsInFuture declined ->
           throw ApiException.invalid(declined.message());
       case ReplayOperationResult.NoArchive declined ->
+          throw ApiException.conflict(declined.message());
+      case ReplayOperationResult.OlderMembers declined ->
           throw ApiException.conflict(declined.message());
       case ReplayOperationResult.TooMany declined ->
           throw ApiException.conflict(declined.message());

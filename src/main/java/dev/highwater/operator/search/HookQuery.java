@@ -103,6 +103,24 @@ public record HookQuery(
         source.tenant(), source.name(), null, 0, Long.MAX_VALUE, null, eventId, null, null, null);
   }
 
+  public static HookQuery atSink(SourceRef source, String sink) {
+    return new HookQuery(
+        source.tenant(),
+        source.name(),
+        null,
+        0,
+        Long.MAX_VALUE,
+        null,
+        null,
+        null,
+        null,
+        null,
+        sink,
+        null,
+        null,
+        0);
+  }
+
   /** Returns a copy for the hooks from that seq on, and of that source unless it is null. */
   public HookQuery narrowed(@Nullable SourceRef to, long seq) {
     return new HookQuery(
@@ -127,6 +145,12 @@ public record HookQuery(
     return new HookQuery(
         tenant, source, state, since, until, header, eventId, eventType, text, failed, sink, test,
         words, fromSeq);
+  }
+
+  public HookQuery withoutSink() {
+    return new HookQuery(
+        tenant, source, state, since, until, header, eventId, eventType, text, progress, null,
+        group, words, fromSeq);
   }
 
   /** What to look up in the event index; null if any id matches. */

@@ -34,6 +34,9 @@ public interface HookSearch {
   /** The same without a large body. */
   @Nullable HookWithDeliveries findHead(HookId id) throws StoreException;
 
+  /** Retention has deleted no hook that arrived at or after this time; 0 if it has deleted none. */
+  long keptSince() throws StoreException;
+
   /** Returns the head with as much of its body as the event id and type need and memory allows. */
   default HookHead withEventFields(HookHead head, EventRule rule) throws StoreException {
     HookWithDeliveries whole =

@@ -17,6 +17,7 @@ import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.RegistryKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
@@ -219,6 +220,14 @@ public final class LocalHookSearch implements HookSearch {
       throws StoreException {
     byte[] found = handle.rows(RowKind.BY_SOURCE).from(key).firstKey();
     return found == null ? null : HookKeyCodec.sourceRowOf(found).source();
+  }
+
+  @Override
+  public long keptSince() throws StoreException {
+    try (StoreHandle handle = store.acquire()) {
+      byte[] stored = handle.get(RowKind.MARKER, MetadataKeyCodec.keptSince());
+      return stored == null ? 0 : HookKeyCodec.numberOf(stored);
+    }
   }
 
   @Override

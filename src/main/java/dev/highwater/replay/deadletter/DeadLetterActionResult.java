@@ -8,6 +8,7 @@ import dev.highwater.replay.RequestOutcome;
 import dev.highwater.source.Source;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a request to discard, redeliver or give up. */
@@ -33,6 +34,19 @@ public sealed interface DeadLetterActionResult {
     return action == DeliveryRequest.Action.RETRY
         ? new NothingToRedeliver()
         : new NothingToGiveUp();
+  }
+
+  /** Adds the result for the same hook at another sink. */
+  default DeadLetterActionResult plus(DeadLetterActionResult other) {
+    if (this instanceof Refused || other instanceof Refused) {
+      return this instanceof Refused ? this : other;
+    }
+    int changed =
+        Stream.of(this, other)
+            .mapToInt(one -> one instanceof Done done ? done.deliveries() : 0)
+            .sum();
+    List<SinkOutcome> notes = Stream.concat(notes().stream(), other.notes().stream()).toList();
+    return changed > 0 ? new Done(changed, false, notes) : new Unchanged(notes);
   }
 
   /** The pending deliveries that were not changed at once. */

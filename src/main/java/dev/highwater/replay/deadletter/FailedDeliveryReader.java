@@ -6,8 +6,6 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.store.StoreException;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +28,7 @@ public interface FailedDeliveryReader {
      */
     FAILING,
     NEWEST_DEAD,
-    OLDEST_DEAD,
-    /**
-     * Dead letters in the order of their hooks. On a single node, each page reads all their keys.
-     */
-    DEAD_BY_SEQ
+    OLDEST_DEAD
   }
 
   /**
@@ -42,30 +36,7 @@ public interface FailedDeliveryReader {
    *
    * @param limit keeps out what is newer than the scan
    */
-  record Position(long at, long seq, long limit) {
-    private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\d{1,18})-(\\d{1,18})");
-
-    /**
-     * Parses the output of {@link #text}.
-     *
-     * @throws IllegalArgumentException if it is malformed
-     */
-    public static Position parse(String text) {
-      Matcher parts = TEXT.matcher(text);
-      if (!parts.matches()) {
-        throw new IllegalArgumentException("invalid cursor");
-      }
-      return new Position(
-          Long.parseLong(parts.group(1)),
-          Long.parseLong(parts.group(2)),
-          Long.parseLong(parts.group(3)));
-    }
-
-    /** Encodes it for API clients. */
-    public String text() {
-      return at + "-" + seq + "-" + limit;
-    }
-  }
+  record Position(long at, long seq, long limit) {}
 
   /**
    * The deliveries among up to {@value #PAGE_ROWS} rows; corrupt ones are left out.

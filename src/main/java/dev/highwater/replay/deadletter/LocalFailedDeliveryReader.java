@@ -17,13 +17,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads failed deliveries from this node's store. A position's limit is the scan's start time. */
 public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
-  private static final int KEYS_PER_HANDLE = 10_000;
 
   private final Store store;
   private final WriteQueueStatusReader queue;
@@ -44,10 +42,6 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
     }
     var detector = new StaleReadDetector(queue);
     long began = from == null ? queue.stamp() : from.limit();
-    List<HookKeyCodec.Position> first =
-        scan == Scan.DEAD_BY_SEQ
-            ? firstBySeq(sinkId, from == null ? 0 : from.seq(), began)
-            : List.of();
     Predicate<Delivery> wasDead =
         delivery -> delivery.state() == Delivery.State.DEAD && diedBefore(delivery.due(), began);
     Page page;
@@ -57,44 +51,10 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
           switch (scan) {
             case FAILING -> read.failing(from);
             case NEWEST_DEAD, OLDEST_DEAD -> read.dead(scan, from, wasDead);
-            case DEAD_BY_SEQ -> read.load(first, wasDead, null);
           };
     }
     detector.requireValid();
     return page;
-  }
-
-  /** Returns a page of the dead letters with the lowest seqs above that one. */
-  private List<HookKeyCodec.Position> firstBySeq(int sinkId, long afterSeq, long diedBy)
-      throws StoreException {
-    var first = new TreeMap<Long, HookKeyCodec.Position>();
-    byte[] last = HookKeyCodec.dead(sinkId, 0, 0);
-    while (true) {
-      List<HookKeyCodec.Position> chunk;
-      try (StoreHandle handle = store.acquire()) {
-        chunk =
-            positions(
-                handle
-                    .rows(RowKind.DEAD)
-                    .after(last)
-                    .below(HookKeyCodec.ofSink(RowKind.DEAD, sinkId + 1)),
-                KEYS_PER_HANDLE);
-      }
-      for (HookKeyCodec.Position row : chunk) {
-        if (row.seq() > afterSeq
-            && diedBefore(row.at(), diedBy)
-            && (first.size() < PAGE_ROWS || row.seq() < first.lastKey())) {
-          first.put(row.seq(), row);
-          if (first.size() > PAGE_ROWS) {
-            first.pollLastEntry();
-          }
-        }
-      }
-      if (chunk.size() < KEYS_PER_HANDLE) {
-        return List.copyOf(first.values());
-      }
-      last = HookKeyCodec.dead(sinkId, chunk.getLast().at(), chunk.getLast().seq());
-    }
   }
 
   private static List<HookKeyCodec.Position> positions(RowScan rows, int limit)
@@ -170,14 +130,7 @@ public final class LocalFailedDeliveryReader implements FailedDeliveryReader {
      */
     private Page read(RowScan rows, Predicate<Delivery> wanted, @Nullable Position afterwards)
         throws StoreException {
-      return load(positions(rows, PAGE_ROWS), wanted, afterwards);
-    }
-
-    Page load(
-        List<HookKeyCodec.Position> found,
-        Predicate<Delivery> wanted,
-        @Nullable Position afterwards)
-        throws StoreException {
+      List<HookKeyCodec.Position> found = positions(rows, PAGE_ROWS);
       if (found.isEmpty()) {
         return new Page(List.of(), afterwards);
       }

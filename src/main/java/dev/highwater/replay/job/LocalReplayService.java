@@ -116,7 +116,7 @@ public final class LocalReplayService extends ReplayService {
   }
 
   @Override
-  protected ReplayOperationResult add(ReplayJob job) {
+  public ReplayOperationResult add(ReplayJob job) {
     lock.lock();
     try {
       ReplayStatus existing = findByKey(job.source(), job.key());

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record LocalReplayStorage(
     LocalReplayService replays,
     StoredHookReplayScanner search,
+    JobSelector selector,
     QuarantineService quarantine,
     SinkIds sinkIds,
     Dispatcher dispatcher,
@@ -81,7 +82,15 @@ public record LocalReplayStorage(
     var detector = new StaleReadDetector(queue);
     ReplayCandidates<Candidate> found =
         job.kind() == ReplayJob.Kind.STORED
-            ? ReadBudget.PROCESS.inBackground(() -> search.stored(scanned, source, targets, limit))
+            ? ReadBudget.PROCESS
+                .inBackground(() -> selector.next(scanned, source, pass.sinks(), limit))
+                .map(
+                    pick ->
+                        new Candidate(
+                            pick.seq(),
+                            sinkIds.idOf(job.source(), pick.sink()),
+                            pick.bytes(),
+                            pick.origin() == JobSelector.Origin.NOTHING ? pick.hook() : null))
             : search.deadLetters(
                 scanned, targets, Math.max(1, limit), at -> isSinceCreation(job, at));
     if (limit == 0 && !found.candidates().isEmpty()) {

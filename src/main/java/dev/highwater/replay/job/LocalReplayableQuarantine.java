@@ -3,6 +3,7 @@ package dev.highwater.replay.job;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantinePurgeOutcome;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.quarantine.QuarantineService.Requirement;
 import dev.highwater.quarantine.ReleaseEligibility;
@@ -16,6 +17,7 @@ import dev.highwater.store.codec.QuarantineKeyCodec;
 import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads quarantine entries for a replay from this node's store. */
 record LocalReplayableQuarantine(Store store, QuarantineService quarantine)
@@ -54,6 +56,11 @@ record LocalReplayableQuarantine(Store store, QuarantineService quarantine)
   public ReleaseEligibility checkEligibility(HookId id, Requirement requirement, HookId replay)
       throws StoreException {
     return quarantine.checkEligibility(id, requirement, replay);
+  }
+
+  @Override
+  public CompletableFuture<QuarantinePurgeOutcome> purge(HookId id) throws StoreException {
+    return quarantine.purge(id);
   }
 
   private static Cursor scan(StoreHandle handle, SourceRef source, long seq, long lastSeq)

@@ -4,6 +4,7 @@ import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantinePurgeOutcome;
 import dev.highwater.quarantine.QuarantineReleaseOutcome;
 import dev.highwater.quarantine.QuarantineReleaseWriteCommand;
 import dev.highwater.quarantine.QuarantineService;
@@ -153,6 +154,26 @@ public final class QuarantineReplayScanner {
       log.error("Replay skipped corrupt quarantine entry {}", row.id(), damaged);
       return new ReleaseEligibility.Ineligible(new QuarantineReleaseOutcome.NotFound());
     }
+  }
+
+  /** Deletes up to that many of a job's next entries, and stops where the store refuses. */
+  JobSelector.Step delete(ReplayJob job, int limit) throws StoreException {
+    long deadline = System.nanoTime() + MAX_TIME.toNanos();
+    List<QuarantineRow> rows = quarantine.rows(job, limit + 1);
+    long next = job.cursor().seq();
+    int passed = 0;
+    long deleted = 0;
+    while (passed < Math.min(limit, rows.size())
+        && (passed == 0 || System.nanoTime() - deadline < 0)
+        && quarantine.purge(rows.get(passed).id()).join()
+            instanceof QuarantinePurgeOutcome.Purged purged) {
+      deleted += purged.rows();
+      next = rows.get(passed++).seq() + 1;
+    }
+    return new JobSelector.Step(
+        new ReplayJob.Cursor(0, 0, next, passed, deleted, passed - deleted),
+        passed == rows.size(),
+        "");
   }
 
   /** Counts the source's entries that arrived in the time range. */

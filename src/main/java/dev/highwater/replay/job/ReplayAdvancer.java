@@ -11,8 +11,11 @@ import dev.highwater.replay.ReplayStatus;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
+import dev.highwater.store.ReadBudget;
+import dev.highwater.store.ReadBudgetExceededException;
 import dev.highwater.store.StoreException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +39,12 @@ public final class ReplayAdvancer {
 
   private static final Logger log = LoggerFactory.getLogger(ReplayAdvancer.class);
 
+  private static final Duration MAX_WAIT_FOR_MEMORY = Duration.ofMinutes(1);
+
   private final ReplayService replays;
   private final ReplayStorage storage;
+  private final JobSelector selector;
+  private final QuarantineReplayScanner requests;
   private final DispatchStats stats;
   private final QuarantineReplayer quarantine;
   private final ArchiveReplayer archive;
@@ -65,6 +72,7 @@ public final class ReplayAdvancer {
   public ReplayAdvancer(
       ReplayService replays,
       ReplayStorage storage,
+      JobSelector selector,
       DispatchStats stats,
       QuarantineReplayScanner quarantine,
       ArchiveReader archive,
@@ -74,6 +82,8 @@ public final class ReplayAdvancer {
     this.nanoTime = nanoTime;
     this.replays = replays;
     this.storage = storage;
+    this.selector = selector;
+    this.requests = quarantine;
     this.stats = stats;
     this.quarantine = new QuarantineReplayer(storage, quarantine, threads, wake);
     this.archive = new ArchiveReplayer(storage, archive, threads, wake);
@@ -106,6 +116,10 @@ public final class ReplayAdvancer {
             ? new Running(new ReplayThrottle(view, now), new SinkRotation())
             : requireNonNull(running.get(job.id()));
     ReplayThrottle throttle = state.throttle();
+    if (!job.sends() || (job.choice().search() != null && job.cursor().seq() > job.lastSeq())) {
+      running.put(job.id(), state);
+      return advanceWithoutSinks(job, throttle, now);
+    }
     SinkRotation rotation = state.rotation();
     List<SinkDefinition> sinks = replays.sinksOf(job);
     Source source = replays.sourceOf(job);
@@ -199,6 +213,47 @@ public final class ReplayAdvancer {
     }
   }
 
+  /** Takes a step that sends nothing, and so is limited only by the job's rate. */
+  private Turn advanceWithoutSinks(ReplayJob job, ReplayThrottle throttle, long now)
+      throws StoreException {
+    try {
+      if (job.sends()) {
+        replays.advance(job, ReadBudget.PROCESS.inBackground(() -> selector.atNextSource(job)));
+        throttle.forgetSinks();
+        return Turn.FULL;
+      }
+      int allowed = throttle.available(job, now);
+      if (allowed < 1) {
+        return Turn.HELD;
+      }
+      JobSelector.Step step;
+      // Not run again for lack of memory, which would lose the count of what it has done.
+      try (var _ = ReadBudget.PROCESS.open(MAX_WAIT_FOR_MEMORY)) {
+        step =
+            job.kind().isQuarantine()
+                ? requests.delete(job, allowed)
+                : selector.apply(job, allowed);
+      }
+      throttle.consume((int) step.cursor().moved());
+      // A change wakes the runner, which would spin while the store refuses the step.
+      if (step.last()
+          || step.cursor().moved() > 0
+          || step.cursor().seq() != job.cursor().seq()
+          || step.cursor().at() != job.cursor().at()) {
+        replays.advance(
+            job,
+            stored ->
+                (step.last() ? stored.withNote(step.note()) : stored)
+                    .after(step.cursor(), step.last()));
+      }
+      return Turn.STEPPED;
+    } catch (ReadBudgetExceededException _) {
+      return Turn.HELD;
+    } catch (RuntimeException e) {
+      return fail(job, e);
+    }
+  }
+
   /**
    * Moves a sink that takes no deliveries past a range that has none for it, so that the job never
    * waits for a sink to which it has nothing to send.
@@ -239,7 +294,8 @@ public final class ReplayAdvancer {
 
   /** Any other job is slow only when the disk or the database is. */
   private static boolean runsFilters(ReplayJob job) {
-    return job.kind() == ReplayJob.Kind.STORED && job.choice().needsBodies();
+    return job.kind() == ReplayJob.Kind.STORED
+        && (job.choice().needsBodies() || job.choice().search() != null);
   }
 
   /** Stops one sink, and gives the turn to the others. */

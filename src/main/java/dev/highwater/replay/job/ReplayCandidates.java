@@ -2,6 +2,7 @@ package dev.highwater.replay.job;
 
 import dev.highwater.hook.ReplayJob;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * What a scan for dead letters or stored hooks found, and the position to resume from as in {@link
@@ -9,7 +10,7 @@ import java.util.List;
  *
  * @param <C> how the storage identifies a delivery
  * @param skipped deliveries that were left out for their state, and so use none of the job's rate
- * @param passed dead letters or seqs examined
+ * @param passed dead letters or hooks examined
  * @param last whether the range is exhausted
  */
 public record ReplayCandidates<C>(
@@ -29,6 +30,11 @@ public record ReplayCandidates<C>(
    * @param others for the storage
    */
   public record Partition<C>(int retried, List<C> pending, List<C> others) {}
+
+  public <D> ReplayCandidates<D> map(Function<C, D> convert) {
+    return new ReplayCandidates<>(
+        candidates.stream().map(convert).toList(), skipped, sink, at, seq, passed, last);
+  }
 
   /** The step that requeued that many candidates and skipped the others. */
   public ReplayJob.Cursor step(long moved) {

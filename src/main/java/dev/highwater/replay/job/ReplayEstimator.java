@@ -3,7 +3,6 @@ package dev.highwater.replay.job;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.WriteQueueStatusReader;
-import dev.highwater.queue.rows.SeqByTimeSearch;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.retention.archive.ArchiveReader;
 import dev.highwater.store.StoreException;
@@ -55,10 +54,7 @@ public final class ReplayEstimator {
         List<Integer> ids = sinks.stream().map(sink -> sinkIds.idOf(source, sink)).toList();
         yield new Extent(0, lastSeq, search.countDeadLetters(ids, from, to));
       }
-      case STORED -> {
-        SeqByTimeSearch.Range seqs = search.extent(queue.arrivals(), from, to, lastSeq);
-        yield new Extent(seqs.from(), seqs.end() - 1, seqs.end() - seqs.from());
-      }
+      case STORED -> search.extent(source, queue.arrivals(), from, to, lastSeq);
       case PEN, PEN_UNVERIFIED ->
           new Extent(0, lastSeq, quarantineScanner.count(source, from, to, lastSeq));
       case ARCHIVED -> new Extent(0, lastSeq, archive.count(source, from, to));

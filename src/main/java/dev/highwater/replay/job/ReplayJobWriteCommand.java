@@ -50,6 +50,6 @@ public record ReplayJobWriteCommand(
   /** Such a job could not advance. */
   @Override
   public boolean needsFreeSpace() {
-    return expected == null && next != null && next.kind().storesBodies();
+    return expected == null && next != null && next.sends() && next.kind().storesBodies();
   }
 }

@@ -44,6 +44,7 @@ public final class ReplayRunner implements MonitoredTask {
   public ReplayRunner(
       LocalReplayService replays,
       ReplayStorage storage,
+      JobSelector selector,
       DispatchStats stats,
       QuarantineReplayScanner quarantine,
       ArchiveReader archive,
@@ -57,7 +58,7 @@ public final class ReplayRunner implements MonitoredTask {
     this.nanoTime = nanoTime;
     this.advancer =
         new ReplayAdvancer(
-            replays, storage, stats, quarantine, archive, threads, task::wake, nanoTime);
+            replays, storage, selector, stats, quarantine, archive, threads, task::wake, nanoTime);
   }
 
   public BackgroundTask task() {
@@ -86,7 +87,8 @@ public final class ReplayRunner implements MonitoredTask {
       return !running.isEmpty();
     }
     for (ReplayStatus view : running) {
-      if (!task.isStopping() && (queue.acceptsBodies() || !view.job().kind().storesBodies())) {
+      if (!task.isStopping()
+          && (queue.acceptsBodies() || !view.job().kind().storesBodies() || !view.job().sends())) {
         advance(view);
       }
     }

@@ -225,7 +225,7 @@ public final class ReplayThrottle {
   }
 
   private static String notReached(String sink) {
-    return "the sink " + sink + " is not reached: its breaker is open";
+    return "the sink " + sink + ReplayJob.NOT_REACHED + ": its breaker opened";
   }
 
   private boolean isStopped(ReplayJob job, Target sink) {
@@ -262,6 +262,12 @@ public final class ReplayThrottle {
     tokens = Math.min(Math.max(1, job.perSecond()), tokens + more);
     refilledAt = now;
     return (int) Math.min(tokens, MAX_PER_STEP);
+  }
+
+  /** Call when the job moves on to another source, whose sinks may have the same names. */
+  void forgetSinks() {
+    List.of(deadBaseline, breakerAtStart, fullAt, resting).forEach(Map::clear);
+    nearLimit.clear();
   }
 
   public void consume(int deliveries) {

@@ -3,12 +3,14 @@ package dev.highwater.replay.job;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.quarantine.QuarantinePurgeOutcome;
 import dev.highwater.quarantine.QuarantineService;
 import dev.highwater.quarantine.QuarantineService.Requirement;
 import dev.highwater.quarantine.ReleaseEligibility;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The quarantine entries that a replay reads, in the local store or in a cluster. Thread-safe. */
 public interface ReplayableQuarantine {
@@ -22,4 +24,7 @@ public interface ReplayableQuarantine {
   /** See {@link QuarantineService#checkEligibility}. */
   ReleaseEligibility checkEligibility(HookId id, Requirement requirement, HookId replay)
       throws StoreException;
+
+  /** Deletes one entry, even a corrupt one. */
+  CompletableFuture<QuarantinePurgeOutcome> purge(HookId id) throws StoreException;
 }

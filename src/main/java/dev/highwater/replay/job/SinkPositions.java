@@ -38,10 +38,10 @@ public final class SinkPositions {
 
   /**
    * Whether the job can serve its sinks apart. A hook from the archive or the quarantine is stored
-   * once for all sinks.
+   * once for all sinks, and a step for one sink can take a hook out of a search's results.
    */
   static boolean canDiffer(ReplayJob job) {
-    return !job.kind().storesBodies() && job.sinks().size() > 1;
+    return !job.kind().storesBodies() && job.choice().search() == null && job.sinks().size() > 1;
   }
 
   /** A cursor passes through the dead letters sink by sink. */
@@ -147,7 +147,7 @@ public final class SinkPositions {
             0,
             0,
             seq,
-            seq - job.cursor().seq(),
+            seq > job.cursor().seq() ? found.passed() : 0,
             open.isEmpty());
       }
       Position first = open.isEmpty() ? Position.START : open.getFirst();

@@ -48,7 +48,7 @@ public record StoredHookReplayStep(
     var batch = new RedeliveryBatch(view, at);
     long moved = retried;
     for (RedeliveryBatch.Candidate one : requeued) {
-      if (batch.makeDue(one, eligible, job.id(), job.kind() == ReplayJob.Kind.DEAD_LETTERS)) {
+      if (batch.makeDue(one, eligible, job.id(), job.isRetry())) {
         moved++;
       }
     }

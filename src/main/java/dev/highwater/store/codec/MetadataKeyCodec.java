@@ -52,6 +52,11 @@ public final class MetadataKeyCodec {
     return marker("archive_start");
   }
 
+  /** Retention has deleted no hook that arrived at or after this time; 8 bytes. */
+  public static byte[] keptSince() {
+    return marker("kept_since");
+  }
+
   /** The secret key for claim checks. */
   public static byte[] claimKey() {
     return marker("claims");

@@ -15,9 +15,14 @@ import java.util.TreeMap;
  * The value of a replay job's row, format 1: key kind(1) tenant source sinks, which: was(1) and the
  * settings of a filter, from(8) to(8) last-seq(8) total(8) per-second(4) created-at(8), cursor:
  * sink(4) at(8) seq(8) passed(8) moved(8) skipped(8), state(1) note.
+ *
+ * <p>A search is stored among the filter's settings. Until its job has ended, the format is 2,
+ * which release 1.2.0 refuses, as it would run the job without the search. Afterwards it can list
+ * the job.
  */
 public final class ReplayJobCodec {
   private static final int VERSION = 1;
+  private static final int VERSION_WITH_SEARCH = 2;
 
   private ReplayJobCodec() {}
 
@@ -29,7 +34,10 @@ public final class ReplayJobCodec {
   public static byte[] encode(ReplayJob job) {
     var writer =
         new ByteWriter(256)
-            .u8(VERSION)
+            .u8(
+                job.choice().search() == null || job.state().isFinished()
+                    ? VERSION
+                    : VERSION_WITH_SEARCH)
             .shortText(job.key())
             .u8(job.kind().code())
             .shortText(job.source().tenant())
@@ -61,8 +69,17 @@ public final class ReplayJobCodec {
     for (ReplayJob.PriorOutcome one : choice.was()) {
       was |= one.bit();
     }
-    writer.u8(was).u16(choice.filter().size());
-    new TreeMap<>(choice.filter()).forEach((key, value) -> writer.shortText(key).text(value));
+    Map<String, String> settings = new TreeMap<>(choice.filter());
+    ReplayJob.Search search = choice.search();
+    if (search != null) {
+      settings.put("search.action", search.action().name());
+      settings.put("search.criteria", search.criteria());
+      settings.put("search.text", search.text());
+      settings.put("search.as-of", Long.toString(search.asOf()));
+      settings.put("search.retry", Boolean.toString(search.isRetry()));
+    }
+    writer.u8(was).u16(settings.size());
+    settings.forEach((key, value) -> writer.shortText(key).text(value));
   }
 
   private static ReplayJob.HookSelection readSelection(ByteReader reader) {
@@ -77,7 +94,17 @@ public final class ReplayJobCodec {
     for (int left = reader.u16(); left > 0; left--) {
       filter.put(reader.shortText(), reader.text());
     }
-    return new ReplayJob.HookSelection(was, filter);
+    ReplayJob.Search search =
+        filter.containsKey("search.action")
+            ? new ReplayJob.Search(
+                ReplayJob.Action.valueOf(filter.get("search.action")),
+                filter.getOrDefault("search.criteria", ""),
+                filter.getOrDefault("search.text", ""),
+                Long.parseLong(filter.getOrDefault("search.as-of", "")),
+                Boolean.parseBoolean(filter.get("search.retry")))
+            : null;
+    filter.keySet().removeIf(key -> key.startsWith("search."));
+    return new ReplayJob.HookSelection(was, filter, search);
   }
 
   /**
@@ -86,7 +113,11 @@ public final class ReplayJobCodec {
    * @throws UnreadableValueException if it is damaged or of another format
    */
   public static ReplayJob decode(HookId id, byte[] value) {
-    var reader = ByteReader.value("replay " + id, value, VERSION);
+    var reader =
+        ByteReader.value(
+            "replay " + id,
+            value,
+            value.length > 0 && value[0] == VERSION_WITH_SEARCH ? VERSION_WITH_SEARCH : VERSION);
     try {
       String key = reader.shortText();
       var kind = ReplayJob.Kind.ofCode((byte) reader.u8());

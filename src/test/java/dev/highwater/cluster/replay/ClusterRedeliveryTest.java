@@ -31,6 +31,7 @@ import dev.highwater.operator.PullConformance;
 import dev.highwater.operator.QuarantineConformance;
 import dev.highwater.operator.RecipeConformance;
 import dev.highwater.operator.ReplayConformance;
+import dev.highwater.operator.SelectionConformance;
 import dev.highwater.operator.SenderProofConformance;
 import dev.highwater.operator.SplitConformance;
 import dev.highwater.operator.StatsConformance;
@@ -366,6 +367,14 @@ class ClusterRedeliveryTest extends OperatorConformance {
   class FailureGroups extends FailureGroupConformance {
 
     FailureGroups() {
+      super(first(), second(), cluster.consumer());
+    }
+  }
+
+  @Nested
+  class Selections extends SelectionConformance {
+
+    Selections() {
       super(first(), second(), cluster.consumer());
     }
   }

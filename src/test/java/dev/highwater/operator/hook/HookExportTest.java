@@ -24,6 +24,11 @@ class HookExportTest {
   /** Examines one hook for each page, and matches none. */
   private final class SlowSearch implements HookSearch {
     @Override
+    public long keptSince() {
+      return 0;
+    }
+
+    @Override
     public HookPage page(HookQuery query, long below, int limit) {
       pages++;
       OptionalLong next = below > 1 ? OptionalLong.of(below - 1) : OptionalLong.empty();

@@ -1,0 +1,261 @@
+package dev.highwater.operator.replay;
+
+import dev.highwater.hook.Hook;
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayJob.Action;
+import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.SourceRef;
+import dev.highwater.operator.hook.OtherEventCounter;
+import dev.highwater.operator.hook.SearchParameters;
+import dev.highwater.operator.hook.SelectionParser;
+import dev.highwater.operator.search.AggregateDeliveryStatus;
+import dev.highwater.operator.search.DeliverySummary.AtSink;
+import dev.highwater.operator.search.HookProgress;
+import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.search.HookSummary;
+import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.queue.ClockHistory;
+import dev.highwater.replay.job.JobSelector.Origin;
+import dev.highwater.replay.job.JobSelector.Pick;
+import dev.highwater.replay.job.ScannedEnvelope;
+import dev.highwater.rules.FilterSettings;
+import dev.highwater.rules.HookFilter;
+import dev.highwater.rules.expression.ExpressionInput;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.ReadBudget;
+import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.UnreadableValueException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which hooks and deliveries a job touches, for its preview and for its steps alike. Made
+ * for one scan, and confined to its thread.
+ */
+final class JobCriteria {
+  private static final Logger log = LoggerFactory.getLogger(JobCriteria.class);
+
+  private final ReplayJob job;
+  private final ReplayJob.@Nullable Search search;
+  private final HookSearch hooks;
+  private final ClockHistory history;
+  private final HookQuery query;
+  private final @Nullable String onlySink;
+  private final HookFilter filter;
+  private final OtherEventCounter events;
+  private final ScannedEnvelope envelope = new ScannedEnvelope();
+  private int skipped;
+
+  JobCriteria(
+      ReplayJob job,
+      HookSearch hooks,
+      SelectionParser parser,
+      SourceDirectory sources,
+      ClockHistory history) {
+    this.job = job;
+    this.search = job.choice().search();
+    this.onlySink = search == null ? null : StoredSearch.of(search).selection().sink();
+    this.hooks = hooks;
+    this.history = history;
+    this.query = queryOf(job, parser);
+    this.filter = FilterSettings.extractFrom(job.choice().filter()).filter();
+    this.events = new OtherEventCounter(hooks, sources, query);
+  }
+
+  private static HookQuery queryOf(ReplayJob job, SelectionParser parser) {
+    ReplayJob.Search search = job.choice().search();
+    if (search == null) {
+      SourceRef source = job.source();
+      return job.kind() == ReplayJob.Kind.DEAD_LETTERS
+          ? new HookQuery(
+              source.tenant(), source.name(), AggregateDeliveryStatus.DEAD, 0, Long.MAX_VALUE, null)
+          : new HookQuery(
+              source.tenant(),
+              source.name(),
+              null,
+              job.from(),
+              Math.max(job.from(), job.to()),
+              null);
+    }
+    SearchParameters selection = StoredSearch.of(search).selection();
+    String text = search.text().isEmpty() ? null : search.text();
+    HookQuery query =
+        search.action() == Action.ERASE
+            ? parser.parse(selection, text)
+            : parser.parse(selection.withText(text));
+    // The job's sinks then say where to send, also what never went there.
+    return query.state() == null && job.choice().was().contains(PriorOutcome.FILTERED)
+        ? query.withoutSink()
+        : query;
+  }
+
+  HookQuery query() {
+    return query;
+  }
+
+  /** Whether the job's search, if it names a sink, names this one. */
+  boolean allows(String sink) {
+    return onlySink == null || onlySink.equals(sink);
+  }
+
+  /**
+   * How many deliveries {@link #toSend} has left out for their state, in a job without a search.
+   */
+  int skipped() {
+    return search == null ? skipped : 0;
+  }
+
+  /** The deliveries that a job gives up or discards. */
+  List<AtSink> toEnd(HookSummary hook) {
+    PriorOutcome wanted = job.action() == Action.GIVE_UP ? PriorOutcome.WAITING : PriorOutcome.DEAD;
+    return hook.deliveries().sinks().stream()
+        .filter(one -> isInRange(hook) && outcomeOf(one) == wanted && isSelected(one))
+        .toList();
+  }
+
+  /** Whether an erasure is about the hook. */
+  boolean isToErase(HookSummary hook) {
+    List<AtSink> sinks = hook.deliveries().sinks();
+    return isInRange(hook)
+        && (query.state() == null || sinks.isEmpty() || sinks.stream().anyMatch(this::isSelected));
+  }
+
+  /** Whether the hook is a batch with events that the selection may not be about. */
+  boolean holdsOtherEvents(HookSummary hook) {
+    return events.holdsOthers(hook);
+  }
+
+  /** The deliveries that a replay sends to those sinks. */
+  List<Pick> toSend(HookSummary hook, Source source, List<SinkDefinition> sinks)
+      throws StoreException {
+    if (!isInRange(hook)) {
+      return List.of();
+    }
+    ExpressionInput input = job.choice().needsBodies() ? inputOf(hook, source) : null;
+    if (job.choice().needsBodies() && (input == null || !filter.matchesWithoutFailure(input))) {
+      return List.of();
+    }
+    List<Pick> picks = new ArrayList<>();
+    for (SinkDefinition sink : sinks) {
+      AtSink delivery =
+          hook.deliveries().sinks().stream()
+              .filter(one -> one.sink().equals(sink.name()))
+              .findAny()
+              .orElse(null);
+      Origin origin = originOf(delivery, () -> input != null && sink.filter().matches(input));
+      if (origin != null) {
+        picks.add(new Pick(hook.id(), hook.seq(), hook.bytes(), sink.name(), origin));
+      } else if (delivery != null) {
+        skipped++;
+      }
+    }
+    return picks;
+  }
+
+  /** Null if the replay sends nothing there. */
+  private @Nullable Origin originOf(@Nullable AtSink delivery, BooleanSupplier passesSinkFilter) {
+    Set<PriorOutcome> was = job.eligible();
+    boolean wantsFiltered = was.contains(PriorOutcome.FILTERED);
+    if (delivery == null) {
+      return wantsFiltered
+              && query.progress() != HookProgress.DISCARDED
+              && passesSinkFilter.getAsBoolean()
+          ? Origin.NOTHING
+          : null;
+    }
+    if (job.id().equals(delivery.replay())) {
+      // The step that retried it was not stored, and counts it when it is taken again.
+      return Origin.DELIVERY;
+    }
+    if (!isSelected(delivery)) {
+      return null;
+    }
+    if (delivery.progress() == HookProgress.DISCARDED) {
+      if (query.progress() == HookProgress.DISCARDED) {
+        return Origin.NOTHING;
+      }
+      return wantsFiltered && was.contains(PriorOutcome.DELIVERED) ? Origin.UNKNOWN : null;
+    }
+    if (was.contains(outcomeOf(delivery))) {
+      return Origin.DELIVERY;
+    }
+    return wantsFiltered
+            && delivery.progress() == HookProgress.FILTERED
+            && passesSinkFilter.getAsBoolean()
+        ? Origin.WITHHELD
+        : null;
+  }
+
+  private boolean isInRange(HookSummary hook) {
+    return job.kind() == ReplayJob.Kind.DEAD_LETTERS || hook.receivedAt() <= job.to();
+  }
+
+  /** Whether the delivery is in the selected state, and was so at the preview. */
+  private boolean isSelected(AtSink delivery) {
+    if (search == null) {
+      return job.kind() != ReplayJob.Kind.DEAD_LETTERS
+          || (job.from() <= delivery.changedAt() && delivery.changedAt() <= job.to());
+    }
+    return (query.state() == null || query.state() == delivery.progress().state())
+        && (query.progress() == null || query.progress() == delivery.progress())
+        && delivery.changedAt() <= search.asOf()
+        && (query.progress() != HookProgress.RETRYING
+            || delivery.failingSince() <= history.timeOf(search.asOf()));
+  }
+
+  /** The name by which a replay selects a delivery with that progress. */
+  static PriorOutcome outcomeOf(HookProgress progress) {
+    return switch (progress) {
+      case DEAD -> PriorOutcome.DEAD;
+      case RETRYING, QUEUED -> PriorOutcome.WAITING;
+      case DELIVERED, SUPERSEDED -> PriorOutcome.DELIVERED;
+      case FILTERED, DISCARDED -> PriorOutcome.FILTERED;
+    };
+  }
+
+  /** A delivery that was withheld at its attempt has ended like one that was delivered. */
+  private static PriorOutcome outcomeOf(AtSink delivery) {
+    return delivery.progress() == HookProgress.FILTERED
+        ? PriorOutcome.DELIVERED
+        : outcomeOf(delivery.progress());
+  }
+
+  private @Nullable ExpressionInput inputOf(HookSummary hook, Source source) throws StoreException {
+    Hook.Content content = contentOf(hook.id());
+    if (content == null) {
+      return null;
+    }
+    HookId lacking = envelope.lackingFor(content);
+    if (lacking != null) {
+      envelope.set(lacking, contentOf(lacking));
+    }
+    return new ExpressionInput(source, content).with(envelope);
+  }
+
+  /** Null if the hook is gone or corrupt. */
+  private Hook.@Nullable Content contentOf(HookId id) throws StoreException {
+    try {
+      HookWithDeliveries found = hooks.find(id);
+      if (found == null) {
+        return null;
+      }
+      ReadBudget.requireToParse(found.hook().content());
+      return found.hook().content();
+    } catch (StoreException e) {
+      if (!(e.getCause() instanceof UnreadableValueException)) {
+        throw e;
+      }
+      log.error("Replay skipped corrupt hook {}", id);
+      return null;
+    }
+  }
+}

@@ -1,0 +1,234 @@
+package dev.highwater.operator.replay;
+
+import dev.highwater.hook.HookId;
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.ReplayJob.Action;
+import dev.highwater.operator.hook.SelectionParser;
+import dev.highwater.operator.search.CorruptHook;
+import dev.highwater.operator.search.DeliverySummary.AtSink;
+import dev.highwater.operator.search.HookPage;
+import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.search.HookSummary;
+import dev.highwater.operator.search.SelectionScan;
+import dev.highwater.queue.WriteQueueStatusReader;
+import dev.highwater.replay.deadletter.DeadLetterActionResult;
+import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.replay.job.JobSelector;
+import dev.highwater.replay.job.ReplayCandidates;
+import dev.highwater.retention.EraseOutcome;
+import dev.highwater.retention.ErasureService;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.StoreException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the steps of jobs with the search that lists hooks. Thread-safe. */
+public record SearchingJobSelector(
+    HookSearch hooks,
+    SelectionParser parser,
+    SourceDirectory sources,
+    DeadLetterService letters,
+    ErasureService erasure,
+    WriteQueueStatusReader queue)
+    implements JobSelector {
+  private static final Logger log = LoggerFactory.getLogger(SearchingJobSelector.class);
+
+  /** All jobs share a thread. */
+  private static final Duration MAX_STEP = Duration.ofMillis(200);
+
+  JobCriteria criteriaOf(ReplayJob job) {
+    return new JobCriteria(job, hooks, parser, sources, queue.clockHistory());
+  }
+
+  @Override
+  public ReplayCandidates<Pick> next(
+      ReplayJob job, Source source, List<SinkDefinition> sinks, int limit) throws StoreException {
+    JobCriteria criteria = criteriaOf(job);
+    boolean hasSearch = job.choice().search() != null;
+    List<Pick> found = new ArrayList<>();
+    var visitor =
+        new SelectionScan.Visitor() {
+          long passed;
+
+          @Override
+          public boolean take(HookSummary hook) throws StoreException {
+            if (!found.isEmpty() && found.size() + sinks.size() > limit) {
+              return false;
+            }
+            // The total of a search is that of its preview, and otherwise all of the source's
+            // hooks.
+            passed += found.addAll(criteria.toSend(hook, source, sinks)) || !hasSearch ? 1 : 0;
+            return true;
+          }
+
+          @Override
+          public void unsearched(CorruptHook hook) {
+            log.error("Replay skipped corrupt hook {}", hook.seq());
+          }
+        };
+    long next =
+        new SelectionScan(hooks, criteria.query().narrowed(job.source(), 0), MAX_STEP)
+            .oldestFirst(job.cursor().seq(), job.lastSeq() + 1, visitor);
+    return new ReplayCandidates<>(
+        found, criteria.skipped(), 0, 0, next, visitor.passed, !hasSearch && next > job.lastSeq());
+  }
+
+  @Override
+  public UnaryOperator<ReplayJob> atNextSource(ReplayJob job) throws StoreException {
+    HookQuery query = criteriaOf(job).query();
+    String only = StoredSearch.of(Objects.requireNonNull(job.choice().search())).selection().sink();
+    long deadline = System.nanoTime() + MAX_STEP.toNanos();
+    for (Source source : parser.sourcesOf(query, only)) {
+      if (source.ref().toString().compareTo(job.source().toString()) > 0) {
+        HookPage first = hooks.page(query.narrowed(source.ref(), 0), job.lastSeq() + 1, 1);
+        if (!first.hooks().isEmpty()
+            || first.next().isPresent()
+            || System.nanoTime() - deadline > 0) {
+          List<String> sinks =
+              only == null
+                  ? source.sinks().stream().map(SinkDefinition::name).toList()
+                  : List.of(only);
+          return stored -> stored.atSource(source.ref(), sinks);
+        }
+      }
+    }
+    return stored -> stored.after(ReplayJob.Cursor.from(stored.cursor().seq()), true);
+  }
+
+  @Override
+  public Step apply(ReplayJob job, int limit) throws StoreException {
+    StoredSearch stored = StoredSearch.of(Objects.requireNonNull(job.choice().search()));
+    var step = new EndingStep(job, stored.wholeBatch(), limit);
+    var scan = new SelectionScan(hooks, step.criteria.query(), MAX_STEP);
+    ReplayJob.Cursor cursor = job.cursor();
+    long from = cursor.seq();
+    long end = job.lastSeq() + 1;
+    if (stored.newestFirst()) {
+      end = scan.newestFirst(from, cursor.at() == 0 ? end : cursor.at(), step);
+    } else {
+      from = scan.oldestFirst(from, end, step);
+    }
+    if (!step.giveUp()) {
+      // The cursor stays, so that the next step asks again.
+      return new Step(
+          new ReplayJob.Cursor(0, cursor.at(), cursor.seq(), 0, step.moved, 0), false, "");
+    }
+    long at = stored.newestFirst() ? end : cursor.at() + step.unsearched;
+    return new Step(
+        new ReplayJob.Cursor(0, at, from, step.passed, step.moved, step.skipped),
+        from >= end,
+        from >= end && job.action() == Action.ERASE ? unconfirmedNote() : "");
+  }
+
+  private String unconfirmedNote() throws StoreException {
+    Set<String> members = new TreeSet<>(erasure.uploadingMembers());
+    if (!(erasure.eraseNothing() instanceof EraseOutcome.Done done)) {
+      return "the cluster has not confirmed the erasure; repeat it";
+    }
+    members.addAll(Objects.requireNonNullElse(done.unconfirmed(), List.of()));
+    return members.isEmpty()
+        ? ""
+        : "these members may still hold matching hooks, so repeat the erasure once they are back: "
+            + String.join(", ", members);
+  }
+
+  /** Ends the deliveries or hooks of one step, and stops where the store refuses. */
+  private final class EndingStep implements SelectionScan.Visitor {
+    private final Action action;
+    private final JobCriteria criteria;
+    private final boolean wholeBatch;
+    private final int limit;
+
+    /** By sink. They go together, because a cluster waits for their owners. */
+    private final Map<String, List<HookId>> toGiveUp = new HashMap<>();
+
+    private int taken;
+    private long passed;
+    private long moved;
+    private long skipped;
+    private long unsearched;
+
+    EndingStep(ReplayJob job, boolean wholeBatch, int limit) {
+      this.action = job.action();
+      this.criteria = criteriaOf(job);
+      this.wholeBatch = wholeBatch;
+      this.limit = Math.min(limit, DeadLetterService.MAX_PAGE_SIZE);
+    }
+
+    @Override
+    public boolean take(HookSummary hook) throws StoreException {
+      if (taken >= limit) {
+        return false;
+      }
+      if (action == Action.ERASE) {
+        return !criteria.isToErase(hook) || erase(hook);
+      }
+      List<AtSink> deliveries = criteria.toEnd(hook);
+      for (AtSink one : deliveries) {
+        taken++;
+        if (action == Action.GIVE_UP) {
+          toGiveUp.computeIfAbsent(one.sink(), _ -> new ArrayList<>()).add(hook.id());
+        } else if (!count(letters.discard(hook.id(), one.sink()))) {
+          return false;
+        }
+      }
+      passed += deliveries.isEmpty() ? 0 : 1;
+      return true;
+    }
+
+    private boolean erase(HookSummary hook) throws StoreException {
+      if (!wholeBatch && criteria.holdsOtherEvents(hook)) {
+        skipped++;
+        return true;
+      }
+      if (!(erasure.eraseById(hook.id()) instanceof EraseOutcome.Done done)) {
+        return false;
+      }
+      taken++;
+      passed++;
+      moved += done.hooks();
+      return true;
+    }
+
+    @Override
+    public void unsearched(CorruptHook hook) {
+      unsearched++;
+    }
+
+    /** Returns false if some requests must be repeated. */
+    boolean giveUp() throws StoreException {
+      boolean isSettled = true;
+      for (var sink : toGiveUp.entrySet()) {
+        for (DeadLetterActionResult result : letters.giveUp(sink.getValue(), sink.getKey())) {
+          isSettled &= count(result);
+        }
+      }
+      return isSettled;
+    }
+
+    /** Returns false if the request must be repeated. */
+    private boolean count(DeadLetterActionResult result) {
+      if (result instanceof DeadLetterActionResult.Done done) {
+        moved += done.deliveries();
+      } else if (result instanceof DeadLetterActionResult.Refused
+          || result.notes().stream().anyMatch(note -> note.outcome().isTransient())) {
+        return false;
+      } else {
+        skipped++;
+      }
+      return true;
+    }
+  }
+}

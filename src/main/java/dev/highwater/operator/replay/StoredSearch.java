@@ -1,0 +1,29 @@
+package dev.highwater.operator.replay;
+
+import dev.highwater.hook.ReplayJob;
+import dev.highwater.operator.hook.SearchParameters;
+import dev.highwater.operator.http.ApiSerializationSetup;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The {@linkplain ReplayJob.Search#criteria criteria} of a job. Stored as JSON, so component names
+ * must not change.
+ *
+ * @param selection with a placeholder for its text, which the job keeps only until it ends
+ * @param wholeBatch whether an erasure takes hooks that hold other events too
+ */
+record StoredSearch(SearchParameters selection, boolean wholeBatch, boolean newestFirst) {
+  private static final JsonMapper JSON = ApiSerializationSetup.mapper().build();
+
+  StoredSearch {
+    selection = selection.withText(selection.q() == null ? null : "(hidden)");
+  }
+
+  static StoredSearch of(ReplayJob.Search search) {
+    return JSON.readValue(search.criteria(), StoredSearch.class);
+  }
+
+  String encode() {
+    return JSON.writeValueAsString(this);
+  }
+}

@@ -1,0 +1,366 @@
+package dev.highwater.operator;
+
+import static dev.highwater.operator.OperatorCalls.awaitReplay;
+import static dev.highwater.operator.OperatorCalls.awaitState;
+import static dev.highwater.operator.OperatorCalls.changeReplay;
+import static dev.highwater.operator.OperatorCalls.ids;
+import static dev.highwater.operator.OperatorCalls.startReplay;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.hook.SourceRef;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Previewing a selection and acting on it with a job, in either WAL mode. */
+public abstract class SelectionConformance extends OperatorConformance {
+  private static final String TYPED = UNSIGNED + ",'event-type':{'body':'type'}";
+
+  private final String own = "'tenant':'default','source':'" + source + "'";
+  private final String out = "/api/v1/sinks/default/" + source + "/out";
+
+  protected SelectionConformance(ConformanceNode a, ConformanceNode b, TestConsumer consumer) {
+    super(a, b, consumer);
+  }
+
+  @Test
+  protected void discardingAGroupLeavesWhatFailedAfterThePreviewAndOtherGroups() {
+    define(TYPED, "out");
+    consumer.respondWith(source, 500);
+    List<String> confirmed = events(3, "paid", "dead");
+    List<String> other = events(1, "opened", "dead");
+    String selection = own + ",'sink':'out','group':'" + largestGroup("dead", 3) + "'";
+    String request = "'action':'discard','selection':{" + selection + "}";
+
+    JsonNode preview = preview(request);
+    assertThat(preview.path("hooks").asInt()).isEqualTo(3);
+    assertThat(preview.path("examples").findValuesAsString("id")).isEqualTo(confirmed.reversed());
+    // This one arrived before the preview, but fails again after it.
+    a.post("/api/v1/hooks/" + confirmed.get(1) + "/redeliver", null).is(202);
+    awaitState(a, confirmed.get(1), "dead");
+    List<String> later = events(2, "paid", "dead");
+
+    assertThat(finish(request, preview).path("due").asInt()).isEqualTo(2);
+    assertThat(ids(a, letters))
+        .containsExactlyInAnyOrder(confirmed.get(1), other.getFirst(), later.get(0), later.get(1));
+  }
+
+  @Test
+  protected void givingUpAGroupLeavesWhatFailedAfterThePreview() {
+    defineOut("'retry':{'delays':['1h']},'breaker':{'failures':0}");
+    consumer.respondWith(source, 500);
+    List<String> confirmed = List.of(send(0, "{}"), send(1, "{}"));
+    String group = largestGroup("failing", 2);
+    String request =
+        "'action':'give-up','selection':{" + own + ",'sink':'out','group':'" + group + "'}";
+
+    JsonNode preview = preview(request);
+    String later = send(0, "{}");
+    largestGroup("failing", 3);
+    assertThat(finish(request, preview).path("due").asInt()).isEqualTo(2);
+
+    await().untilAsserted(() -> assertThat(ids(b, letters)).hasSameElementsAs(confirmed));
+    assertThat(ids(b, "hooks?sink=out&group=" + group + "&tenant=default&source=" + source))
+        .containsExactly(later);
+    a.delete("/api/v1/hooks/" + later).is(200);
+  }
+
+  @Test
+  protected void givingUpTheHooksOfAnOrderKeySendsNoneOfThem() {
+    defineOut("'retry':{'delays':['1h']},'order-by':'source'");
+    consumer.respondWith(source, 500);
+    List<String> sent = IntStream.range(0, 4).mapToObj(_ -> send(0, "{}")).toList();
+    largestGroup("failing", 1);
+    consumer.respondWith(source, 204);
+
+    assertThat(finish("'action':'give-up','rate':2,'selection':{" + own + "}").path("due").asInt())
+        .isEqualTo(4);
+    await().untilAsserted(() -> assertThat(ids(b, letters)).hasSameElementsAs(sent));
+    assertThat(attempted(source)).containsExactly(sent.getFirst());
+  }
+
+  @Test
+  protected void replayingFailedHooksLeavesOutTheSinkThatGotThem() {
+    defineBoth();
+    consumer.respondWith(source, 500);
+    List<String> failed = events(2, "paid", "dead");
+    consumer.respondWith(source, 204);
+
+    String request = "'selection':{" + own + ",'state':'dead','header':'x-n:0'}";
+    assertThat(preview(request).path("deliveries").asInt()).isOne();
+    assertThat(finish(request).path("delivered").asInt()).isOne();
+    JsonNode page =
+        a.post("/api/v1/hooks/redeliver?state=dead&source=" + source, null).is(202).json();
+    assertThat(page.path("deliveries").asInt()).isOne();
+
+    failed.forEach(id -> awaitState(a, id, "delivered"));
+    assertThat(attempted(source + "-healthy")).containsExactlyInAnyOrderElementsOf(failed);
+  }
+
+  @Test
+  protected void deliveredHooksOfOneTypeAreReplayedToOneSinkOldestFirst() {
+    defineBoth();
+    consumer.respondWith(source, 500);
+    // Dead at the other sink, which must not hide that this one has got them.
+    List<String> paid = events(3, "paid", "dead");
+    events(1, "opened", "dead");
+    String query = "hooks?sink=healthy&state=delivered&event-type=paid&source=" + source;
+    assertThat(ids(b, query)).isEqualTo(paid.reversed());
+
+    JsonNode job =
+        finish(
+            "'selection':{"
+                + own
+                + ",'sink':'healthy','progress':'delivered','event-type':'paid'}");
+
+    assertThat(job.path("selection").path("event-type").asString()).isEqualTo("paid");
+    assertThat(attempted(source + "-healthy").subList(4, 7)).isEqualTo(paid);
+    assertThat(
+            consumer.attempts().stream()
+                .filter(one -> one.path().equals(source + "-healthy"))
+                .toList()
+                .getLast()
+                .headers()
+                .get("highwater-replay-id"))
+        .isEqualTo(job.path("id").asString());
+    assertThat(attempted(source)).hasSize(4);
+  }
+
+  @Test
+  protected void aReplaySpansSourcesAndMoreHooksThanAPage() {
+    String tenant = "t" + source.substring(1, 9);
+    List<String> sent = new ArrayList<>();
+    for (String name : List.of("one", "three", "two")) {
+      define(new SourceRef(tenant, name), UNSIGNED, "out");
+    }
+    sent.add(sendTo(tenant + "/one", 0, "wanted"));
+    sendTo(tenant + "/three", 1, "other");
+    sent.addAll(
+        IntStream.range(0, 210)
+            .parallel()
+            .mapToObj(n -> sendTo(tenant + "/two", n, "wanted"))
+            .toList());
+    await().until(() -> ids(a, "hooks?limit=200&state=delivered&tenant=" + tenant).size() == 212);
+
+    JsonNode job = finish("'rate':10000,'selection':{'tenant':'" + tenant + "','q':'WANTED'}");
+
+    assertThat(job.path("delivered").asInt()).isEqualTo(211);
+    assertThat(job.toString()).doesNotContain("WANTED");
+    assertThat(attempted(source).subList(212, 423)).containsExactlyInAnyOrderElementsOf(sent);
+  }
+
+  @Test
+  protected void aDiscardDoesNotWaitForItsSinkAndCanBePausedAndCancelled() {
+    deadLetters(30, "out");
+    a.post(out + "/pause", null).is(200);
+    String job = startReplay(a, "{'action':'discard','rate':1,'selection':{" + own + "}}");
+    await().until(() -> b.get(job).json().path("due").asInt() > 0);
+
+    changeReplay(b, job, "{'state':'paused'}");
+    changeReplay(b, job, "{'state':'cancelled'}");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(ids(a, letters))
+                    .isNotEmpty()
+                    .hasSize(30 - a.get(job).json().path("due").asInt()));
+  }
+
+  @Test
+  protected void discardedDeliveriesAreSentOnlyIfTheyAreSelected() {
+    List<String> sent = deadLetters(2, "out");
+    a.delete("/api/v1/dead-letters/" + sent.getFirst()).is(200);
+
+    assertThat(finish("'selection':{" + own + "}").path("delivered").asInt()).isOne();
+    assertThat(finish("'selection':{" + own + ",'progress':'discarded'}").path("delivered").asInt())
+        .isOne();
+    assertThat(attempted(source).subList(2, 4)).isEqualTo(sent.reversed());
+  }
+
+  @Test
+  protected void theQuarantineIsReleasedOrDeletedAsPreviewed() throws GeneralSecurityException {
+    define(guardedBy("mistyped"), "out");
+    List<String> genuine =
+        List.of(sendSigned(0, "e1", "{}", "right"), sendSigned(1, "e2", "[]", "right"));
+    sendSigned(0, "e3", "1", "forged");
+    define(guardedBy("right"), "out");
+    await().until(() -> ids(b, quarantined).size() == 3);
+
+    JsonNode released = finish("'action':'release','selection':{" + own + "}");
+    assertThat(released.path("skipped").asInt()).isOne();
+    assertThat(attempted(source)).hasSameElementsAs(genuine);
+
+    String request = "'action':'delete','selection':{" + own + "}";
+    JsonNode preview = preview(request);
+    assertThat(preview.path("requests")).hasSize(1);
+    String later = sendSigned(1, "e4", "2", "forged");
+    assertThat(finish(request, preview).path("due").asInt()).isOne();
+    await().untilAsserted(() -> assertThat(ids(b, quarantined)).containsExactly(later));
+  }
+
+  @Test
+  protected void anErasureTakesAnnAloneAndSaysWhatItLeft() {
+    define(UNSIGNED + ",'event-id':{'body':'events.0.id'}", "out");
+    List<String> ann =
+        List.of(
+            send(0, "{\"to\":\"Ann@example.com\"}"),
+            send(1, "{\"text\":\"Hi,\\nann\\u0040example.com.\"}"));
+    List<String> others =
+        List.of(
+            send(0, "{\"to\":\"joann@example.com\"}"),
+            send(1, "{\"events\":[{\"id\":\"a\",\"to\":\"ann@example.com\"},{\"id\":\"b\"}]}"),
+            send(0, "unreadable", "Content-Encoding", "br"));
+    String request = "'action':'erase','matching':'ann@example.com','selection':{" + own + "}";
+
+    JsonNode preview = preview(request);
+    assertThat(preview.path("examples").findValuesAsString("id")).hasSameElementsAs(ann);
+    JsonNode job = finish(request, preview);
+
+    for (JsonNode result : List.of(preview, job)) {
+      assertThat(result.path("unsearched").asInt()).isOne();
+      assertThat(result.path("batches").asInt()).isOne();
+    }
+    assertThat(job.path("due").asInt()).isEqualTo(2);
+    assertThat(ids(b, "hooks?source=" + source)).hasSameElementsAs(others);
+    assertThat(job + a.get("/api/v1/audit").body()).doesNotContain("ann@", "ann%40");
+    assertThat(finish(request + ",'wholeBatch':true").path("due").asInt()).isOne();
+  }
+
+  @Test
+  protected void anActionOnASourceThatSeveralTenantsHaveIsRefused() {
+    define(UNSIGNED, "out");
+    define(new SourceRef("acme", source), UNSIGNED, "out");
+
+    assertThat(a.post("/api/v1/hooks/redeliver?source=" + source, null).is(400).body())
+        .contains("tenant is required");
+    assertThat(refusal("'selection':{'source':'" + source + "'}")).contains("tenant is required");
+  }
+
+  @Test
+  protected void mistakenRequestsAreRefused() {
+    define(UNSIGNED, "out");
+    String token = preview("'selection':{" + own + "}").path("preview").asString();
+
+    assertThat(refusal("'action':'discard','selection':{}")).contains("At least one");
+    assertThat(refusal("'action':'discard','selection':{'source':''}")).contains("must be names");
+    assertThat(refusal("'action':'discard','source':'" + source + "'"))
+        .contains("needs a selection");
+    assertThat(refusal("'action':'erase','selection':{'source':'" + source + "'}"))
+        .contains("needs a tenant");
+    assertThat(refusal("'action':'erase','selection':{" + own + ",'q':'ann'}"))
+        .contains("refuses q");
+    assertThat(refusal("'action':'erase','matching':' ','selection':{" + own + "}"))
+        .contains("a letter");
+    assertThat(refusal("'action':'delete','selection':{" + own + ",'q':'ann'}"))
+        .contains("only by");
+    assertThat(refusal("'selection':{" + own + ",'header':'authorization:x'}"))
+        .contains("holds secrets");
+    assertThat(refusal("'action':'discard','preview':'" + token + "','selection':{" + own + "}"))
+        .contains("same request");
+  }
+
+  @Test
+  protected void aReplayThatPausedItselfSaysWhenItsSinkIsBack() {
+    deadLetters(150, "out");
+    defineOut("'retry':{'delays':['1h']},'breaker':{'failures':1,'wait':'1s','max-wait':'1s'}");
+    consumer.respondWith(source, 503);
+    String job = replay("'rate':5");
+    await().until(() -> b.get(job).json().path("state").asString().equals("paused"));
+    assertThat(a.get(job).json().path("note").asString()).contains("breaker");
+
+    consumer.respondWith(source, 204);
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(a.get(job).json().path("note").asString())
+                    .contains("resume it")
+                    .doesNotContain("breaker"));
+    changeReplay(a, job, "{'state':'running','rate':1000}");
+    assertThat(awaitReplay(a, job, "done").has("note")).isFalse();
+    consumer.respondWith(source, 410);
+    awaitState(a, send(0, "{}"), "dead");
+    assertThat(b.get(job).json().path("dead").asInt()).isZero();
+  }
+
+  @Test
+  protected void aStoredReplayIsMeasuredByItsOwnSource() {
+    define(UNSIGNED, "out");
+    define(SourceRef.of(source + "-busy"), UNSIGNED, "out");
+    sendAndAwait(1, "delivered");
+    IntStream.range(0, 5).forEach(n -> sendTo(source + "-busy", n, "{}"));
+    sendAndAwait(1, "delivered");
+
+    String request = "{\"kind\":\"stored\",\"source\":\"" + source + "\"}";
+    assertThat(a.post("/api/v1/replays", request).is(201).json().path("left").asInt()).isEqualTo(2);
+  }
+
+  private void defineOut(String fields) {
+    store(
+        SourceRef.of(source),
+        UNSIGNED,
+        "{'name':'out','type':'http','url':'%s',%s}".formatted(consumer.url(source), fields));
+  }
+
+  private void defineBoth() {
+    store(
+        SourceRef.of(source),
+        TYPED,
+        "{'name':'out','type':'http','url':'%s','retry':{'attempts':1},'breaker':{'failures':0}},{'name':'healthy','type':'http','url':'%s','order-by':'source'}"
+            .formatted(consumer.url(source), consumer.url(source + "-healthy")));
+  }
+
+  private List<String> events(int count, String type, String state) {
+    List<String> sent =
+        IntStream.range(0, count)
+            .mapToObj(n -> send(n, "{\"type\":\"" + type + "\"}", "x-n", "" + n))
+            .toList();
+    sent.forEach(id -> awaitState(a, id, state));
+    return sent;
+  }
+
+  private String largestGroup(String state, int count) {
+    return await()
+        .until(
+            () -> b.get(out + "/failures?state=" + state).json().at("/items/0"),
+            group -> group.path("count").asInt(0) == count)
+        .path("id")
+        .asString();
+  }
+
+  private List<String> attempted(String path) {
+    return consumer.attempts().stream()
+        .filter(attempt -> attempt.path().equals(path))
+        .map(TestConsumer.Received::hookId)
+        .toList();
+  }
+
+  private JsonNode preview(String request) {
+    return b.post("/api/v1/replays/preview", ("{" + request + "}").replace('\'', '"'))
+        .is(200)
+        .json();
+  }
+
+  private String refusal(String request) {
+    return a.post("/api/v1/replays", ("{" + request + "}").replace('\'', '"'))
+        .problem(400, "invalid_request");
+  }
+
+  private JsonNode finish(String request, JsonNode preview) {
+    return finish(request + ",'preview':'" + preview.path("preview").asString() + "'");
+  }
+
+  private JsonNode finish(String request) {
+    String job = startReplay(a, "{" + request + "}");
+    JsonNode done =
+        await()
+            .until(() -> b.get(job).json(), found -> found.path("state").asString().equals("done"));
+    return done.path("action").asString().startsWith("re") ? awaitReplay(b, job, "done") : done;
+  }
+}
