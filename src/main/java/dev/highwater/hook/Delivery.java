@@ -264,6 +264,16 @@ public record Delivery(
     return !round.isEmpty() && round.chars().allMatch(Character::isDigit);
   }
 
+  /** Whether it was a dead letter when it was last redelivered. */
+  public boolean wasDeadLetter() {
+    if (redeliveredAt == 0 || (resumedRound != null && !isRetriedDeadLetter())) {
+      return false;
+    }
+    List<PastAttempt> history = history();
+    int before = history.size() - currentAttempts().size();
+    return before == 0 || !history.get(before - 1).error().isEmpty();
+  }
+
   /** See {@link #asRetriedDeadLetter}. */
   public boolean isRetriedDeadLetter() {
     return isReplay() && round().startsWith(RETRIED);

@@ -81,6 +81,7 @@ class IngestConfiguration {
       SinkIds sinkIds,
       RateLimiter limiter,
       IngestObserver observer,
+      SecretObserver secrets,
       IntakeTracer tracer,
       ClusterClock clock,
       QueueProperties queue) {
@@ -88,7 +89,7 @@ class IngestConfiguration {
         intakeLimiter,
         intake,
         new VerdictHandler(
-            intake, sinkIds, limiter, observer, tracer, clock, queue.commitDeadline()),
+            intake, sinkIds, limiter, observer, secrets, tracer, clock, queue.commitDeadline()),
         new BodyReader(
             properties.bodyTimeout(), properties.effectiveReadTimeout(), stalls::stalledNanos),
         HeapBodyLimit.PROCESS,
@@ -183,6 +184,12 @@ class IngestConfiguration {
   @Fallback
   ArrivalObserver noArrivalObserver() {
     return (_, _, _) -> {};
+  }
+
+  @Bean
+  @Fallback
+  SecretObserver noSecretObserver() {
+    return (_, _) -> {};
   }
 
   @Bean

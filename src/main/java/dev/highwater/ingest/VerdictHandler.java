@@ -53,6 +53,7 @@ final class VerdictHandler {
   private final RateLimiter flaggedLimiter;
 
   private final IngestObserver observer;
+  private final SecretObserver secrets;
   private final IntakeTracer tracer;
   private final ClusterClock clock;
   private final Duration maxWaitForPool;
@@ -62,6 +63,7 @@ final class VerdictHandler {
       SinkIds sinkIds,
       RateLimiter limiter,
       IngestObserver observer,
+      SecretObserver secrets,
       IntakeTracer tracer,
       ClusterClock clock,
       Duration maxWaitForPool) {
@@ -70,6 +72,7 @@ final class VerdictHandler {
     this.limiter = limiter;
     this.flaggedLimiter = limiter.independentCopy();
     this.observer = observer;
+    this.secrets = secrets;
     this.tracer = tracer;
     this.clock = clock;
     this.maxWaitForPool = maxWaitForPool;
@@ -107,8 +110,10 @@ final class VerdictHandler {
         var held = new RequestVerifier.Quarantined(received, VerificationFailure.USUAL_URL);
         yield quarantine(incoming, received, held, reservation);
       }
-      case RequestVerifier.Verified(var verified) ->
-          accept(incoming, verified, limiter, reservation);
+      case RequestVerifier.Verified(var verified) -> {
+        secrets.verified(incoming.source(), verified);
+        yield accept(incoming, verified, limiter, reservation);
+      }
       case RequestVerifier.Failed(var reason) -> refuseUnverified(incoming, received, reason);
       case RequestVerifier.Flagged flagged -> acceptFlagged(incoming, flagged, reservation);
       case RequestVerifier.Quarantined held -> quarantine(incoming, received, held, reservation);

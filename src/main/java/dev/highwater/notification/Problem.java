@@ -131,6 +131,19 @@ public record Problem(
         .collect(Collectors.joining("."));
   }
 
+  /**
+   * Under what a mute of this problem is kept. A warning that can turn critical has a key of its
+   * own, so that its mute does not cover what it turns into.
+   */
+  public String muteKey() {
+    return severity == Severity.WARNING && TroubleKind.canBeCritical(kind) ? warningKeyOf(id) : id;
+  }
+
+  /** No id has a colon. */
+  public static String warningKeyOf(String id) {
+    return id + ":warning";
+  }
+
   /** Whether the text could be an id. */
   public static boolean isId(String text) {
     return text.matches("[\\w.-]{1,500}");

@@ -18,8 +18,10 @@ public final class ProblemGroups {
       List.of("standby", "database", "sink_down", "stalled", "failing", "sink_unusable");
 
   private final Map<String, String> heads = new HashMap<>();
+  private final Map<String, String> muteKeys = new HashMap<>();
 
   public ProblemGroups(List<Problem> problems) {
+    problems.forEach(problem -> muteKeys.put(problem.id(), problem.muteKey()));
     problems.stream()
         .filter(ProblemGroups::mayShareCause)
         .sorted(Comparator.comparingInt(problem -> KINDS.indexOf(problem.kind())))
@@ -53,6 +55,7 @@ public final class ProblemGroups {
   /** People see one problem, so muting that mutes its parts. */
   public @Nullable Instant mutedUntil(String id, ProblemMutes mutes, Instant now) {
     Instant own = mutes.until(id, now);
+    own = own == null ? mutes.until(muteKeys.getOrDefault(id, id), now) : own;
     String head = partOf(id);
     return own != null || head == null ? own : mutes.until(head, now);
   }

@@ -237,6 +237,11 @@ public enum TroubleKind {
         .orElse(null);
   }
 
+  static boolean canBeCritical(String problem) {
+    return Stream.of(values())
+        .anyMatch(kind -> kind.severity == CRITICAL && kind.problem.equals(problem));
+  }
+
   /** Whether hooks cannot be stored while it lasts. */
   boolean isOutage() {
     return this == FENCE || this == STALL || this == FULL_DISK || this == DATABASE;

@@ -42,15 +42,28 @@ public final class ConfiguredSecrets {
   /** Short ones too, which are only compared. */
   private final List<String> given;
 
+  private final List<String> listed;
+
   public ConfiguredSecrets(List<String> secrets) {
     this(secrets, List.of());
   }
 
   /** Adds the credentials in the URLs by which senders know the source. */
   public ConfiguredSecrets(List<String> secrets, List<String> urls) {
-    given = List.copyOf(secrets);
+    this(secrets, List.of(), urls);
+  }
+
+  /** Also takes secrets that verify no hooks, such as a handshake's token. */
+  public ConfiguredSecrets(List<String> secrets, List<String> others, List<String> urls) {
+    listed = List.copyOf(secrets);
+    given = Stream.concat(secrets.stream(), others.stream()).toList();
     ofUrls = valuesOf(urls.stream().flatMap(ConfiguredSecrets::tokensIn).toList());
-    values = Stream.concat(valuesOf(secrets).stream(), ofUrls.stream()).toList();
+    values = Stream.concat(valuesOf(given).stream(), ofUrls.stream()).toList();
+  }
+
+  /** The values of the setting {@code secrets}, in their order. */
+  public List<String> listed() {
+    return listed;
   }
 
   /** Whether both were made from the same secrets, in any order. */

@@ -65,6 +65,14 @@ public interface SourceDirectory {
     return find(ref) == null ? null : ref;
   }
 
+  /** The version of a stored source. Its times are Unix milliseconds. */
+  record Revision(long number, long createdAt, boolean isEdited) {}
+
+  /** Null if the source is a configured one, or has been replaced. */
+  default @Nullable Revision revisionOf(Source source) {
+    return null;
+  }
+
   /** Returns how the source's event ids and types are read. A deleted source has none. */
   default EventRule eventRuleOf(SourceRef ref) {
     Source source = find(ref);

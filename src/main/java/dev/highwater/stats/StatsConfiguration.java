@@ -82,6 +82,29 @@ class StatsConfiguration {
   }
 
   @Bean
+  SecretUsage secretUsage(SourceDirectory sources, StatsStore rows, ClusterClock clock) {
+    return new SecretUsage(sources, rows, clock.source());
+  }
+
+  @Bean
+  BackgroundTask secretUsageTask(SecretUsage usage) {
+    // After the join, which brings a cluster's sources.
+    return BackgroundTask.polling(
+            "secret-usage",
+            Duration.ofSeconds(2),
+            () -> {
+              usage.step();
+              return false;
+            })
+        .in(Phase.CLUSTER_TASKS);
+  }
+
+  @Bean
+  PhasedLifecycle secretUsageLifecycle(SecretUsage usage) {
+    return PhasedLifecycle.of(Phase.STATS, () -> {}, usage::stop);
+  }
+
+  @Bean
   BackgroundTask statsExpiryTask(StatsStore rows, ClusterClock clock) {
     var expiry = new StatsExpiry(rows, clock, System::nanoTime);
     // After the join, which sets a cluster's clock.

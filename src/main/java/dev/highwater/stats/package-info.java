@@ -7,7 +7,9 @@
       "store::codec",
       "task",
       "queue",
+      "redaction",
       "source",
+      "source::signature",
       "ingest",
       "dispatch",
       "notification"

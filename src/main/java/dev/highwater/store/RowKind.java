@@ -42,6 +42,8 @@ public enum RowKind {
   STATS_UNFLUSHED(INDEX, "su"),
   /** The last verified hook of a source with {@code expect-every}. */
   SILENCE(INDEX, "sw"),
+  /** When a stored source's secrets were added and last used. */
+  SECRET_USE(INDEX, "sk"),
 
   /** The highest version that was delivered for an order key. */
   VERSION(INDEX, "nv"),

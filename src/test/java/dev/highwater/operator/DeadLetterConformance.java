@@ -83,7 +83,8 @@ public abstract class DeadLetterConformance extends OperatorConformance {
     a.post(redeliver, null).is(409);
     a.post(redeliver + "?sink=none", null).problem(404, "not_found");
     a.post(redeliver + "?sink=one", null).is(202);
-    awaitState(b, hook, "delivered");
+    consumer.awaitDelivery(hook);
+    awaitState(b, hook, "discarded");
     assertThat(consumer.deliveriesOf(hook)).hasSize(1);
   }
 

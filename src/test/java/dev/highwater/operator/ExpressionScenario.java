@@ -40,7 +40,7 @@ public record ExpressionScenario(TestApiClient api, TestApiClient provider, Test
 
     assertThat(consumer.awaitDelivery(noUser).body()).isEqualTo("{\"text\":\"by nobody\"}");
     assertThat(consumer.awaitDelivery(forced).body()).isEqualTo("{\"text\":\"by eve\"}");
-    assertThat(awaitState(noCommits, "delivered")).contains("skipped by filter[0]");
+    assertThat(awaitState(noCommits, "filtered")).contains("skipped by filter[0]");
     awaitState(good, "delivered");
 
     api.post(

@@ -430,7 +430,8 @@ public abstract class ReplayConformance extends OperatorConformance {
     String sink = "{'name':'one','type':'http','url':'%s','filter':[{'when':'body < %d'}]}";
     store(SourceRef.of(source), UNSIGNED, sink.formatted(consumer.url(source), 1));
     setPaused("one", false);
-    sent.forEach(id -> awaitState(b, id, "delivered"));
+    awaitState(b, sent.getFirst(), "delivered");
+    sent.subList(1, 3).forEach(id -> awaitState(b, id, "filtered"));
     store(SourceRef.of(source), UNSIGNED, sink.formatted(consumer.url(source), 2));
 
     JsonNode done = awaitReplay(b, replay("'kind':'stored','was':['filtered']"), "done");

@@ -7,12 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.stats.SecretUsageAfterRestart;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The history of counts, and silence, in either WAL mode. */
+/** The history of counts, silence, and what is known of secrets, in either WAL mode. */
 public abstract class StatsConformance extends OperatorConformance {
   private static final String SECRET = "the-right-secret";
 
@@ -57,6 +59,86 @@ public abstract class StatsConformance extends OperatorConformance {
     assertThat(b.get("/api/v1/stats?source=&range=").is(200).json().at("/totals/dead").asLong())
         .isPositive();
     b.get("/api/v1/stats?range=2h").problem(400, "invalid_request");
+  }
+
+  @Test
+  protected void aDeadLetterCountsOnceHoweverOftenItIsReplayed() {
+    String hook = deadLetters(1, "one").getFirst();
+    consumer.respondWith(source, 500);
+    a.post("/api/v1/hooks/" + hook + "/redeliver", null).is(202);
+    awaitTotals("source=" + source, "[1, 0, 0, 0, 2, 1]");
+    awaitState(a, hook, "dead");
+
+    consumer.respondWith(source, 204);
+    a.post("/api/v1/hooks/" + hook + "/redeliver", null).is(202);
+
+    awaitTotals("source=" + source, "[1, 0, 0, 1, 2, 1]");
+    assertThat(b.get("/api/v1/stats?source=" + source).json().at("/totals/redelivered").asInt())
+        .isOne();
+  }
+
+  @Test
+  protected void eachSecretKeepsItsOwnTimesThroughARotationAndARestart() throws Exception {
+    define(guardedBy(SECRET), "one");
+    sendSigned(0, "e1", "{}", SECRET);
+    JsonNode old = await().until(() -> secrets(b).get(0), one -> one.has("lastVerifiedAt"));
+    assertThat(old.propertyNames()).containsExactly("addedAt", "lastVerifiedAt");
+
+    define(guardedBy("a-new-secret','" + SECRET), "one");
+    a.post(sourcePath() + "/test", null).is(200);
+    JsonNode rotating = secrets(a);
+    assertThat(rotating.get(0).propertyNames()).containsExactly("addedAt");
+    assertThat(rotating.get(1)).isEqualTo(old);
+
+    sendSigned(1, "e2", "{}", "a-new-secret");
+    JsonNode proved = await().until(() -> secrets(a), all -> all.get(0).has("lastVerifiedAt"));
+    assertThat(proved.get(1)).isEqualTo(old);
+    assertThat(SecretUsageAfterRestart.of(nodes.getFirst().beans(), source))
+        .map(times -> Instant.ofEpochMilli(times.verifiedAt()))
+        .containsExactlyElementsOf(
+            proved.findValuesAsString("lastVerifiedAt").stream().map(Instant::parse).toList());
+  }
+
+  @Test
+  protected void aHookCountsOnlyForTheSecretThatVerifiedIt() {
+    define("'type':'bearer','secrets':['mistyped','in-use']", "one");
+    send(0, "{}", "Authorization", "Bearer in-use");
+
+    assertThat(secrets(a)).map(one -> one.has("lastVerifiedAt")).containsExactly(false, true);
+  }
+
+  private JsonNode secrets(TestApiClient api) {
+    return api.get(sourcePath() + "/secrets").is(200).json().path("items");
+  }
+
+  @Test
+  protected void theMuteOfAnUnprovedSecretDoesNotHideThatItIsWrong() {
+    define("'type':'bearer','secrets':['wrong']", "one");
+    rejectAHook();
+    define("'type':'bearer','secrets':['still-wrong']", "one");
+    await().until(() -> rejections().path("severity").asString(), "warning"::equals);
+    String mute = "/api/v1/problems/" + rejections().path("id").asString() + "/mute";
+    a.call("PUT", mute, "{\"for\":\"1h\"}").is(200);
+    await().until(() -> rejections().has("mutedUntil"));
+
+    rejectAHook();
+
+    assertThat(rejections().has("mutedUntil")).isFalse();
+    a.delete(mute).is(204);
+    deleteSource();
+  }
+
+  private void rejectAHook() {
+    nodes
+        .getFirst()
+        .provider()
+        .call("POST", "/webhooks/" + source, "{}", "Authorization", "Bearer right")
+        .is(401);
+    await().until(() -> rejections().path("severity").asString(""), "critical"::equals);
+  }
+
+  private JsonNode rejections() {
+    return b.get("/api/v1/problems?source=" + source).is(200).json().at("/items/0");
   }
 
   @Test

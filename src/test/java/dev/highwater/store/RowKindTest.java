@@ -25,6 +25,7 @@ import dev.highwater.store.codec.QuarantineKeyCodec.QuarantineRow;
 import dev.highwater.store.codec.RecoveryKeyCodec;
 import dev.highwater.store.codec.RegistryKeyCodec;
 import dev.highwater.store.codec.RememberedVersion;
+import dev.highwater.store.codec.SecretUseValue;
 import dev.highwater.store.codec.SharedStateKey;
 import dev.highwater.store.codec.StatsCodec;
 import dev.highwater.store.codec.TombstoneCodec;
@@ -73,7 +74,7 @@ class RowKindTest {
                 """
                 BY_EVENT=v BY_ID=i BY_SOURCE=h COPY=c DEAD=x DEDUPE=u DEDUPE_EXPIRY=e DELIVERED=r \
                 DUE=d EVENT_INDEX_PROGRESS=t ORDER=o OUTBOX=w QUARANTINE_BY_SOURCE=q \
-                QUARANTINE_REPLICATED=z RESTORED=a SILENCE=sw STANDBY=g STATS_BUCKET=sb \
+                QUARANTINE_REPLICATED=z RESTORED=a SECRET_USE=sk SILENCE=sw STANDBY=g STATS_BUCKET=sb \
                 STATS_FLUSH=sf STATS_UNFLUSHED=su TRANSFER=y UNREPLICATED=l \
                 VERSION=nv VERSION_BY_HOOK=nh\
                 """),
@@ -184,6 +185,7 @@ class RowKindTest {
       case VERSION -> List.of(RememberedVersion.rowKey(1, order), RememberedVersion.ofSink(1));
       case VERSION_BY_HOOK ->
           List.of(RememberedVersion.indexKey(ID, 1), RememberedVersion.ofHook(ID));
+      case SECRET_USE -> List.of(SecretUseValue.keyOf(SOURCE));
       case SILENCE -> List.of(StatsCodec.watch(SOURCE));
       case MARKER ->
           List.of(

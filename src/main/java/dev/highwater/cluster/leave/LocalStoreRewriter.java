@@ -196,6 +196,7 @@ final class LocalStoreRewriter {
             RowKind.OUTBOX,
             RowKind.QUARANTINE_REPLICATED,
             RowKind.SILENCE,
+            RowKind.SECRET_USE,
             RowKind.TOMBSTONE)) {
       batch.deleteRange(kind, kind.first(), kind.end());
     }

@@ -265,7 +265,7 @@ final class ClusterHookReader {
               criteria.tenant(),
               criteria.source());
       return found.stream()
-          .filter(match -> criteria.state() == null || criteria.state() == match.state())
+          .filter(match -> criteria.state() == null || criteria.state().indexed() == match.state())
           .toList();
     }
 

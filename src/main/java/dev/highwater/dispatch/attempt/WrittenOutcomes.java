@@ -53,7 +53,9 @@ public final class WrittenOutcomes {
         if (s.endedAt() > 0) {
           observer.failed(source, sink);
         }
-        observer.dead(source, sink, 1);
+        if (!row.wasDeadLetter()) {
+          observer.dead(source, sink, 1);
+        }
       }
       case DeliveryStateChange.Lost _ -> observer.dead(source, sink, 1);
       case DeliveryStateChange.Retry _ -> observer.failed(source, sink);

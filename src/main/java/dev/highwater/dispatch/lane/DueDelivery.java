@@ -42,6 +42,7 @@ public final class DueDelivery implements AttemptedDelivery, OrderedDelivery {
   private long erasureCount;
   private @Nullable HookId replay;
   private long redeliveredAt;
+  private boolean wasDeadLetter;
   private long headerBytes;
   private long chargedBytes;
   private @Nullable String resumedRound;
@@ -311,6 +312,7 @@ public final class DueDelivery implements AttemptedDelivery, OrderedDelivery {
     attempts = delivery.attempts();
     replay = delivery.replay();
     redeliveredAt = delivery.redeliveredAt();
+    wasDeadLetter = delivery.wasDeadLetter();
     resumedRound = delivery.resumedRound();
     history = delivery.historyToKeep();
   }
@@ -323,6 +325,11 @@ public final class DueDelivery implements AttemptedDelivery, OrderedDelivery {
   /** Returns the replay that requeued this delivery, or null. */
   public @Nullable HookId replay() {
     return replay;
+  }
+
+  /** See {@link Delivery#wasDeadLetter}. */
+  public boolean wasDeadLetter() {
+    return wasDeadLetter;
   }
 
   /** See {@link Delivery#redeliveredAt}. */

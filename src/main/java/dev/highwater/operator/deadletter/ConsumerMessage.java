@@ -1,10 +1,13 @@
 package dev.highwater.operator.deadletter;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.core.JacksonException;
@@ -35,11 +38,18 @@ final class ConsumerMessage {
           "err",
           "exception",
           "title",
-          "code");
+          "code",
+          "errorcode");
+
+  /** These are no message by themselves, but say which fault a general one means. */
+  private static final List<String> DETAILS =
+      List.of("details", "cause", "type", "field", "param", "loc", "pointer");
+
+  private static final int MAX_PARTS = 8;
 
   /** Express puts the error in {@code pre}, and proxies and most frameworks in the title. */
-  private static final List<Pattern> ELEMENTS =
-      List.of(element("pre"), element("title"), element("h1"));
+  private static final List<List<Pattern>> ELEMENTS =
+      List.of(List.of(element("pre")), List.of(element("title"), element("h1")));
 
   private static final Pattern HTML = Pattern.compile("(?i)<(?:!doctype html|html|head|body|h1)");
   private static final Pattern TAG = Pattern.compile("<[^<>]*+>");
@@ -49,6 +59,16 @@ final class ConsumerMessage {
   /** A digit or an address; or, as in {@code cus_NffrFeUfNVbHib}, a prefix and random letters. */
   private static final Pattern VARIABLE =
       Pattern.compile("[\\d@]|^[a-z]{2,8}_(?=.*[A-Z])[A-Za-z]{12,}$");
+
+  /** A name with a digit, such as {@code address2} or {@code S3}, or the code of an error. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?![a-f]++\\d)(?:[a-z_]{0,40}[a-z]|[A-Z]{1,3})\\d|(?:E|ERR|ORA)[_-]?\\d{1,6}");
+
+  /** A word that announces a code, and the code. */
+  private static final Pattern CODE =
+      Pattern.compile(
+          "(?i)\\b(?:code|status|error|errno|sqlstate|http|returned)[ :=\\[\"']{1,3}(\\w{1,6})(?!\\w|[.:-]\\w)");
 
   private static final Pattern DATE_NAME =
       Pattern.compile(
@@ -67,7 +87,7 @@ final class ConsumerMessage {
     String message;
     if (text.startsWith("{") || text.startsWith("[") || text.startsWith("\"")) {
       String field = inJson(text);
-      message = field == null ? text : mainLine(field);
+      message = field == null ? text : field;
     } else if (HTML.matcher(text).lookingAt()) {
       message = mainLine(HtmlUtils.htmlUnescape(inHtml(text)));
     } else {
@@ -76,62 +96,95 @@ final class ConsumerMessage {
     return SPACE.matcher(message).replaceAll(" ").strip();
   }
 
+  /** The most telling field, and then the others, since one message may cover many faults. */
   private static @Nullable String inJson(String text) {
-    String best = null;
-    int bestRank = Integer.MAX_VALUE;
+    List<Part> parts = new ArrayList<>();
     try (JsonParser json = JsonMapper.shared().createParser(text)) {
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-        int rank = token == JsonToken.VALUE_STRING ? rankOf(json.streamReadContext()) : bestRank;
-        if (rank < bestRank && !json.getString().isBlank()) {
-          best = json.getString();
-          bestRank = rank;
+        if ((token == JsonToken.VALUE_STRING || token.isNumeric()) && !json.getString().isBlank()) {
+          Stream.ofNullable(partOf(json, token.isNumeric())).forEach(parts::add);
         }
       }
     } catch (JacksonException _) {
       // What came before the cut still counts.
     }
-    return best;
+    return parts.stream().allMatch(part -> part.rank() > FIELDS.size())
+        ? null
+        : parts.stream()
+            .sorted(Comparator.comparingInt(Part::rank))
+            .map(Part::text)
+            .distinct()
+            .limit(MAX_PARTS)
+            .collect(Collectors.joining("; "));
   }
 
-  /** An element of a list has the name of the list. A value without any name ranks last. */
-  private static int rankOf(TokenStreamContext context) {
+  private record Part(int rank, String text) {}
+
+  /** An element of a list has the name of the list. Null for a value that says nothing. */
+  private static @Nullable Part partOf(JsonParser json, boolean isNumber) {
+    TokenStreamContext context = json.streamReadContext();
     while (context.inArray()) {
       context = context.getParent();
     }
+    String value = mainLine(json.getString());
     if (context.inRoot()) {
-      return FIELDS.size();
+      return isNumber ? null : new Part(FIELDS.size(), value);
     }
-    int rank = FIELDS.indexOf(context.currentName().toLowerCase(Locale.ROOT).replace("_", ""));
-    return rank < 0 ? Integer.MAX_VALUE : rank;
+    String name = context.currentName().toLowerCase(Locale.ROOT).replace("_", "");
+    int last = FIELDS.size() + 1;
+    if (isNumber) {
+      return name.endsWith("code") ? new Part(last, "code " + value) : null;
+    }
+    if (FIELDS.contains(name) || DETAILS.contains(name)) {
+      return new Part(FIELDS.contains(name) ? FIELDS.indexOf(name) : last, value);
+    }
+    // Rails, Laravel and ASP.NET list their messages by field.
+    boolean isByField = "errors".equals(context.getParent().currentName());
+    return isByField ? new Part(last, context.currentName() + " " + value) : null;
   }
 
   private static String inHtml(String text) {
-    for (Pattern element : ELEMENTS) {
-      Matcher found = element.matcher(text);
-      if (found.find()) {
-        return found.group(1);
+    for (List<Pattern> elements : ELEMENTS) {
+      String found =
+          elements.stream()
+              .flatMap(element -> element.matcher(text).results().limit(1))
+              .map(element -> element.group(1).strip())
+              .distinct()
+              .collect(Collectors.joining("; "));
+      if (!found.isEmpty()) {
+        return found;
       }
     }
     return TAG.matcher(text).replaceAll(" ");
   }
 
-  /** A stack trace names its error first, except in Python. */
+  /** A stack trace names its error first, except in Python, and Java names the root cause last. */
   private static String mainLine(String text) {
-    List<String> lines = text.strip().lines().toList();
-    if (lines.isEmpty()) {
-      return "";
+    List<String> lines = text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    if (lines.size() < 2 || lines.getFirst().startsWith("Traceback")) {
+      return lines.isEmpty() ? "" : lines.getLast();
     }
-    return lines.getFirst().startsWith("Traceback") ? lines.getLast() : lines.getFirst();
+    String first = lines.getFirst();
+    return lines.reversed().stream()
+        .filter(line -> line.startsWith("Caused by: "))
+        .findFirst()
+        .map(cause -> first + " " + cause)
+        .orElse(first.endsWith(":") ? first + " " + lines.get(1) : first);
   }
 
-  /** Replaces ids, numbers, times and e-mail addresses. */
+  /** Replaces ids, numbers, times and e-mail addresses, but not names and codes. */
   static String patternOf(String message) {
-    String words = WORD.matcher(message).replaceAll(ConsumerMessage::hideIfVariable);
-    return cut(RUN.matcher(DATE_NAME.matcher(words).replaceAll(VARIES)).replaceAll(VARIES));
+    Set<Integer> codes =
+        CODE.matcher(message).results().map(code -> code.start(1)).collect(Collectors.toSet());
+    String words =
+        WORD.matcher(message)
+            .replaceAll(
+                word -> codes.contains(word.start()) ? word.group() : hideIfVariable(word.group()));
+    return RUN.matcher(DATE_NAME.matcher(words).replaceAll(VARIES)).replaceAll(VARIES);
   }
 
-  private static String hideIfVariable(MatchResult word) {
-    return VARIABLE.matcher(word.group()).find() ? VARIES : word.group();
+  private static String hideIfVariable(String word) {
+    return VARIABLE.matcher(word).find() && !NAME.matcher(word).matches() ? VARIES : word;
   }
 
   static String cut(String text) {

@@ -47,7 +47,7 @@ record FailureGroup(
         type,
         hook.isMixed(),
         ConsumerMessage.cut(hook.message()),
-        pattern,
+        ConsumerMessage.cut(pattern),
         1,
         failure.since());
   }

@@ -116,8 +116,8 @@ public final class HookViews {
    *
    * @param seq its sequence number; newer hooks have higher ones
    * @param bytes the body size
-   * @param state the combined state of its deliveries; delivered also if it was filtered or
-   *     discarded
+   * @param state the combined state of its deliveries: its progress, with pending for queued and
+   *     retrying
    * @param progress the first of these values that one of its deliveries has. It is filtered if no
    *     sink took it, and discarded if a dead letter of it was discarded or has expired
    */

@@ -157,7 +157,8 @@ final class ProblemsController {
 
   /**
    * Mutes a problem on every node: it stays in the list, but its start is not announced, even if it
-   * ends and returns meanwhile. The mute survives restarts, and replaces an earlier one.
+   * ends and returns meanwhile. The mute survives restarts, and replaces an earlier one. That of a
+   * warning does not hold while the problem is critical.
    */
   @OpenApiName("muteProblem")
   @PutMapping("/{id}/mute")
@@ -176,10 +177,11 @@ final class ProblemsController {
         find(id).or(() -> monitor.findEnded(id)).orElseThrow(ProblemsController::noSuchProblem);
     Instant now = clock.instant();
     Instant until = now.plus(time).truncatedTo(ChronoUnit.MILLIS);
-    if (!mutes.mute(id, until, now)) {
+    if (!mutes.mute(problem.muteKey(), until, now)) {
       throw ApiException.conflict(
           ProblemMutes.MAX_MUTES + " problems are muted already; unmute one first.");
     }
+    mutes.unmute(problem.muteKey().equals(id) ? Problem.warningKeyOf(id) : id);
     return ProblemView.of(problem, until, new ProblemGroups(all()));
   }
 
@@ -190,9 +192,14 @@ final class ProblemsController {
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void unmute(@PathVariable String id) throws StoreException {
     // A peer may have muted it a moment ago, so this node's copy does not decide.
-    if (!(Problem.isId(id) && mutes.unmute(id)) && find(id).isEmpty()) {
+    if (!(Problem.isId(id) && unmuteBoth(id)) && find(id).isEmpty()) {
       throw noSuchProblem();
     }
+  }
+
+  private boolean unmuteBoth(String id) throws StoreException {
+    boolean wasWarningMuted = mutes.unmute(Problem.warningKeyOf(id));
+    return mutes.unmute(id) || wasWarningMuted;
   }
 
   private List<Problem> all() {

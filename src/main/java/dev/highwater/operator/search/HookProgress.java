@@ -35,12 +35,15 @@ public enum HookProgress {
     };
   }
 
-  /** The coarser state, by which the stores are indexed. */
+  /** The same, without telling apart why a delivery is pending. */
   public AggregateDeliveryStatus state() {
     return switch (this) {
       case DEAD -> AggregateDeliveryStatus.DEAD;
       case RETRYING, QUEUED -> AggregateDeliveryStatus.PENDING;
-      case DISCARDED, DELIVERED, SUPERSEDED, FILTERED -> AggregateDeliveryStatus.DELIVERED;
+      case DISCARDED -> AggregateDeliveryStatus.DISCARDED;
+      case DELIVERED -> AggregateDeliveryStatus.DELIVERED;
+      case SUPERSEDED -> AggregateDeliveryStatus.SUPERSEDED;
+      case FILTERED -> AggregateDeliveryStatus.FILTERED;
     };
   }
 }

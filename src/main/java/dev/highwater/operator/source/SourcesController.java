@@ -22,6 +22,8 @@ import dev.highwater.source.registry.SourceChangeOutcome;
 import dev.highwater.source.registry.SourcePage;
 import dev.highwater.source.registry.SourceView;
 import dev.highwater.source.registry.StoredSourceService;
+import dev.highwater.stats.SecretUsage;
+import dev.highwater.store.StoreException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +57,16 @@ final class SourcesController {
   private final CatchUrlDirectory catchUrls;
   private final RegistryChangeLock changes;
   private final SinkEgressCheck egress;
+  private final SecretUsage secretUsage;
 
   SourcesController(
       StoredSourceService sources,
       SourceDirectory directory,
       CatchUrlDirectory catchUrls,
       RegistryChangeLock changes,
-      SinkEgressCheck egress) {
+      SinkEgressCheck egress,
+      SecretUsage secretUsage) {
+    this.secretUsage = secretUsage;
     this.egress = egress;
     this.changes = changes;
     this.sources = sources;
@@ -164,6 +169,41 @@ final class SourcesController {
   @RequiresRole(Role.VIEWER)
   ResponseEntity<SourceResponse> get(@PathVariable String tenant, @PathVariable String source) {
     return respond(HttpStatus.OK, tenant, source, null);
+  }
+
+  /**
+   * One of a source's secrets, without its value.
+   *
+   * @param addedAt absent if that is not known
+   * @param lastVerifiedAt when it last verified a hook that was no test; absent if none is known
+   */
+  @OpenApiName("Sources.Secret")
+  record SecretView(@Nullable Instant addedAt, @Nullable Instant lastVerifiedAt) {}
+
+  /** A source's secrets, in the order of its settings. */
+  @OpenApiName("Sources.Secrets")
+  record SecretsView(List<SecretView> items) {}
+
+  /**
+   * Says when each secret was added and when it last verified a hook. For a source of the
+   * configuration, it tells only what this node has seen since it started.
+   */
+  @OpenApiName("listSourceSecrets")
+  @GetMapping("/{tenant}/sources/{source}/secrets")
+  @RequiresRole(Role.VIEWER)
+  SecretsView secrets(@PathVariable String tenant, @PathVariable String source)
+      throws StoreException {
+    Source found = directory.find(TenantAndSourceNameParser.parse(tenant, source));
+    if (found == null) {
+      throw ConditionalRequests.noSource(tenant, source);
+    }
+    return new SecretsView(
+        secretUsage.of(found).stream()
+            .map(
+                times ->
+                    new SecretView(
+                        ApiTimestamps.of(times.addedAt()), ApiTimestamps.of(times.verifiedAt())))
+            .toList());
   }
 
   /** A settings file with one source. */

@@ -57,8 +57,9 @@ final class StatsController {
    * @param duplicates requests that repeated a stored hook
    * @param rejected requests that got an error or were quarantined
    * @param delivered deliveries that a sink confirmed
+   * @param redelivered those of them that were replayed or redelivered
    * @param failed attempts that failed
-   * @param dead deliveries that became dead letters
+   * @param dead deliveries that became dead letters; one that fails again in a replay counts once
    * @param latency absent if nothing was delivered, apart from replays and redeliveries
    */
   @OpenApiName("Stats.Counts")
@@ -68,6 +69,7 @@ final class StatsController {
       long duplicates,
       long rejected,
       long delivered,
+      long redelivered,
       long failed,
       long dead,
       @Nullable LatencyView latency) {
@@ -78,6 +80,8 @@ final class StatsController {
           counts.get(Kind.DUPLICATES),
           counts.get(Kind.REJECTED),
           counts.get(Kind.DELIVERED),
+          // Only a first delivery has a latency.
+          counts.get(Kind.DELIVERED) - counts.latency().count(),
           counts.get(Kind.FAILED),
           counts.get(Kind.DEAD),
           LatencyView.of(counts.latency()));

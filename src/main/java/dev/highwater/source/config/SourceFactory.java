@@ -138,9 +138,9 @@ final class SourceFactory {
         Stream.concat(
             Stream.ofNullable(properties.externalUrl()),
             jwt == null ? Stream.empty() : jwt.audience().stream());
+    String token = properties.verifyToken();
     return new ConfiguredSecrets(
-        Stream.concat(secrets.stream(), Stream.ofNullable(properties.verifyToken())).toList(),
-        urls.toList());
+        secrets, token == null ? List.of() : List.of(token), urls.toList());
   }
 
   /** Applies the declarations: defaults, ranges and {@code file:} references. */

@@ -136,6 +136,15 @@ public final class CombinedSourceDirectory implements SourceDirectory {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // an equal source may be of another revision
+  public @Nullable Revision revisionOf(Source source) {
+    Entry entry = stored.get(source.ref());
+    return entry == null || entry.source() != source
+        ? null
+        : new Revision(entry.revision(), entry.createdAt(), entry.changedAt() != entry.createdAt());
+  }
+
+  @Override
   public boolean isBroken(SourceRef ref) {
     Entry entry = stored.get(ref);
     return entry != null && entry.source() == null && configured.find(ref) == null;

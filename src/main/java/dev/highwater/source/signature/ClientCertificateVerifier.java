@@ -40,7 +40,7 @@ final class ClientCertificateVerifier implements RequestVerifier {
       return new Failed(VerificationFailure.NO_MATCH);
     }
     return switch (signature.verify(request)) {
-      case Verified(VerifiedRequest(var _, var verification))
+      case Verified(VerifiedRequest(var _, var verification, var _))
           when verification == VerificationStatus.NOT_CHECKED ->
           new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED));
       case Verified verified -> verified;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies a request with the first scheme whose signature it carries. */
@@ -33,9 +34,10 @@ final class MultiSchemeVerifier implements RequestVerifier {
 
   @Override
   public Verdict verify(UnverifiedRequest request) {
-    VerificationFailure reason = check(request);
+    int[] secret = new int[1];
+    VerificationFailure reason = check(request, position -> secret[0] = position);
     return reason == null
-        ? new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED))
+        ? new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED, secret[0]))
         : new Failed(reason);
   }
 
@@ -90,7 +92,7 @@ final class MultiSchemeVerifier implements RequestVerifier {
           header == null || candidate.variant().scheme().location().headerNames().contains(header)
               ? candidate.verifier().sample(candidate.variant().when(), event, target, id, now)
               : null;
-      if (sample != null && check(sample) == null) {
+      if (sample != null && check(sample, _ -> {}) == null) {
         return sample;
       }
     }
@@ -107,11 +109,11 @@ final class MultiSchemeVerifier implements RequestVerifier {
         .explain(request, reason);
   }
 
-  private @Nullable VerificationFailure check(UnverifiedRequest request) {
+  private @Nullable VerificationFailure check(UnverifiedRequest request, IntConsumer matched) {
     boolean signed = false;
     for (Candidate candidate : candidates) {
       if (candidate.variant().appliesTo(request)) {
-        return candidate.verifier().check(request);
+        return candidate.verifier().check(request, matched);
       }
       signed |= candidate.variant().scheme().isPresentIn(request);
     }

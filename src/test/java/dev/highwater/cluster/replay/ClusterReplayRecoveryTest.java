@@ -159,7 +159,7 @@ class ClusterReplayRecoveryTest {
     a.api().post("/api/v1/hooks/" + old + "/retry?sink=out", null).is(202);
     cluster.database().restore(backup);
 
-    awaitState(a.api(), old, "delivered");
+    awaitState(a.api(), old, "superseded");
     assertThat(cluster.consumer().deliveriesOf(old)).isEmpty();
   }
 

@@ -17,12 +17,12 @@ class ConsumerMessageTest {
       textBlock =
           """
           {"error": "no plan"} => no plan
-          {"error": {"code": "bad_request", "message": "no plan"}} => no plan
+          {"error": {"code": "bad_request", "message": "no plan"}} => no plan; bad_request
           {"timestamp": "2026-01-01T00:00:00Z", "error": "Bad Request", "message": "", "path": "/x"} => Bad Request
-          {"title": "Invalid", "detail": "no plan", "instance": "/1"} => no plan
-          {"detail": [{"loc": ["body"], "msg": "no plan"}]} => no plan
-          {"errors": ["no plan", "no price"]} => no plan
-          {"error": "invalid_grant", "error_description": "no plan"} => no plan
+          {"title": "Invalid", "detail": "no plan", "instance": "/1"} => no plan; Invalid
+          {"detail": [{"loc": ["body"], "msg": "no plan"}]} => no plan; body
+          {"errors": ["no plan", "no price"]} => no plan; no price
+          {"error": "invalid_grant", "error_description": "no plan"} => no plan; invalid_grant
           {"message": "no plan", "trace": "at com.example.Cut => no plan
           "no plan" => no plan
           {"plan": ["is missing"]} => {"plan": ["is missing"]}
@@ -65,11 +65,42 @@ class ConsumerMessageTest {
     assertThat(ConsumerMessage.patternOf(message)).isEqualTo(pattern);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " <> ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          address1 is required <> address2 is required
+          upstream returned 429 <> upstream returned 503
+          failed with SQLSTATE 23505 <> failed with SQLSTATE 40P01
+          ORA-00942 <> ORA-00001
+          {"message": "Failed", "code": "card_declined"} <> {"message": "Failed", "code": "no_plan"}
+          {"message": "Failed", "code": 1001} <> {"message": "Failed", "code": 1002}
+          {"error": "Invalid", "details": "no plan"} <> {"error": "Invalid", "details": "no price"}
+          {"message": "Invalid", "errors": [{"field": "plan"}]} <> {"message": "Invalid", "errors": [{"field": "price"}]}
+          {"title": "Invalid", "errors": {"plan": ["is missing"]}} <> {"title": "Invalid", "errors": {"price": ["is missing"]}}
+          {"detail": [{"loc": ["plan"], "msg": "Required"}]} <> {"detail": [{"loc": ["price"], "msg": "Required"}]}
+          {"message": "Invalid:\\n no plan"} <> {"message": "Invalid:\\n no price"}
+          {"error": "Failed\\n at X\\nCaused by: timeout"} <> {"error": "Failed\\n at X\\nCaused by: deadlock"}
+          <html><title>Error</title><h1>No plan</h1> <> <html><title>Error</title><h1>No price</h1>
+          """)
+  void responsesThatNameDifferentCausesHaveDifferentPatterns(String one, String other) {
+    assertThat(ConsumerMessage.patternOf(ConsumerMessage.in(one)))
+        .isNotEqualTo(ConsumerMessage.patternOf(ConsumerMessage.in(other)));
+  }
+
+  @Test
+  void aCauseCountsAlsoAtTheEndOfALongMessage() {
+    String start = "failed ".repeat(ConsumerMessage.MAX_LENGTH);
+    assertThat(ConsumerMessage.patternOf(start + "no plan")).endsWith("no plan");
+  }
+
   @Test
   void theLongestResponseGivesAShortPattern() {
     assertThat(ConsumerMessage.patternOf("1 ".repeat(2048))).isEqualTo("… ");
     assertThat(ConsumerMessage.in("[".repeat(4096))).startsWith("[");
-    assertThat(ConsumerMessage.patternOf("😀".repeat(1000)))
+    assertThat(ConsumerMessage.cut("😀".repeat(1000)))
         .isEqualTo("😀".repeat(ConsumerMessage.MAX_LENGTH) + "…");
   }
 }

@@ -70,7 +70,10 @@ public abstract class SearchApiConformance {
             () -> search("source=progress").path("items").findValuesAsString("progress"),
             List.of("discarded", "queued", "retrying", "filtered", "delivered")::equals);
     assertThat(search("source=progress").path("items").findValuesAsString("state"))
-        .containsExactly("delivered", "pending", "pending", "delivered", "delivered");
+        .containsExactly("discarded", "pending", "pending", "filtered", "delivered");
+    Map.of("delivered", delivered, "filtered", filtered, "discarded", discarded)
+        .forEach(
+            (state, id) -> assertThat(found("source=progress&state=" + state)).containsExactly(id));
     Map.of(
             "delivered", delivered,
             "filtered", filtered,

@@ -87,11 +87,11 @@ public final class JwtVerifier implements RequestVerifier {
       SenderKeys trusted = keys.forToken(header, request.receivedAt());
       return switch (trusted.check(signed, request.view().heldBytes())) {
         case SenderKeys.Unavailable(var after) -> new Unavailable(after, trusted.whyUnavailable());
-        case SenderKeys.Checked(boolean valid) when !valid ->
+        case SenderKeys.Checked(boolean valid, int _) when !valid ->
             new Failed(VerificationFailure.NO_MATCH);
-        case SenderKeys.Checked _ -> {
+        case SenderKeys.Checked(boolean _, int key) -> {
           checkTime(token.claims(), request);
-          yield new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED));
+          yield new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED, key));
         }
       };
     } catch (RejectedSignatureException e) {

@@ -21,14 +21,25 @@ public interface SenderKeys {
 
   /** Returns fixed keys. All are tried, whichever the sender names. */
   static SenderKeys of(List<? extends SenderKey> keys) {
-    return (signed, _) -> new Checked(keys.stream().anyMatch(key -> key.verifies(signed)));
+    return (signed, _) -> {
+      for (int i = 0; i < keys.size(); i++) {
+        if (keys.get(i).verifies(signed)) {
+          return new Checked(true, i);
+        }
+      }
+      return new Checked(false);
+    };
   }
 
   /** The result of a check. */
   sealed interface Result {}
 
-  /** The keys were at hand. */
-  record Checked(boolean valid) implements Result {}
+  /** The keys were at hand. Of fixed ones, {@code key} is the position of the one that fits. */
+  record Checked(boolean valid, int key) implements Result {
+    public Checked(boolean valid) {
+      this(valid, 0);
+    }
+  }
 
   /** The keys cannot be fetched at the moment. */
   record Unavailable(Duration retryAfter) implements Result {}

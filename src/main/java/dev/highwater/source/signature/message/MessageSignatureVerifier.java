@@ -80,11 +80,11 @@ public final class MessageSignatureVerifier implements RequestVerifier {
       switch (keys.check(candidate.signed(), request.view().heldBytes())) {
         case SenderKeys.Unavailable(var after) ->
             undecided = new Unavailable(after, keys.whyUnavailable());
-        case SenderKeys.Checked(boolean valid) when !valid -> {}
-        case SenderKeys.Checked _ -> {
+        case SenderKeys.Checked(boolean valid, int _) when !valid -> {}
+        case SenderKeys.Checked(boolean _, int key) -> {
           try {
             checkBodyAndTime(candidate.input(), request);
-            return new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED));
+            return new Verified(new VerifiedRequest(request, VerificationStatus.VERIFIED, key));
           } catch (RejectedSignatureException e) {
             reason = e.reason();
           }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,11 +63,18 @@ public final class SchemeVerifier {
 
   /** Returns null if the request verifies. */
   public @Nullable VerificationFailure check(UnverifiedRequest request) {
-    SignedJsonItemSplitter items = scheme.items();
-    return items == null ? checkOne(request) : checkEachItem(request, items.split(request.view()));
+    return check(request, _ -> {});
   }
 
-  private @Nullable VerificationFailure checkOne(UnverifiedRequest request) {
+  /** The same, and tells the position of each secret that matches a signature. */
+  public @Nullable VerificationFailure check(UnverifiedRequest request, IntConsumer matched) {
+    SignedJsonItemSplitter items = scheme.items();
+    return items == null
+        ? checkOne(request, matched)
+        : checkEachItem(request, items.split(request.view()), matched);
+  }
+
+  private @Nullable VerificationFailure checkOne(UnverifiedRequest request, IntConsumer matched) {
     List<String> texts = signatureTexts(request);
     if (texts == null) {
       return VerificationFailure.MALFORMED_SIGNATURE;
@@ -82,7 +90,7 @@ public final class SchemeVerifier {
     if (timestamp == null) {
       return VerificationFailure.MALFORMED_SIGNATURE;
     }
-    VerificationFailure reason = compareWithEachUrl(request, entries, timestamp);
+    VerificationFailure reason = compareWithEachUrl(request, entries, timestamp, matched);
     if (reason != null) {
       return reason;
     }
@@ -97,12 +105,12 @@ public final class SchemeVerifier {
 
   /** For a provider that signs each item of a batch instead of the request. */
   private @Nullable VerificationFailure checkEachItem(
-      UnverifiedRequest request, @Nullable List<byte[]> items) {
+      UnverifiedRequest request, @Nullable List<byte[]> items, IntConsumer matched) {
     if (items == null || items.isEmpty()) {
       return VerificationFailure.MISSING_SIGNATURE;
     }
     for (byte[] item : items) {
-      VerificationFailure reason = checkOne(request.withBody(item));
+      VerificationFailure reason = checkOne(request.withBody(item), matched);
       if (reason != null) {
         return reason;
       }
@@ -143,7 +151,7 @@ public final class SchemeVerifier {
   }
 
   private SchemeVerifier withOnly(SigningKey key) {
-    var only = new VerificationKeys(key.check(), List.of(key.key()), false);
+    var only = new VerificationKeys(key.check(), List.of(key.key()), List.of(0), false);
     return new SchemeVerifier(scheme, List.of(only), urls);
   }
 
@@ -152,7 +160,8 @@ public final class SchemeVerifier {
     List<Entry> entries = requireNonNull(entries(requireNonNull(signatureTexts(request))));
     String timestamp = requireNonNull(timestamp(request, entries));
     return IntStream.range(0, entries.size())
-        .filter(i -> compareWithEachUrl(request, List.of(entries.get(i)), timestamp) == null)
+        .filter(
+            i -> compareWithEachUrl(request, List.of(entries.get(i)), timestamp, _ -> {}) == null)
         .findFirst()
         .orElseThrow();
   }
@@ -372,23 +381,23 @@ public final class SchemeVerifier {
   }
 
   private @Nullable VerificationFailure compareWithEachUrl(
-      UnverifiedRequest request, List<Entry> entries, String timestamp) {
-    VerificationFailure reason = compareWithEachOrigin(request, entries, timestamp);
+      UnverifiedRequest request, List<Entry> entries, String timestamp, IntConsumer matched) {
+    VerificationFailure reason = compareWithEachOrigin(request, entries, timestamp, matched);
     return reason == VerificationFailure.NO_MATCH
-            && matchesRespeltQuery(request, entries, timestamp)
+            && matchesRespeltQuery(request, entries, timestamp, matched)
         ? null
         : reason;
   }
 
   /** Some of Twilio's services sign the query with other escapes than those that they send. */
   private boolean matchesRespeltQuery(
-      UnverifiedRequest request, List<Entry> entries, String timestamp) {
+      UnverifiedRequest request, List<Entry> entries, String timestamp, IntConsumer matched) {
     if (!scheme.signed().parts().contains(new SignedContentTemplate.Part.UrlOfAnyPort())
         || request.body().length > MAX_RESPELT_BODY_BYTES) {
       return false;
     }
     for (String target : SignedUrlVariants.otherQuerySpellings(request.target())) {
-      if (compareWithEachOrigin(request.withTarget(target), entries, timestamp) == null) {
+      if (compareWithEachOrigin(request.withTarget(target), entries, timestamp, matched) == null) {
         return true;
       }
     }
@@ -396,13 +405,16 @@ public final class SchemeVerifier {
   }
 
   private @Nullable VerificationFailure compareWithEachOrigin(
-      UnverifiedRequest request, List<Entry> entries, String timestamp) {
+      UnverifiedRequest request, List<Entry> entries, String timestamp, IntConsumer matched) {
     VerificationFailure reason = null;
     for (URI url : urls) {
       List<SignedContentPart> signed = scheme.signed().fill(request, timestamp, url);
-      reason = signed == null ? VerificationFailure.MALFORMED_SIGNATURE : compare(entries, signed);
+      reason =
+          signed == null
+              ? VerificationFailure.MALFORMED_SIGNATURE
+              : compare(entries, signed, matched);
       if (signed != null && reason != null && scheme.signed().mayHaveLostNewline()) {
-        reason = compare(entries, SignedContentTemplate.withNewline(signed));
+        reason = compare(entries, SignedContentTemplate.withNewline(signed), matched);
       }
       if (reason == null) {
         return null;
@@ -413,7 +425,7 @@ public final class SchemeVerifier {
 
   /** Returns null if any entry is a signature of these bytes with any of the source's keys. */
   private @Nullable VerificationFailure compare(
-      List<Entry> entries, List<SignedContentPart> signed) {
+      List<Entry> entries, List<SignedContentPart> signed, IntConsumer matched) {
     boolean readable = false;
     for (VerificationKeys keySet : keys) {
       AcceptedSignatureType check = keySet.check();
@@ -435,8 +447,9 @@ public final class SchemeVerifier {
         continue;
       }
       readable = true;
-      for (VerificationKey key : keySet.keys()) {
-        if (key.matches(signed, candidates)) {
+      for (int i = 0; i < keySet.keys().size(); i++) {
+        if (keySet.keys().get(i).matches(signed, candidates)) {
+          matched.accept(keySet.positions().get(i));
           return null;
         }
       }

@@ -8,6 +8,7 @@ import dev.highwater.source.signature.key.PublicKeyParser;
 import dev.highwater.source.signature.key.PublicSenderKey;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * A source's prepared keys for one kind of signature.
  *
  * @param keys one per secret of the right format and per encoding; may be empty
+ * @param positions for each key, that of its secret
  * @param padded whether one of those secrets starts or ends with whitespace
  */
 public record VerificationKeys(
-    AcceptedSignatureType check, List<VerificationKey> keys, boolean padded) {
+    AcceptedSignatureType check,
+    List<VerificationKey> keys,
+    List<Integer> positions,
+    boolean padded) {
   private static final String TOKEN_RULE =
       "that can be sent: at most "
           + SchemeVerifier.MAX_SIGNATURE_LENGTH
@@ -38,6 +43,7 @@ public record VerificationKeys(
     List<VerificationKeys> all = new ArrayList<>();
     for (AcceptedSignatureType check : scheme.checks()) {
       List<VerificationKey> keys = new ArrayList<>();
+      List<Integer> positions = new ArrayList<>();
       boolean padded = false;
       for (int i = 0; i < secrets.size(); i++) {
         if (isVersionLabel(secrets, i, takesWhsec)) {
@@ -52,16 +58,17 @@ public record VerificationKeys(
         key = key == null ? publishedKeyOf(check, secrets.get(i)) : key;
         if (key != null && check.secret() == SecretFormat.KEY_PAIR) {
           var own = check.withLabel(SecretFormat.publicKeyOf(secrets.get(i)));
-          all.add(new VerificationKeys(own, List.of(key), false));
+          all.add(new VerificationKeys(own, List.of(key), List.of(i), false));
           usable[i] = true;
         } else if (key != null) {
           keys.add(key);
           latin1KeyOf(check, secrets.get(i)).ifPresent(keys::add);
+          positions.addAll(Collections.nCopies(keys.size() - positions.size(), i));
           usable[i] = true;
           padded |= !isPublishedKey(check) && !secrets.get(i).equals(secrets.get(i).strip());
         }
       }
-      all.add(new VerificationKeys(check, List.copyOf(keys), padded));
+      all.add(new VerificationKeys(check, List.copyOf(keys), List.copyOf(positions), padded));
     }
     return List.copyOf(all);
   }

@@ -1,0 +1,10 @@
+package dev.highwater.ingest;
+
+import dev.highwater.source.Source;
+import dev.highwater.source.signature.VerifiedRequest;
+
+/** Learns which secret verified a request. Runs on its thread, and must not block or throw. */
+@FunctionalInterface
+public interface SecretObserver {
+  void verified(Source source, VerifiedRequest request);
+}
