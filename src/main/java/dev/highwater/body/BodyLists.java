@@ -3,6 +3,7 @@ package dev.highwater.body;
 import dev.highwater.body.BodyDecoder.Form;
 import dev.highwater.body.BodyDecoder.Json;
 import dev.highwater.body.BodyDecoder.Opaque;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,30 +26,30 @@ public final class BodyLists {
     return body.decoded() instanceof Json(var document) && document.hasLines();
   }
 
-  /** Whether the path leads into lines of NDJSON, which are the body or a field of its form. */
-  public boolean hasLinesAt(PathSteps path) {
-    return hasLines() || fieldWithLinesAt(path) != null;
+  /** Whether the path may read one of several events that no index tells apart. */
+  public boolean hasUnindexedItemsAt(PathSteps path) {
+    return hasLines()
+        || fieldWithLinesAt(path) != null
+        || body.form().isDoubtful()
+        || isRepeatedAt(path);
+  }
+
+  /** Whether the paths enter a list of a form that has another, whose items may be events too. */
+  public boolean hasSecondList(Collection<PathSteps> paths) {
+    List<PathSteps> inLists = paths.stream().filter(PathSteps::entersList).toList();
+    return !inLists.isEmpty()
+        && body.lenient() instanceof Form(var fields, _)
+        && FormPaths.hasSecondList(fields, inLists);
   }
 
   /**
-   * The same, or whether it reads a doubtful form or a {@linkplain #isRepeatedAt repeated field}.
+   * Whether the path ends at or leads into a form field that has several values, or a list for
+   * which the path has no index.
    */
-  public boolean hasUnindexedItemsAt(PathSteps path) {
-    // Repeated fields that are JSON lists are sibling lists, which a key covers item by item.
-    return hasLinesAt(path)
-        || body.form().isDoubtful()
-        || isRepeatedAt(path, /* countsLists= */ false);
-  }
-
-  /** Whether the path ends at or leads into a form field that has several values. */
   public boolean isRepeatedAt(PathSteps path) {
-    return isRepeatedAt(path, /* countsLists= */ true);
-  }
-
-  private boolean isRepeatedAt(PathSteps path, boolean countsLists) {
     return !path.isEmpty()
         && body.lenient() instanceof Form(var fields, _)
-        && FormPaths.isRepeated(fields, path, countsLists);
+        && FormPaths.isRepeated(fields, path);
   }
 
   public @Nullable FormField fieldWithLinesAt(PathSteps path) {
@@ -87,8 +88,13 @@ public final class BodyLists {
    *
    * @param hasOtherValues whether it also holds something that is neither an object nor null
    */
-  public record MemberObjects(List<String> keys, boolean hasOtherValues) {
-    static final MemberObjects NONE = new MemberObjects(List.of(), false);
+  public record MemberObjects(List<String> keys, boolean hasOtherValues, boolean hasArrays) {
+    static final MemberObjects NONE = new MemberObjects(List.of(), false, false);
+
+    /** Whether it has values, and none of them could hold an event. */
+    public boolean isFlat() {
+      return keys.isEmpty() && hasOtherValues && !hasArrays;
+    }
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.highwater.body;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The values that paths find in a body, or in one event of a {@code Batch}. */
@@ -28,8 +27,8 @@ public interface BodyValues {
     return this;
   }
 
-  /** See {@link LazyDecodedBody#itemPaths}. */
-  default List<ItemPath> itemPaths(PathSteps path) {
-    return List.of();
+  /** See {@link LazyDecodedBody#isArray}. */
+  default boolean isArray() {
+    return false;
   }
 }

@@ -89,7 +89,6 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
     if (!charset.equals(UTF_8) || start > 0) {
       return this;
     }
-
     return SEVEN_BIT.matcher(named.name()).find() && isAscii()
         ? new BytesWithCharset(bytes, 0, named)
         : narrow(bytes, named);

@@ -16,6 +16,8 @@ public final class FormPaths {
   private static final Pattern BRACKETED =
       Pattern.compile("[^\\[\\]]*+(?:\\[[^\\[\\]]++](?:\\.[^\\[\\]]++)?+)++");
 
+  private static final Pattern SEPARATORS = Pattern.compile("[.\\[\\]]+");
+
   private FormPaths() {}
 
   /** Splits a name that spells a list, as forms do in {@code events[0][id]}, into its steps. */
@@ -78,42 +80,55 @@ public final class FormPaths {
         : value;
   }
 
-  /**
-   * The same for filters. A value that is not found may be in a list without indexes, such as
-   * {@code a[][b]}, or have a name that is not in the form's charset.
-   */
+  /** The same for filters, for which a value is not absent if a field may hide it. */
   static BodyPathResult select(List<FormField> fields, PathSteps path) {
     BodyPathResult value = find(fields, path, FormField::select);
-    return value.isAbsent()
-            && fields.stream()
-                .map(FormField::pathName)
-                .anyMatch(name -> name.contains("[]") || name.indexOf('\uFFFD') >= 0)
+    return value.isAbsent() && fields.stream().anyMatch(field -> mayHide(field, path))
         ? BodyPathResult.UNREADABLE
         : value;
   }
 
-  /** See {@link LazyDecodedBody#itemPaths}. The items of {@code payload} need no field name. */
-  static List<ItemPath> itemPaths(List<FormField> fields, PathSteps path) {
-    List<ItemPath> found = new ArrayList<>();
-    var _ =
-        find(
-            fields,
-            path,
-            (field, rest) -> {
-              if (rest.isEmpty()) {
-                return BodyPathResult.OTHER;
-              }
-              if (field.document().isOrHasArrayLine()) {
-                int steps = field.isNamed(PAYLOAD) ? 0 : path.size() - rest.size();
-                found.addAll(ItemPath.of(path.upTo(steps), rest));
-              }
-              return BodyPathResult.ABSENT;
-            });
-    return found;
+  /**
+   * Whether the field's name is not in the form's charset, or it has a list whose index is missing
+   * from its name, as in {@code a[][b]}, or from the path.
+   */
+  private static boolean mayHide(FormField field, PathSteps path) {
+    String name = field.pathName();
+    return name.indexOf('\uFFFD') >= 0
+        || (name.contains("[]")
+            && !path.isEmpty()
+            && path.getFirst().startsWith(SEPARATORS.split(name, 2)[0]))
+        || entersListWithoutIndex(field, path);
+  }
+
+  private static boolean entersListWithoutIndex(FormField field, PathSteps path) {
+    int steps = field.stepsMatched(path);
+    return steps > 0 && path.after(steps).startsWithName() && field.document().isOrHasArrayLine();
+  }
+
+  /** Whether a field may hold a list that is beside each list which the paths enter. */
+  static boolean hasSecondList(List<FormField> fields, List<PathSteps> paths) {
+    List<FormField> read = paths.stream().map(path -> enteredBy(fields, path)).toList();
+    for (FormField field : fields) {
+      String name = field.pathName().replace("[]", "[0]");
+      PathSteps item =
+          PathSteps.of(
+                  SEPARATORS
+                      .splitAsStream(name)
+                      .map(step -> JsonPathNavigator.isItemNumber(step) ? PathSteps.FIRST : step)
+                      .toList())
+              .innermostItem();
+      if (item.isEmpty()
+          ? !read.contains(field) && field.document().text().looksLikeJson()
+          : paths.stream().allMatch(path -> item.isBeside(path.innermostItem()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The field into whose JSON the path leads; null if it ends at a field or finds none. */
-  public static @Nullable FormField enteredBy(List<FormField> fields, PathSteps path) {
+  static @Nullable FormField enteredBy(List<FormField> fields, PathSteps path) {
     List<FormField> found = new ArrayList<>();
     var _ =
         find(
@@ -132,7 +147,7 @@ public final class FormPaths {
   }
 
   /** See {@link BodyLists#isRepeatedAt}. */
-  static boolean isRepeated(List<FormField> fields, PathSteps path, boolean countsLists) {
+  static boolean isRepeated(List<FormField> fields, PathSteps path) {
     if (path.getFirst().contains("[]")) {
       return fields.stream().filter(field -> field.stepsMatched(path) > 0).count() > 1;
     }
@@ -140,8 +155,8 @@ public final class FormPaths {
     if (entered == null) {
       return differ(fields.stream().filter(field -> field.stepsMatched(path) == path.size()));
     }
-    return (countsLists || !path.entersListAt(entered.stepsMatched(path)))
-        && differ(fields.stream().filter(field -> field.pathName().equals(entered.pathName())));
+    return entersListWithoutIndex(entered, path)
+        || differ(fields.stream().filter(field -> field.pathName().equals(entered.pathName())));
   }
 
   private static boolean differ(Stream<FormField> named) {

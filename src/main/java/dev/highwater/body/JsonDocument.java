@@ -269,6 +269,7 @@ public final class JsonDocument implements BatchItem {
       List<String> keys = new ArrayList<>();
       boolean isList = true;
       boolean hasOtherValues = false;
+      boolean hasArrays = false;
       while (json.nextToken() == JsonToken.PROPERTY_NAME) {
         String key = json.currentName();
         isList &= JsonPathNavigator.isItemNumber(key);
@@ -277,12 +278,13 @@ public final class JsonDocument implements BatchItem {
         }
         if (!json.hasToken(JsonToken.START_OBJECT)) {
           hasOtherValues = true;
+          hasArrays |= json.hasToken(JsonToken.START_ARRAY);
         } else if (keys.size() < limit) {
           keys.add(key);
         }
         json.skipChildren();
       }
-      return isList ? MemberObjects.NONE : new MemberObjects(keys, hasOtherValues);
+      return isList ? MemberObjects.NONE : new MemberObjects(keys, hasOtherValues, hasArrays);
     } catch (JacksonException notJsonOrOverBound) {
       return MemberObjects.NONE;
     }

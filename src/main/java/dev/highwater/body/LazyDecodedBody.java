@@ -18,7 +18,6 @@ import java.io.Reader;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -398,17 +397,20 @@ public final class LazyDecodedBody implements BodyValues {
   }
 
   /**
-   * Where a path continues that has a name for a JSON array, which is the body or a field of its
-   * form. Senders such as CloudEvents mix single events with arrays of them.
+   * Whether the JSON, one of its lines or a form's {@code payload} is an array. Senders such as
+   * CloudEvents mix single events with arrays of them.
    */
   @Override
-  public List<ItemPath> itemPaths(PathSteps path) {
+  public boolean isArray() {
     Decoded body =
         isPrefix ? new Json(new JsonDocument(BytesWithCharset.of(raw, UTF_8))) : lenient();
     return switch (body) {
-      case Json(var document) when document.isOrHasArrayLine() -> ItemPath.of(PathSteps.ROOT, path);
-      case Form(var fields, _) -> FormPaths.itemPaths(fields, path);
-      default -> List.of();
+      case Json(var document) -> document.isOrHasArrayLine();
+      case Form(var fields, _) ->
+          fields.stream()
+              .anyMatch(
+                  field -> field.isNamed(FormPaths.PAYLOAD) && field.document().isOrHasArrayLine());
+      case Opaque() -> false;
     };
   }
 

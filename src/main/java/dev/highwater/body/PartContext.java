@@ -120,7 +120,7 @@ final class PartContext {
 
   /**
    * The rest of a path that leads through the list's first or last element, or that continues with
-   * a name as an {@link ItemPath} does. Otherwise null.
+   * a name as if the list were its element. Otherwise null.
    */
   @Nullable PathSteps withinElement(PathSteps path) {
     int steps = list.size();

@@ -102,6 +102,11 @@ public final class PathSteps implements Iterable<String> {
     return steps.length >= count && Arrays.equals(steps, 0, count, start.steps, 0, count);
   }
 
+  /** Whether its first step is a member's name, which finds nothing in a list. */
+  public boolean startsWithName() {
+    return !isEmpty() && !JsonPathNavigator.isIndex(getFirst());
+  }
+
   /** Whether neither path leads to or through the value of the other. */
   public boolean isBeside(PathSteps other) {
     return !startsWith(other) && !other.startsWith(this);

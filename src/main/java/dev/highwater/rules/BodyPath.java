@@ -7,15 +7,14 @@ import com.jayway.jsonpath.JsonPath;
 import dev.highwater.body.BodyPathResult;
 import dev.highwater.body.BodyValues;
 import dev.highwater.body.FormPaths;
-import dev.highwater.body.ItemPath;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import dev.highwater.body.batch.Batch;
 import dev.highwater.hook.Headers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -166,10 +165,10 @@ public final class BodyPath {
 
   /**
    * This path as it applies to a body. One that was written for a single event also leads into the
-   * first item of an array; see {@link LazyDecodedBody#itemPaths}.
+   * first item of an array; see {@link LazyDecodedBody#isArray}.
    */
   public BodyPath in(BodyValues body) {
-    return orInItems(body::itemPaths);
+    return orInItems(reading -> reading.startsWithName() && body.isArray());
   }
 
   /** The same for the events of a batch, which then include those items. */
@@ -177,22 +176,18 @@ public final class BodyPath {
     return orInItems(batch::enter);
   }
 
-  private BodyPath orInItems(Function<PathSteps, List<ItemPath>> ofReading) {
+  private BodyPath orInItems(Predicate<PathSteps> isInItems) {
     // The literal reading of $[0].id starts with a name, but was not written for a single event.
-    boolean startsInArray = !steps().isEmpty() && ItemPath.isIndex(steps().getFirst());
-    Function<PathSteps, List<ItemPath>> itemPaths =
-        reading -> startsInArray && !reading.equals(steps()) ? List.of() : ofReading.apply(reading);
-    List<PathSteps> inItems = followedByItems(readings, itemPaths);
-    return inItems.size() == readings.size()
+    List<PathSteps> inItems =
+        (steps().startsWithName() ? readings : List.of(steps()))
+            .stream().filter(isInItems).map(PathSteps.FIRST_ITEM::then).toList();
+    return inItems.isEmpty()
         ? this
-        : new BodyPath(text, normalised, inItems, followedByItems(scanOrder, itemPaths));
-  }
-
-  private static List<PathSteps> followedByItems(
-      List<PathSteps> readings, Function<PathSteps, List<ItemPath>> itemPaths) {
-    List<PathSteps> all = new ArrayList<>(readings);
-    readings.forEach(steps -> itemPaths.apply(steps).forEach(inItem -> all.add(inItem.steps())));
-    return all;
+        : new BodyPath(
+            text,
+            normalised,
+            Stream.concat(readings.stream(), inItems.stream()).toList(),
+            Stream.concat(scanOrder.stream(), inItems.reversed().stream()).toList());
   }
 
   /** The value for a filter or for ordering; see {@link LazyDecodedBody#select}. */

@@ -66,7 +66,7 @@ public interface EventReader {
       }
       // An id and a type in two lists side by side describe the same events.
       boolean hasOtherList =
-          batch.hasSimilarList()
+          batch.hasSecondList()
               || (batch.hasListsSideBySide(List.of())
                   && !new Batch(
                           input.body().orQuery(),

@@ -7,7 +7,6 @@ import dev.highwater.body.BodyValues;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import dev.highwater.body.batch.Batch;
-import dev.highwater.body.batch.SiblingLists;
 import dev.highwater.hook.DedupeKey;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.VerificationStatus;
@@ -182,10 +181,15 @@ public final class DedupeKeyExtractor implements DedupeRule {
       return key;
     }
     LazyDecodedBody body = verified.request().view().orQuery();
-    return split.hasInAnElement(body, configuredPaths(), key != null)
-            || (key != null && split.hasEmptyList(body))
-        ? keyOf(withHash(), verified.request())
-        : key;
+    if (split.hasInAnElement(body, configuredPaths(), key != null)
+        || (key != null && split.hasEmptyList(body))) {
+      return keyOf(withHash(), verified.request());
+    }
+    if (key == null || !split.hasOtherShape(body, configuredPaths())) {
+      return key;
+    }
+    DedupeKey hashed = keyOf(withHash(), verified.request());
+    return hashed == null ? null : withLegacy(hashed.bytes(), key.bytes(), verified.request());
   }
 
   /** A request's own key stays in front, so that an erasure by it finds the request. */
@@ -242,15 +246,42 @@ public final class DedupeKeyExtractor implements DedupeRule {
     if (id == null || lacksSignedField(key, request)) {
       return null;
     }
-    byte[] whole =
-        key instanceof DedupeKeySpec.WithBody
-            ? withBody(id, request)
-            : withLaterEvents(id, key, request);
-    // Release 1.0.0 stored the id alone, so that is a second key, which counts if the bodies are
-    // equal. A GET has none: 1.0.0 took no GET, and empty bodies would all be equal.
-    return Arrays.equals(whole, id) || request.view().query() != null
-        ? new DedupeKey(DedupeKey.hashIfTooLong(whole), window)
-        : new DedupeKey(DedupeKey.hashIfTooLong(whole), window, DedupeKey.hashIfTooLong(id));
+    if (key instanceof DedupeKeySpec.WithBody) {
+      return withLegacy(withBody(id, request), id, request);
+    }
+    if (!readsFirstEvent(key)) {
+      return withLegacy(id, id, request);
+    }
+    byte[] whole = withLaterEvents(id, key, request);
+    List<PathSteps> steps = paths(key).map(BodyPath::steps).toList();
+    if (steps.stream().anyMatch(PathSteps::entersList)
+        && request.view().orQuery().exact().lists().hasSecondList(steps)) {
+      byte[] hashed = followedBy(id, hashOf(request.view()));
+      return withLegacy(hashed, Arrays.equals(hashed, whole) ? id : whole, request);
+    }
+    return withLegacy(whole, id, request);
+  }
+
+  /**
+   * Earlier releases stored a coarser key, such as the id alone, which counts if the bodies are
+   * equal. A GET has none, because empty bodies would all be equal.
+   */
+  private DedupeKey withLegacy(byte[] key, byte[] legacy, UnverifiedRequest request) {
+    return Arrays.equals(key, legacy) || request.view().query() != null
+        ? new DedupeKey(DedupeKey.hashIfTooLong(key), window)
+        : new DedupeKey(DedupeKey.hashIfTooLong(key), window, DedupeKey.hashIfTooLong(legacy));
+  }
+
+  /** Unsigned events are left out, or appending one would make a captured request new. */
+  private boolean readsFirstEvent(DedupeKeySpec key) {
+    return !onlyFirstEventIsSigned
+        && (key instanceof DedupeKeySpec.Field
+            || (key instanceof DedupeKeySpec.Join(var parts)
+                && parts.stream().noneMatch(DedupeKeySpec.BodyHash.class::isInstance)));
+  }
+
+  private static byte[] followedBy(byte[] id, byte[] hash) {
+    return requireNonNull(joined(List.of(id, hash), part -> part));
   }
 
   /** A signature covers no claim, so a forger could put one in place of an optional field. */
@@ -266,20 +297,13 @@ public final class DedupeKeyExtractor implements DedupeRule {
   /**
    * Adds a hash of all events to a key that reads the first of several, since a sender may batch an
    * event again with new ones. If one lacks the value, or the path has no index for them, the
-   * body's hash is added. Unsigned events are left out, or appending one would make a captured
-   * request new.
+   * body's hash is added.
    */
   private byte[] withLaterEvents(byte[] id, DedupeKeySpec key, UnverifiedRequest request) {
-    if (onlyFirstEventIsSigned
-        || !(key instanceof DedupeKeySpec.Field || key instanceof DedupeKeySpec.Join)
-        || (key instanceof DedupeKeySpec.Join(var parts)
-            && parts.stream().anyMatch(DedupeKeySpec.BodyHash.class::isInstance))) {
-      return id;
-    }
     // No provider that signs sends NDJSON, so their keys are spared a pass over the body.
     if ((takesAnyBody || key.equals(configured))
         && hasUnindexedEvents(key, request.view().orQuery().lists())) {
-      return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
+      return followedBy(id, hashOf(request.view()));
     }
     List<BodyPath> paths = paths(key).filter(path -> path.steps().entersList()).toList();
     if (paths.isEmpty()) {
@@ -287,7 +311,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
     }
     LazyDecodedBody body = request.view().orQuery().exact();
     if (hasSeveralEventsInASecondList(paths, body)) {
-      return requireNonNull(joined(List.of(id, hashOf(request.view())), part -> part));
+      return followedBy(id, hashOf(request.view()));
     }
     var hashes = new ByteArrayOutputStream();
     Consumer<BodyValues> reader = first -> paths.forEach(path -> path.read(first));
@@ -300,7 +324,6 @@ public final class DedupeKeyExtractor implements DedupeRule {
           new Batch(body, reader, eventLists)
               .find(event -> paths.stream().anyMatch(path -> path.read(event) == null));
     }
-    hashes.writeBytes(SiblingLists.hashesIn(body, paths.stream().map(BodyPath::steps).toList()));
     if (end == Batch.End.ALL_VISITED && hashes.size() == paths.size() * HASH_BYTES) {
       return id;
     }
@@ -308,7 +331,7 @@ public final class DedupeKeyExtractor implements DedupeRule {
         end == Batch.End.ALL_VISITED
             ? DedupeKey.sha256(hashes.toByteArray())
             : hashOf(request.view());
-    return requireNonNull(joined(List.of(id, rest), part -> part));
+    return followedBy(id, rest);
   }
 
   private static boolean hasUnindexedEvents(DedupeKeySpec key, BodyLists lists) {

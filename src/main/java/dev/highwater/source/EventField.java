@@ -133,15 +133,16 @@ public final class EventField {
   }
 
   private EventField readingElementsOf(SplitRule split) {
-    List<PathSteps> lists = ElementValues.alsoInArray(split.lists());
-    List<PathSteps> objects = split.loneObjects();
+    List<PathSteps> elements =
+        Stream.concat(
+                ElementValues.alsoInArray(split.lists()).stream().map(PathSteps::firstItem),
+                split.loneObjects().stream())
+            .toList();
     return new EventField(
         description + " in an element of " + split.lists(),
         inputs.withList(true),
         (headers, body) ->
-            read(
-                headers,
-                HookPart.isPart(headers) ? body : new ElementValues(body, lists, objects)));
+            read(headers, HookPart.isPart(headers) ? body : new ElementValues(body, elements)));
   }
 
   /** The last name in the first of these paths that exists, where a member's name is the type. */

@@ -6,7 +6,6 @@ import dev.highwater.body.BodyValues;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import dev.highwater.body.batch.Batch;
-import dev.highwater.body.batch.SiblingLists;
 import dev.highwater.body.masking.MaskedBody;
 import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Headers;
@@ -299,13 +298,12 @@ public final class EventRule {
   }
 
   /**
-   * Whether the body has events that a visit leaves out: in a second list, a repeated field, or a
-   * list of a form that is like one that is read.
+   * Whether the body has events that a visit leaves out: in a second list or a repeated field.
    *
    * @param sinkPaths those along which a sink reads the events
    */
   public boolean hidesEvents(Headers headers, LazyDecodedBody body, List<PathSteps> sinkPaths) {
-    if (SiblingLists.existIn(body, sinkPaths)) {
+    if (body.lists().hasSecondList(sinkPaths)) {
       return true;
     }
     if (!readsBatches()) {
@@ -314,8 +312,8 @@ public final class EventRule {
     Batch batch = batchOf(headers, body);
     return batch.hasListsSideBySide(sinkPaths)
         || batch.readsRepeatedField()
-        || batch.hasSimilarList()
-        || (hasKeyLists() && SiblingLists.existIn(body.orQuery(), keyPaths));
+        || batch.hasSecondList()
+        || body.orQuery().lists().hasSecondList(keyPaths);
   }
 
   /**

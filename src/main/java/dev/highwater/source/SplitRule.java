@@ -44,10 +44,18 @@ public record SplitRule(
         .anyMatch(
             list ->
                 body.lists().hasList(list)
-                    || ElementValues.inSeveralRequests(body, list) != null
+                    || !ElementValues.inSeveralRequests(body, list).isEmpty()
                     || body.select(list).isUnreadable()
                     || (list.isEmpty() && body.lists().hasLines())
-                    || hasElementElsewhere(body));
+                    || (loneObjects().contains(list) && mayHaveValueAt(list, body)));
+  }
+
+  /** Also in a later item of an enclosing list, or in an array of requests. */
+  private static boolean mayHaveValueAt(PathSteps list, LazyDecodedBody body) {
+    List<PathSteps> places = ElementValues.alsoInArray(List.of(list));
+    return Batch.along(body, places)
+            .find(item -> places.stream().anyMatch(place -> item.select(place).isPresent()))
+        != Batch.End.ALL_VISITED;
   }
 
   /** Whether it splits one of those lists, or a list in their items. */
@@ -61,16 +69,13 @@ public record SplitRule(
   List<PathSteps> loneObjects() {
     return configuredPath == null
         ? List.of()
-        : lists.stream().flatMap(list -> ElementValues.loneObjectsOf(list).stream()).toList();
+        : lists.stream().filter(list -> !list.isEmpty()).toList();
   }
 
-  /** Whether there is a lone object, or a list in a later item of an enclosing list. */
-  private boolean hasElementElsewhere(LazyDecodedBody body) {
-    List<PathSteps> places = loneObjects();
-    return !places.isEmpty()
-        && new Batch(body, _ -> {}, ElementValues.listsAround(places))
-                .find(item -> places.stream().anyMatch(place -> item.select(place).isPresent()))
-            == Batch.End.FOUND;
+  /** See {@link ElementValues#hasOtherShape}. */
+  boolean hasOtherShape(LazyDecodedBody body, List<BodyPath> paths) {
+    List<PathSteps> steps = paths.stream().map(BodyPath::steps).toList();
+    return loneObjects().stream().anyMatch(list -> ElementValues.hasOtherShape(body, list, steps));
   }
 
   boolean hasEmptyList(LazyDecodedBody body) {
@@ -92,11 +97,7 @@ public record SplitRule(
     Predicate<BodyPathResult> counts =
         value -> value.text() != null || (ifUnreadable && (value.isUnreadable() || value.isNull()));
     Batch.End end =
-        new Batch(
-                body,
-                _ -> {},
-                Stream.concat(firsts.stream(), ElementValues.listsAround(loneObjects()).stream())
-                    .toList())
+        new Batch(body, _ -> {}, firsts)
             .find(event -> inElements.stream().map(event::scan).anyMatch(counts));
     return end == Batch.End.FOUND || (ifUnreadable && end == Batch.End.UNREADABLE);
   }

@@ -53,7 +53,7 @@ class LargeBodyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "<a/>", "{'action':1", "{'action':", "[1,", "{'action':1} 2"})
+  @ValueSource(strings = {"", "<a/>", "{'action':1", "{'action':", "[1,", "{'action':1} x"})
   void aLargeBodyThatIsNotJsonPassesTheFilter(String body) {
     assertThat(actionIs("opened").matches(input(Headers.none(), view(PADDING + " " + body))))
         .isTrue();

@@ -79,7 +79,7 @@ class EventReaderTest {
           """
           {"opens":[{"id":1}],"clicks":[]}         | 1
           {"opens":[{"id":1}],"clicks":[{"id":2}]} |
-          opens[0][id]=1&tags[0][name]=a           | 1
+          opens[0][id]=1&account[name]=a           | 1
           opens[0][id]=1&views[0][id]=2            |
           """)
   void aBatchWithAnEventInASecondListIsNotNamedAfterTheFirst(String body, @Nullable String id) {

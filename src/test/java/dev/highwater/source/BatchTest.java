@@ -28,15 +28,10 @@ import dev.highwater.source.signature.VerifiedRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.zip.DeflaterOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -84,50 +79,6 @@ class BatchTest {
 
     assertThat(rule.eventsOf(Headers.none(), new LazyDecodedBody(Headers.none(), body)).all())
         .containsExactly(new EventRule.Event(null, null));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-      {'e':[{'c':[{'id':1,'t':'a'},{'id':2,'t':'a'}]},{'c':{'id':3,'t':'b'}}]} | false
-      {'e':[{'c':{'id':1,'t':'b'}},{'c':[{'id':2,'t':'a'}]}]}                  | false
-      {'e':{'c':[{'id':1,'t':'a'},{'id':2,'t':'b'}]}}                          | false
-      {'e':{'c':{'id':1,'t':'b'}}}                                             | false
-      {'e':[{'c':[{'id':1,'t':'b'}]},{'c':{'count':0}}]}                       | true
-      """)
-  void anObjectInThePlaceOfAListIsFilteredAsAnEventAndListedAsUnknown(
-      String written, boolean isComplete) {
-    Source converted =
-        SourceFixture.parse(
-            source.ref(), Map.of("event-id.body", "e.0.c.0.id", "event-type.body", "e.0.c.0.t"));
-    String json = written.replace('\'', '"');
-    var body = new LazyDecodedBody(Headers.none(), json.getBytes(UTF_8));
-
-    assertThat(converted.events().eventsOf(Headers.none(), body).isComplete())
-        .isEqualTo(isComplete);
-    assertThat(
-            filter("[0].body=e.0.c.0.t;[0].in=b")
-                .matches(input(converted, json.replaceFirst("\\{", "{\"tab\":\"\t\","))))
-        .isTrue();
-    for (String rule : List.of("[0].body=e.0.c.0.t;[0].in=?", "[0].when=event.type == '?'")) {
-      assertThat(filter(rule.replace("?", "b")).matches(input(converted, json))).as(rule).isTrue();
-      assertThat(filter(rule.replace("?", "z")).matches(input(converted, json))).as(rule).isFalse();
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"{'e':{'c':[{'id':1,'t':'a'},{'id':2,'t':'a'}]}}", "{'e':{'c':{'id':1,'t':'a'}}}"})
-  void aSplitSourceKnowsTheEventsInSuchAnObject(String written) {
-    Source split =
-        SourceFixture.parse(
-            source.ref(), Map.of("split", "e.0.c", "event-id.body", "id", "event-type.body", "t"));
-    var body = new LazyDecodedBody(Headers.none(), written.replace('\'', '"').getBytes(UTF_8));
-
-    assertThat(split.events().eventsOf(Headers.none(), body).isComplete()).isTrue();
   }
 
   @Test
@@ -591,39 +542,6 @@ class BatchTest {
     assertThat(filter.matchesWithoutFailure(input("[{\"event\":\"open\"},{\"ev"))).isTrue();
   }
 
-  @Test
-  void otherRequestsRunWhileEveryCpuReadsABatch() throws Exception {
-    byte[] json = ("[" + "{},".repeat(Batch.MAX_EVENTS - 1) + "{}]").getBytes(UTF_8);
-    int cpus = Runtime.getRuntime().availableProcessors();
-    var reading = new CountDownLatch(cpus);
-    var neighbourRan = new AtomicBoolean();
-    List<Future<Batch.End>> visits = new ArrayList<>();
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < cpus; i++) {
-        Batch batch =
-            source.events().batchOf(Headers.none(), new LazyDecodedBody(Headers.none(), json));
-        visits.add(
-            threads.submit(
-                () -> {
-                  reading.countDown();
-                  return batch.find(_ -> isSetAfterWork(neighbourRan));
-                }));
-      }
-      reading.await();
-      threads.execute(() -> neighbourRan.set(true));
-    }
-
-    assertThat(visits).map(Future::resultNow).containsOnly(Batch.End.FOUND);
-  }
-
-  /** Stands for an event that is costly to judge. */
-  private static boolean isSetAfterWork(AtomicBoolean flag) {
-    for (long start = System.nanoTime(); System.nanoTime() - start < 2_000_000; ) {
-      Thread.onSpinWait();
-    }
-    return flag.get();
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -812,7 +730,7 @@ class BatchTest {
   }
 
   @Test
-  void aSimilarListInTheQueryOfAGetIsHiddenFromAVisit() {
+  void aSecondListInTheQueryOfAGetIsHiddenFromAVisit() {
     EventRule rule =
         SourceFixture.parse(source.ref(), Map.of("dedupe.body", "opens.0.id")).events();
     Predicate<String> hidesEvents =

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A body that cannot be read, or is doubtful, is delivered whole. Each body here has an event that
@@ -46,6 +48,9 @@ class DoubtfulBodyTest {
     LINES(JSON, "", EVENT, "1st~2nd"),
     LABELLED_LINES("application/x-ndjson", "", EVENT, "1st~2nd\n"),
     LIST(JSON, "e.0.", EVENT, "{\"e\":[1st,2nd]}"),
+    OBJECT_FOR_A_LIST(JSON, "e.0.c.0.", EVENT, "{\"e\":[{\"c\":[1st]},{\"c\":2nd}]}"),
+    MAP_FOR_A_LIST(JSON, "e.0.", EVENT, "{\"e\":{\"x\":1st,\"y\":2nd}}"),
+    LIST_WITHOUT_INDEX_IN_THE_PATH(FORM, "e.", EVENT, "e=[1st,2nd]"),
     LINES_IN_A_FIELD(FORM, "", EVENT, "payload=1st~2nd"),
     FORM_LINES(FORM, "", "x=1&t=%2$s&id=%1$s", "2nd\n1st"),
     UNNUMBERED(FORM, "e.0.", "e[][id]=%s&e[][t]=%s", "1st&2nd"),
@@ -108,6 +113,115 @@ class DoubtfulBodyTest {
       Batch.End end = source.events().batchOf(sent.headers(), body).find(_ -> ++events[0] > 1);
       boolean hasId = source.events().idOf(sent.headers(), body) != null;
       assertThat(hasId && end == Batch.End.ALL_VISITED).as("seed %d", seed).isFalse();
+    }
+  }
+
+  /** An erasure asks for {@code --whole-batch} unless the event is known to be the only one. */
+  @ParameterizedTest
+  @EnumSource
+  void noEventThatASearchFindsIsKnownToBeAlone(Format format) throws IOException {
+    EventRule rule = sourceOf(format).events();
+    for (int seed = 0; seed < ROUNDS; seed++) {
+      Sent sent = sent(format, seed, "b");
+      var body = new LazyDecodedBody(sent.headers(), sent.body());
+      EventRule.Events events = rule.eventsOf(sent.headers(), body);
+      boolean isAlone = events.isComplete() && events.all().size() == 1;
+      assertThat(isAlone && events.all().getFirst().id() != null).as("seed %d", seed).isFalse();
+    }
+  }
+
+  @Test
+  void aFieldsListThatThePathDoesNotIndexHidesEvents() {
+    EventRule rule = sourceOf(Format.LIST_WITHOUT_INDEX_IN_THE_PATH).events();
+
+    assertThat(rule.hidesEvents(FormRequests.FORM, FormRequests.view("e=[A,B]"), List.of()))
+        .isTrue();
+    assertThat(rule.hidesEvents(FormRequests.FORM, FormRequests.view("e=A"), List.of())).isFalse();
+  }
+
+  /** Each list on the way to an event is written in a random shape, as converters of XML do. */
+  @ParameterizedTest
+  @ValueSource(strings = {"e", "e.0.c"})
+  void aRequestThatStaysWholeLosesNoElementInAnyShape(String list) {
+    Source source = splitAt(list);
+    HookFilter byType =
+        FilterSettings.extractFrom(Map.of("filter[0].when", "event.type == 'wanted'")).filter();
+    List<String> shapes =
+        List.of(
+            "[%s]", "[{},%s]", "%s", "{\"k\":%s}", "{\"k\":[%s]}", "{\"n\":2,\"j\":{},\"k\":%s}");
+    var random = new Random(3);
+    for (int round = 0; round < ROUNDS; round++) {
+      String inner =
+          list.equals("e") ? "%s" : "{\"c\":" + shapes.get(random.nextInt(shapes.size())) + "}";
+      String request =
+          "{\"id\":\"account\",\"e\":"
+              + shapes.get(random.nextInt(shapes.size())).formatted(inner)
+              + "}";
+      String text =
+          List.of("%s", "[{\"e\":[]},%s]", "{\"id\":\"account\"}\n%s", "{}\n[%s]", "[{}]\n%s")
+              .get(random.nextInt(5))
+              .formatted(request);
+      var one =
+          new Sent(Headers.none(), text.formatted(EVENT.formatted("a", "wanted")).getBytes(UTF_8));
+      var other =
+          new Sent(Headers.none(), text.formatted(EVENT.formatted("b", "wanted")).getBytes(UTF_8));
+      DedupeKey key = keyOf(source, one);
+
+      assertThat(filter("t", "wanted").matches(input(source, one))).as(text).isTrue();
+      assertThat(byType.matches(input(source, one))).as(text).isTrue();
+      assertThat(key != null && key.equals(keyOf(source, other))).as(text).isFalse();
+      assertThat(source.split().leftWhole(ExpressionFixtures.hook("", one.body())))
+          .as(text)
+          .isTrue();
+    }
+  }
+
+  @Test
+  void aReadableRequestThatStaysWholePassesOnlyIfAnElementDoes() {
+    Source source = splitAt("e");
+    HookFilter byType =
+        FilterSettings.extractFrom(Map.of("filter[0].when", "event.type == 'wanted'")).filter();
+    List<String> requests =
+        List.of("{\"e\":[%s]}", "[{\"e\":[]},{\"e\":[%s]}]", "{\"e\":[]}\n{\"e\":[%s]}");
+    var random = new Random(5);
+    for (int round = 0; round < ROUNDS; round++) {
+      String elements =
+          random
+              .ints(1 + random.nextInt(4), 0, 4)
+              .mapToObj(n -> EVENT.formatted(n, n == 0 ? "wanted" : "other"))
+              .collect(Collectors.joining(","));
+      String text = requests.get(random.nextInt(requests.size())).formatted(elements);
+      var sent = new Sent(Headers.none(), text.getBytes(UTF_8));
+
+      assertThat(List.of(filter("t", "wanted"), byType))
+          .as(text)
+          .allMatch(filter -> filter.matches(input(source, sent)) == text.contains("wanted"));
+    }
+  }
+
+  @Test
+  void aListWithoutIndexesHidesOnlyItsOwnValues() {
+    Source source = sourceOf(Format.UNNUMBERED);
+
+    assertThat(FormRequests.passes(source, "tags[]=x", "tags.0", "y")).isTrue();
+    assertThat(FormRequests.passes(source, "tags[]=x", "coupon", "y")).isFalse();
+  }
+
+  @Test
+  void aNewEventInASecondListOfAFormNeverSharesAKey() {
+    Source source = FormRequests.sourceWith("dedupe: {body: e.0.id}");
+    List<String> own = List.of("e[0][id]=a", "e.0.id=a&e.1.id=b", "e=[{\"id\":\"a\"}]");
+    List<String> second =
+        List.of("f[0][id]=%s", "f[][n]=%s", "f.3=%s", "f=[\"%s\"]", "f={\"l\":[\"%s\"]}");
+    for (String list : own) {
+      for (String other : second) {
+        String form = list + "&" + other;
+        Headers type = Headers.of("content-type", FORM);
+
+        assertThat(keyOf(source, new Sent(type, form.formatted("x").getBytes(UTF_8))))
+            .as(form)
+            .isNotEqualTo(keyOf(source, new Sent(type, form.formatted("y").getBytes(UTF_8))));
+      }
     }
   }
 
@@ -182,6 +296,11 @@ class DoubtfulBodyTest {
         "dedupe: {body: %1$sid}, event-id: {body: %1$sid}".formatted(format.prefix));
   }
 
+  private static Source splitAt(String list) {
+    return FormRequests.sourceWith(
+        "split: %s, dedupe: {body: id}, event-type: {body: t}".formatted(list));
+  }
+
   private static HookFilter filter(String path, String value) {
     return FilterSettings.extractFrom(Map.of("filter[0].body", path, "filter[0].in", value))
         .filter();
@@ -194,6 +313,8 @@ class DoubtfulBodyTest {
 
   private static @Nullable DedupeKey keyOf(Source source, Sent sent) {
     var request = new UnverifiedRequest("POST", "/", sent.headers(), sent.body(), 1);
-    return source.dedupe().keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED));
+    return source
+        .dedupe()
+        .keyOf(new VerifiedRequest(request, VerificationStatus.VERIFIED), source.split());
   }
 }

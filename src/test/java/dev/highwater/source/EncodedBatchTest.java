@@ -263,10 +263,10 @@ class EncodedBatchTest {
   @ParameterizedTest
   @CsvSource({
     "e[0][id]=1&f[0][id]=2, true",
-    "e[0][id]=1&tags[0]=x, false",
+    "e[0][id]=1&e[0][tags][0]=x, false",
     "e[0][id]=1&e[1][id]=2, false"
   })
-  void aSimilarListOfAFormHidesEvents(String form, boolean hides) {
+  void aSecondListOfAFormHidesEvents(String form, boolean hides) {
     EventRule rule = sourceWith("dedupe: {body: e.0.id}").events();
 
     assertThat(rule.hidesEvents(Headers.of(), FormRequests.view(form), List.of())).isEqualTo(hides);
@@ -294,8 +294,8 @@ class EncodedBatchTest {
   }
 
   @Test
-  void aFormsSimilarListHidesEventsFromASinkAndFromAnEventId() {
-    String update = "leads[update][0][id]=1&tags[0][name]=a";
+  void aFormsSecondListHidesEventsFromASinkAndFromAnEventId() {
+    String update = "leads[update][0][id]=1&account[name]=a";
     String both = update + "&leads[add][0][id]=2";
     List<PathSteps> sinkPaths = List.of(PathSteps.of("leads", "update", "0", "id"));
     EventRule byId = sourceWith("event-id: {body: leads.update.0.id}").events();

@@ -1,12 +1,12 @@
 package dev.highwater.body.batch;
 
 import dev.highwater.body.BatchItem;
+import dev.highwater.body.BodyLists;
 import dev.highwater.body.BodyPathResult;
 import dev.highwater.body.BodyValues;
 import dev.highwater.body.FormField;
 import dev.highwater.body.FormItem;
 import dev.highwater.body.FormPaths;
-import dev.highwater.body.ItemPath;
 import dev.highwater.body.JsonDocument;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -56,9 +57,6 @@ public final class Batch {
 
   private final List<PathSteps> declared;
 
-  /** The lists that {@link #enter} has found. */
-  private final Set<PathSteps> entered = new HashSet<>();
-
   /** The form fields with lines that a path leads into. Only the first is visited. */
   private final SequencedSet<FormField> fieldsWithLines = new LinkedHashSet<>();
 
@@ -66,7 +64,6 @@ public final class Batch {
 
   private List<PathSteps> contextLists = List.of();
   private Predicate<PathSteps> skippingMatters = _ -> false;
-  private boolean readsLoneItems;
 
   /** A path is compared with the lists for every event. */
   private final Map<PathSteps, PathSteps> canonical = new HashMap<>();
@@ -91,6 +88,11 @@ public final class Batch {
     declared.forEach(this::addLists);
   }
 
+  /** The events in the lists that the paths enter, which are unreadable in any other shape. */
+  public static Batch along(LazyDecodedBody body, List<PathSteps> paths) {
+    return new Batch(body, values -> paths.forEach(values::scan)).reportingSkipped(_ -> true);
+  }
+
   /** Sets the paths to the first item of the lists for {@link #inAnyContext}. Returns this. */
   public Batch withContext(List<PathSteps> paths) {
     contextLists = paths;
@@ -98,19 +100,13 @@ public final class Batch {
   }
 
   /**
-   * Makes a visit end as unreadable if it leaves out a list of several items, or a {@link
-   * LoneItem}. Returns this.
+   * Makes a visit end as unreadable if it leaves out a list of several items, or meets something
+   * else in the place of a list. Returns this.
    *
    * @param matters takes the path to a list's first item
    */
   public Batch reportingSkipped(Predicate<PathSteps> matters) {
     skippingMatters = matters;
-    return this;
-  }
-
-  /** Makes a visit read a {@link LoneItem}, which it otherwise skips. Returns this. */
-  public Batch withLoneItems() {
-    readsLoneItems = true;
     return this;
   }
 
@@ -137,33 +133,30 @@ public final class Batch {
   }
 
   /**
-   * Adds the lists that a filter's path enters without an index, and returns where it continues.
-   * They are visited even beside another list.
+   * Adds the lines that a filter's path leads into. Returns whether the events are items of the
+   * body.
    */
-  public List<ItemPath> enter(PathSteps path) {
+  public boolean enter(PathSteps path) {
     linesAt(path).ifPresent(fieldsWithLines::add);
-    List<ItemPath> inItems = body.itemPaths(path);
     // Once the body is known to be the list, it may also be an object with numbered members.
     // A value beside the list is the same for all events, and need not be tested for each.
-    if (inItems.isEmpty()
-        && lists.contains(PathSteps.FIRST_ITEM)
-        && body.lists().hasItems(PathSteps.ROOT)
-        && !body.select(path).isPresent()) {
-      inItems = ItemPath.of(PathSteps.ROOT, path);
+    boolean isInItems =
+        path.startsWithName()
+            && (body.isArray()
+                || (lists.contains(PathSteps.FIRST_ITEM) && body.lists().hasItems(PathSteps.ROOT)))
+            && (hasLines() || !body.select(path).isPresent());
+    if (isInItems) {
+      addLists(PathSteps.FIRST_ITEM);
     }
-    for (ItemPath inItem : inItems) {
-      addLists(inItem.first());
-      entered.add(canonical(inItem.first()));
-    }
-    return inItems;
+    return isInItems;
   }
 
   private void addLists(PathSteps written) {
     followed.add(written);
     linesAt(written).ifPresent(fieldsWithLines::add);
-    if (hasLines()) {
+    if (hasLines() && written.startsWithName() && body.isArray()) {
       // The reader has seen only the first line, and a later one may be an array.
-      body.itemPaths(written).forEach(inItem -> addIndexedLists(inItem.steps()));
+      addIndexedLists(PathSteps.FIRST_ITEM.then(written));
     }
     addIndexedLists(written);
   }
@@ -210,9 +203,9 @@ public final class Batch {
     return followed.stream().anyMatch(body.lists()::isRepeatedAt);
   }
 
-  /** Whether a form has a list that no path reads, but whose items look like the events. */
-  public boolean hasSimilarList() {
-    return SiblingLists.existIn(body, followed);
+  /** See {@link BodyLists#hasSecondList}. */
+  public boolean hasSecondList() {
+    return body.lists().hasSecondList(followed);
   }
 
   private List<PathSteps> withItems(List<PathSteps> firsts) {
@@ -290,16 +283,19 @@ public final class Batch {
    * which. Once {@value #MAX_EVENTS} later items have been tried, an event that has more passes.
    */
   public Predicate<BodyValues> inAnyContext(Predicate<BodyValues> wanted) {
-    Predicate<BodyValues> test = wanted;
-    for (PathSteps written : contextLists) {
-      PathSteps first = canonical(written);
-      test = new AnyContextItem(first, (event, item) -> new Item(event, first, item), test);
-    }
-    return test;
+    var tries = new AtomicInteger();
+    return event ->
+        wanted.test(event)
+            || contextLists.stream()
+                .flatMap(first -> withEachLaterItem(event, canonical(first)))
+                .anyMatch(other -> tries.incrementAndGet() > MAX_EVENTS || wanted.test(other));
   }
 
-  boolean isEntered(PathSteps list) {
-    return entered.contains(list);
+  private Stream<BodyValues> withEachLaterItem(BodyValues event, PathSteps first) {
+    return Stream.iterate(1, i -> i + 1)
+        .map(first::siblingItem)
+        .takeWhile(later -> !event.select(later).isAbsent())
+        .map(later -> new Item(event, first, new MemberValues(event, later)));
   }
 
   boolean isContext(PathSteps list) {
@@ -310,17 +306,29 @@ public final class Batch {
     return skippingMatters.test(list);
   }
 
-  boolean readsLoneItems() {
-    return readsLoneItems;
+  /**
+   * Whether a list that was not found has something else in its place. Senders that convert XML
+   * write a list of one as an object. A provider's lists have a known form, the body itself may be
+   * one event, and a reader that also follows names from there expects an object.
+   */
+  boolean hasOtherShape(BodyValues outer, PathSteps first) {
+    PathSteps place = first.parent();
+    if (place.isEmpty()
+        || isDeclared(first)
+        || !namesReadIn(place).allMatch(PathSteps.FIRST::equals)) {
+      return false;
+    }
+    // A part finds the lists of its envelope, and a form has no value for an object.
+    return (!body.isPart() && outer.select(place).isPresent())
+        || namesReadIn(first).anyMatch(name -> outer.select(place.then(name)).isPresent());
   }
 
   /** The steps with which the followed paths continue after {@code start}. */
-  List<String> namesReadIn(PathSteps start) {
+  private Stream<String> namesReadIn(PathSteps start) {
     return followed.stream()
         .map(this::canonical)
         .filter(path -> path.size() > start.size() && path.startsWith(start))
-        .map(path -> path.get(start.size()))
-        .toList();
+        .map(path -> path.get(start.size()));
   }
 
   BodyValues withItem(BodyValues outer, PathSteps first, BatchItem item) {
@@ -363,8 +371,8 @@ public final class Batch {
     }
 
     @Override
-    public List<ItemPath> itemPaths(PathSteps path) {
-      return outer.itemPaths(path);
+    public boolean isArray() {
+      return outer.isArray();
     }
 
     @Override

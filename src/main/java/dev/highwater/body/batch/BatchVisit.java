@@ -54,8 +54,7 @@ final class BatchVisit {
     int atStart = events;
     BodyValues rest = outer;
     for (PathSteps list : lists) {
-      if (isDirectlyIn(at, list)
-          && (events == atStart || batch.isDeclared(list) || batch.isEntered(list))) {
+      if (isDirectlyIn(at, list) && (events == atStart || batch.isDeclared(list))) {
         int before = events;
         BodyPathResult result = runList(rest, at, items, list);
         if (events > before) {
@@ -87,28 +86,9 @@ final class BatchVisit {
                     : run(batch.withItem(outer, list, item), list, item::findItem))
                 != End.ALL_VISITED;
     BodyPathResult result = items.apply(place, endsVisit);
-    // A provider's lists have a known form, and most are absent, so they are spared a pass.
-    if (result.isAbsent()
-        && list.size() > 1
-        && !batch.isDeclared(list)
-        && batch.reportsSkipped(list)) {
-      var lone = new LoneItem(outer, list.parent(), within(items, place));
-      if (isEvent(lone, list)) {
-        if (batch.readsLoneItems()) {
-          var _ = endsVisit.test(lone);
-        } else {
-          hasSkippedItems = true;
-        }
-      }
-    }
+    hasSkippedItems |=
+        result.isAbsent() && batch.reportsSkipped(list) && batch.hasOtherShape(outer, list);
     return result;
-  }
-
-  /** A reader that has paths into the object itself, as that of a split source, needs no help. */
-  private boolean isEvent(LoneItem lone, PathSteps first) {
-    List<String> ownNames = batch.namesReadIn(lone.place());
-    return batch.namesReadIn(first).stream()
-        .anyMatch(name -> !ownNames.contains(name) && lone.hasMember(name));
   }
 
   private End runEvent(BodyValues event) {

@@ -2,7 +2,6 @@ package dev.highwater.body.batch;
 
 import dev.highwater.body.BodyPathResult;
 import dev.highwater.body.BodyValues;
-import dev.highwater.body.ItemPath;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import java.util.List;
@@ -14,38 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Reads a request that stayed whole with the paths that were written for its parts: in the list's
  * first element, and then in the request. In a {@link Batch}, each element in turn is the first.
  *
- * @param lists the paths at which the source splits
- * @param objects where a lone element may be; see {@link #loneObjectsOf}
+ * @param elements the paths at which the element may be
  */
-public record ElementValues(BodyValues request, List<PathSteps> lists, List<PathSteps> objects)
-    implements BodyValues {
-  private static final int MAX_SHAPES = 8;
-
-  public ElementValues(BodyValues request, List<PathSteps> lists) {
-    this(request, lists, List.of());
-  }
-
-  /**
-   * Where an element is if its sender writes a list of one as an object, as converters of XML do.
-   * That may be the list itself, which comes first, or any of the lists that enclose it.
-   */
-  public static List<PathSteps> loneObjectsOf(PathSteps list) {
-    if (list.stream().allMatch(PathSteps.FIRST::equals)) {
-      return List.of();
-    }
-    List<PathSteps> paths = List.of(PathSteps.ROOT);
-    for (String step : list) {
-      Stream<PathSteps> longer = paths.stream().map(path -> path.then(step));
-      boolean mayBeObject = step.equals(PathSteps.FIRST) && paths.size() < MAX_SHAPES;
-      paths = (mayBeObject ? Stream.concat(longer, paths.stream()) : longer).toList();
-    }
-    return Stream.concat(paths.stream(), paths.stream().skip(1).map(PathSteps::firstItem)).toList();
-  }
-
-  /** The paths to the first item of each list that one of the paths leads through. */
-  public static List<PathSteps> listsAround(List<PathSteps> paths) {
-    return paths.stream().flatMap(path -> path.enteredItems().stream()).distinct().toList();
-  }
+public record ElementValues(BodyValues request, List<PathSteps> elements) implements BodyValues {
 
   /** The lists, and then where they are in an array of requests. */
   public static List<PathSteps> alsoInArray(List<PathSteps> lists) {
@@ -55,25 +25,36 @@ public record ElementValues(BodyValues request, List<PathSteps> lists, List<Path
   }
 
   /**
-   * Returns where the list is if the body has several requests, as an array or as lines, and one of
-   * them has it. Otherwise null.
+   * Whether the request has something else in the place of the list or of one around it, or cannot
+   * be read far enough to tell.
+   *
+   * @param paths those that are read in an element
    */
-  public static @Nullable PathSteps inSeveralRequests(LazyDecodedBody body, PathSteps list) {
-    boolean isArray = body.lists().hasItems(PathSteps.ROOT);
-    if (list.isEmpty() || !(isArray || body.lists().hasLines())) {
-      return null;
+  public static boolean hasOtherShape(LazyDecodedBody body, PathSteps list, List<PathSteps> paths) {
+    List<PathSteps> inElements =
+        alsoInArray(List.of(list)).stream()
+            .map(PathSteps::firstItem)
+            .flatMap(first -> Stream.concat(Stream.of(first), paths.stream().map(first::then)))
+            .toList();
+    return !list.isEmpty()
+        && Batch.along(body, inElements).find(_ -> false) == Batch.End.UNREADABLE;
+  }
+
+  /** Where the list is in a body that has several requests, as an array, as lines or as both. */
+  public static List<PathSteps> inSeveralRequests(LazyDecodedBody body, PathSteps list) {
+    if (list.isEmpty() || !(body.lists().hasItems(PathSteps.ROOT) || body.lists().hasLines())) {
+      return List.of();
     }
-    PathSteps item = isArray ? PathSteps.FIRST_ITEM : PathSteps.ROOT;
-    PathSteps path = item.then(list);
-    var requests = new Batch(body, _ -> {}, isArray ? List.of(item) : List.of());
-    return requests.find(request -> request.select(path).isPresent()) == Batch.End.FOUND
-        ? path
-        : null;
+    return alsoInArray(List.of(list)).stream().filter(path -> hasValueAt(body, path)).toList();
+  }
+
+  private static boolean hasValueAt(LazyDecodedBody body, PathSteps path) {
+    return new Batch(body, _ -> {}, List.of(path)).find(item -> item.select(path).isPresent())
+        == Batch.End.FOUND;
   }
 
   private BodyPathResult find(PathSteps path, Function<PathSteps, BodyPathResult> lookup) {
-    for (PathSteps element :
-        Stream.concat(lists.stream().map(PathSteps::firstItem), objects.stream()).toList()) {
+    for (PathSteps element : elements) {
       BodyPathResult own = lookup.apply(element.then(path));
       // A null list or element has no field of its own.
       if (own.isPresent() || (own.isNull() && !lookup.apply(element).isNull())) {
@@ -99,8 +80,8 @@ public record ElementValues(BodyValues request, List<PathSteps> lists, List<Path
   }
 
   @Override
-  public List<ItemPath> itemPaths(PathSteps path) {
-    return request.itemPaths(path);
+  public boolean isArray() {
+    return request.isArray();
   }
 
   @Override
@@ -115,6 +96,6 @@ public record ElementValues(BodyValues request, List<PathSteps> lists, List<Path
 
   @Override
   public BodyValues orQuery() {
-    return new ElementValues(request.orQuery(), lists, objects);
+    return new ElementValues(request.orQuery(), elements);
   }
 }

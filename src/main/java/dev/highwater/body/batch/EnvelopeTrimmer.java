@@ -224,7 +224,7 @@ public final class EnvelopeTrimmer {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** A path may enter a list without an index, as an {@code ItemPath} does. */
+  /** A path may enter a list without an index. */
   private static List<PathSteps> below(@Nullable String name, List<PathSteps> paths) {
     return paths.stream()
         .filter(path -> !path.isEmpty() && (name == null || name.equals(path.getFirst())))

@@ -2,11 +2,9 @@ package dev.highwater.body.batch;
 
 import dev.highwater.body.BodyPathResult;
 import dev.highwater.body.BodyValues;
-import dev.highwater.body.ItemPath;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +16,6 @@ final class SharedValues implements BodyValues {
 
   private final LazyDecodedBody body;
   private final Map<PathSteps, BodyPathResult> scanned = new HashMap<>();
-  private final Map<PathSteps, List<ItemPath>> itemPaths = new HashMap<>();
   private final Map<PathSteps, BodyPathResult> selected = new HashMap<>();
   private final Consumer<PathSteps> onScan;
 
@@ -45,8 +42,8 @@ final class SharedValues implements BodyValues {
   }
 
   @Override
-  public List<ItemPath> itemPaths(PathSteps path) {
-    return itemPaths.computeIfAbsent(path, body::itemPaths);
+  public boolean isArray() {
+    return body.isArray();
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelVariableResolver;
 import dev.highwater.body.PathSteps;
 import dev.highwater.hook.HeaderCharsetConverter;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,11 +195,6 @@ public final class Expression {
   /** What the expression reads of the input's event. Events with equal values give one result. */
   public List<Object> eventValuesIn(ExpressionInput input) {
     return eventFields.stream().map(input.variables().event()::get).toList();
-  }
-
-  /** How many of those values the input's event lacks. */
-  public int missingEventFields(ExpressionInput input) {
-    return Collections.frequency(eventValuesIn(input), "");
   }
 
   /** Whether it reads an event's id or type that is unreadable, or a masked enclosing field. */

@@ -130,7 +130,7 @@ public final class ExpressionInput {
   }
 
   public Batch batch() {
-    return scope.batchOf(hook.headers(), body).withLoneItems();
+    return scope.batchOf(hook.headers(), body);
   }
 
   /** Where the hook may have a list that its source splits; nowhere if it is a part. */

@@ -2,10 +2,8 @@ package dev.highwater.rules.expression;
 
 import dev.highwater.body.BodyPathResult;
 import dev.highwater.body.BodyValues;
-import dev.highwater.body.ItemPath;
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +47,7 @@ final class UnreadableValueProbe implements BodyValues {
   }
 
   @Override
-  public List<ItemPath> itemPaths(PathSteps path) {
-    return values.itemPaths(path);
+  public boolean isArray() {
+    return values.isArray();
   }
 }

@@ -197,10 +197,6 @@ class PartEnvelopeTest {
       textBlock =
           """
       items        | {'id':'shop','items':{'id':%d}}
-      entry.0.list | {'id':'shop','entry':{'list':[{'id':%d}]}}
-      entry.0.list | {'id':'shop','entry':{'list':{'id':%d}}}
-      a.0.b.0.list | {'id':'shop','a':[{'b':{'list':[{'id':%d}]}}]}
-      a.0.b.0.list | {'id':'shop','a':{'b':[{'list':{'id':%d}}]}}
       entry.0.list | {'id':'shop','entry':[{'note':'x'},{'list':[{'id':%d}]}]}
       """)
   void anElementThatIsNotInItsListIsNotTakenForTheEnclosingFields(String list, String body) {

@@ -56,12 +56,11 @@ class PartFilterTest {
           events       | {'events':{'t':'x'}} {'events':{'t':'paid'}}
           events       | events[t]=paid
           """)
-  void aFilterForPartsReadsALoneObjectWhereverItStands(String list, String body) {
+  void aFilterForPartsPassesALoneObjectWhereverItStands(String list, String body) {
     String type =
         body.startsWith("events") ? "application/x-www-form-urlencoded" : "application/json";
 
     assertThat(passes(source(list), "t", "paid", type, body)).isTrue();
-    assertThat(passes(source(list), "t", "other", type, body)).isFalse();
   }
 
   @ParameterizedTest
@@ -212,22 +211,6 @@ class PartFilterTest {
                 "application/json",
                 batch))
         .isEqualTo(passes);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"b, true", "c, false"})
-  void aFilterReadsEveryElementBelowAnEnclosingListThatIsAnObject(String type, boolean passes) {
-    String body = "{'entry':{'list':[{'type':'a'},{'type':'b'}]}}";
-
-    assertThat(passes(source("entry.0.list"), "type", type, "application/json", body))
-        .isEqualTo(passes);
-  }
-
-  @Test
-  void aListBelowALoneObjectThatIsTooLongToReadPasses() {
-    String body = "{'entry':{'list':[" + "{'type':'a'},".repeat(10_000) + "{'type':'b'}]}}";
-
-    assertThat(passes(source("entry.0.list"), "type", "b", "application/json", body)).isTrue();
   }
 
   @ParameterizedTest

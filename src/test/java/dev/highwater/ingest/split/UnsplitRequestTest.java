@@ -19,8 +19,6 @@ import dev.highwater.source.Source;
 import dev.highwater.source.config.SourceFixture;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,10 +195,7 @@ class UnsplitRequestTest {
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body.e[0].p] | true
           $     | {} {}                         | event.id                | true
           e     | {'e':{'a':{},'b':{}}}         | event.id                | true
-          e     | {'e':{'a':{'id':1},'b':{'id':2},'n':2}} | event.id      | true
-          e     | {'e':{'a':{},'b':{},'id':1}}  | [event.id, event.type]  | false
-          e     | {'e':{'a':{'t':1},'b':{'t':2},'n':2}} | has(body.t)     | true
-          e     | {'e':{'a':{},'b':{},'n':2}}   | has(body.t)             | false
+          e     | {'e':{'a':{},'b':{},'id':1}}  | [event.id, event.type]  | true
           e     | {'e':'[1]'}                   | event.id                | true
           $     | [{},{},]                      | event.id                | true
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | [event.id, body]        | false
@@ -208,7 +203,6 @@ class UnsplitRequestTest {
           e.0.m | {'e':[{'m':[{}]},{'m':[{}]}]} | 'changed'               | false
           e.0.m | {'e':[{'m':[]}]}              | event.id                | false
           e.0.m | {'e':[{'other':1}]}           | event.id                | false
-          e     | {'e':{'a':{},'b':{},'id':1}}  | event.id                | false
           e     | {'e':{'a':null,'b':null}}     | event.id                | false
           $     | {'t':'ping'}                  | body.t                  | false
           """)
@@ -258,10 +252,10 @@ class UnsplitRequestTest {
   }
 
   @Test
-  void nestedObjectsDoNotPassUnlessTheyAreMatchingEvents() {
+  void anObjectWithTheTestedValueIsOneElement() {
     Source source = source("e", "[0].body", "t", "[0].in[0]", "bounce");
 
-    assertThat(isSelected(source, "{'e':{'a':{'t':'open'},'b':{'t':'click'}}}")).isFalse();
+    assertThat(isSelected(source, "{'t':'open','e':{'t':'bounce'}}")).isTrue();
     assertThat(isSelected(source, "{'e':{'t':'open','was':{'t':'bounce'}}}")).isFalse();
   }
 
@@ -272,18 +266,6 @@ class UnsplitRequestTest {
     assertThat(isSelected(byPath, "{'a':null,'12':{'t':'open'},'b':{'t':'bounce'}}")).isTrue();
     assertThat(isSelected(source("$", "[0].when", "has(body.order)"), "{'data':{},'meta':{}}"))
         .isFalse();
-  }
-
-  @Test
-  void aLongMapWithACountPassesOnlyIfItsMembersAreEvents() {
-    Source source = source("e", "[0].body", "t", "[0].in[0]", "bounce");
-    String map =
-        IntStream.range(0, 20)
-            .mapToObj(n -> "'k" + n + "':{'t':'" + (n < 19 ? "open" : "bounce") + "'}")
-            .collect(Collectors.joining(",", "{'e':{'count':20,", "}}"));
-
-    assertThat(isSelected(source, map)).isTrue();
-    assertThat(isSelected(source, map.replace("'t'", "'other'"))).isFalse();
   }
 
   @ParameterizedTest
@@ -358,8 +340,8 @@ class UnsplitRequestTest {
     Source stripe = sourceOfPaid("stripe", split);
 
     assertThat(isSelected(stripe, request.formatted("{'type':'paid'}"))).isTrue();
-    if (!request.startsWith("{'type':'batch','e':{'type'")) {
-      assertThat(isSelected(stripe, request.formatted("{'type':'old'}"))).isFalse();
-    }
+    // Only a request whose lists are all lists is read far enough to be filtered.
+    assertThat(isSelected(stripe, request.formatted("{'type':'old'}")))
+        .isEqualTo(request.matches(".*'[em]':[{%].*"));
   }
 }
