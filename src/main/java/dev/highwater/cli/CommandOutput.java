@@ -1,8 +1,9 @@
 package dev.highwater.cli;
 
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -47,14 +48,19 @@ final class CommandOutput {
     write(TerminalText.asciiJson(line) + "\n");
   }
 
-  /** The same for a line that may be too long for a string. */
-  void jsonLine(Reader line) throws IOException {
+  /** The same for a line that may be too long for a string. {@link #hasFailed} flushes it. */
+  void jsonLine(ChunkedLine line) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
-    char[] piece = new char[8 * 1024];
-    for (int read = line.read(piece); read >= 0; read = line.read(piece)) {
-      out.print(TerminalText.asciiJson(new String(piece, 0, read)));
+    if (line.isPlain()) {
+      line.chunks().forEach(chunk -> out.print(new String(chunk, StandardCharsets.ISO_8859_1)));
+    } else {
+      var text = new InputStreamReader(line.open(), StandardCharsets.UTF_8);
+      char[] piece = new char[8 * 1024];
+      for (int read = text.read(piece); read >= 0; read = text.read(piece)) {
+        out.print(TerminalText.asciiJson(new String(piece, 0, read)));
+      }
     }
-    write("\n");
+    out.print('\n');
   }
 
   /** Prints a remark that is not part of the result to standard error. */

@@ -1,10 +1,7 @@
 package dev.highwater.cli;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -25,6 +22,9 @@ final class ExportCommand implements Callable<Integer> {
   /** The node sends nothing while it reads hooks that do not match. */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(30);
 
+  private static final String HOOK_START = "{\"id\":";
+  private static final String BROKE_OFF = "The export is incomplete: the response broke off.";
+
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
   @Mixin private HookFilterOptions filter;
@@ -32,7 +32,7 @@ final class ExportCommand implements Callable<Integer> {
   @Option(names = "--limit", paramLabel = "N", description = "The most hooks. Default: all.")
   private @Nullable Long limit;
 
-  private @Nullable Long lastSeq;
+  private @Nullable ChunkedLine lastHook;
   private long written;
   private boolean complete = true;
 
@@ -46,6 +46,10 @@ final class ExportCommand implements Callable<Integer> {
     ApiQuery query = filter.applyTo("/api/v1/hooks/export");
     boolean ended;
     do {
+      Long lastSeq = lastHook == null ? null : parse(lastHook).seq();
+      if (lastHook != null && lastSeq == null) {
+        throw new ApiClientException(BROKE_OFF);
+      }
       ended =
           copy(query.with("cursor", lastSeq).with("limit", limit == null ? null : limit - written));
     } while (!ended && (limit == null || written < limit));
@@ -61,28 +65,39 @@ final class ExportCommand implements Callable<Integer> {
    */
   private boolean copy(ApiQuery query) {
     long before = written;
-    try (var lines = new BufferedInputStream(node.openStream(query.target(), MAX_SILENCE))) {
-      for (var text = ChunkedLine.read(lines); text != null; text = ChunkedLine.read(lines)) {
-        Line line = JsonMapper.shared().readValue(text.open(), Line.class);
-        if (line.error() == null) {
-          out.jsonLine(new InputStreamReader(text.open(), StandardCharsets.UTF_8));
-          lastSeq = line.seq();
+    try (var response = node.openStream(query.target(), MAX_SILENCE)) {
+      var lines = new ChunkedLine.Splitter(response, this::flush);
+      for (var line = lines.next(); line != null; line = lines.next()) {
+        // Parsing every line would take as long as the node takes to write it.
+        String error = line.isPlain() && line.startsWith(HOOK_START) ? null : parse(line).error();
+        if (error == null) {
+          out.jsonLine(line);
+          lastHook = line;
           written++;
         } else {
-          out.note("The export is incomplete: " + line.error());
+          out.note("The export is incomplete: " + error);
           complete = false;
-        }
-        if (out.hasFailed()) {
-          throw new ApiClientException("The export is incomplete: cannot write the output.");
         }
       }
       return true;
     } catch (IOException | JacksonException e) {
-      if (written == before || lastSeq == null) {
-        throw new ApiClientException("The export is incomplete: the response broke off.", e);
+      if (written == before) {
+        throw new ApiClientException(BROKE_OFF, e);
       }
       return false;
+    } finally {
+      flush();
     }
+  }
+
+  private void flush() {
+    if (out.hasFailed()) {
+      throw new ApiClientException("The export is incomplete: cannot write the output.");
+    }
+  }
+
+  private static Line parse(ChunkedLine line) {
+    return JsonMapper.shared().readValue(line.open(), Line.class);
   }
 
   /** The only fields that are parsed. Without the annotation, Jackson would buffer the body. */

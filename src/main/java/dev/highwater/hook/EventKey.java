@@ -15,8 +15,14 @@ import java.util.List;
  * @param hash of the event id; 0 if the hook has none, and {@link #batchHash} if it has several
  * @param batch with several ids, the {@link #shortHashOf short hash} of each; otherwise empty. It
  *     is shared, so it must not be modified
+ * @param typeRule the fingerprint of the rule that read the event type
+ * @param typeHash of the event type; 0 if the hook has none, and {@link #SEVERAL_TYPES} for a batch
+ *     whose events differ in type
  */
-public record EventKey(int rule, long hash, int[] batch) {
+public record EventKey(int rule, long hash, int[] batch, int typeRule, long typeHash) {
+  /** It is even, unlike the hash of a type. */
+  public static final long SEVERAL_TYPES = 2;
+
   private static final int[] NO_BATCH = {};
 
   /** A cluster indexes each id of a batch, and must do so within its statement timeout. */
@@ -26,14 +32,18 @@ public record EventKey(int rule, long hash, int[] batch) {
   public static final EventKey NONE = new EventKey(0, 0);
 
   public EventKey(int rule, long hash) {
-    this(rule, hash, NO_BATCH);
+    this(rule, hash, NO_BATCH, 0, 0);
+  }
+
+  public EventKey withType(int rule, long hash) {
+    return new EventKey(this.rule, this.hash, batch, rule, hash);
   }
 
   /** The key of a hook with these distinct event ids. */
   public static EventKey ofAll(int rule, List<String> ids) {
     return ids.size() > 1
         ? new EventKey(
-            rule, batchHash(rule), ids.stream().mapToInt(EventKey::shortHashOf).toArray())
+            rule, batchHash(rule), ids.stream().mapToInt(EventKey::shortHashOf).toArray(), 0, 0)
         : new EventKey(rule, ids.isEmpty() ? 0 : hashOf(ids.getFirst()));
   }
 

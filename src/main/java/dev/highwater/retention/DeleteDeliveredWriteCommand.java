@@ -65,7 +65,7 @@ record DeleteDeliveredWriteCommand(
     return Decision.write(changes);
   }
 
-  /** A hook may have been indexed under another event id since the scan. */
+  /** A hook may have been indexed under another event id or type since the scan. */
   private List<Change> withCurrentEventRows(StoreHandle view) throws StoreException {
     List<Change> changes = new ArrayList<>();
     for (Change removal : removals) {
@@ -74,7 +74,7 @@ record DeleteDeliveredWriteCommand(
             EventIndexRows.removal(
                 view, removal.key(), HookKeyCodec.seqOfSourceRow(removal.key())));
       }
-      if (!removal.is(RowKind.BY_EVENT)) {
+      if (!removal.is(RowKind.BY_EVENT) && !removal.is(RowKind.BY_TYPE)) {
         changes.add(removal);
       }
     }

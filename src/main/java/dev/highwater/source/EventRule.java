@@ -46,6 +46,7 @@ public final class EventRule {
   private final List<PathSteps> filterPaths;
   private final Set<String> secretFields;
   private final int fingerprint;
+  private final int typeFingerprint;
 
   /** Masked in ids and types; see {@link #shownFor}. */
   private final TokenMasker tokens;
@@ -96,6 +97,9 @@ public final class EventRule {
     // It also read ids from the unmasked body.
     indexed += secretFields.isEmpty() ? "" : " without " + new TreeSet<>(secretFields);
     this.fingerprint = id.equals(EventField.NONE) ? 0 : (int) EventKey.hashOf(indexed);
+    String typed = type + " in " + this.lists + " without " + new TreeSet<>(secretFields);
+    typed += id.readsList() || type.readsList() ? " of each event by " + id : "";
+    this.typeFingerprint = type.equals(EventField.NONE) ? 0 : (int) EventKey.hashOf(typed);
     this.tokens = TokenMasker.NONE;
     this.knownId = null;
   }
@@ -110,6 +114,7 @@ public final class EventRule {
     this.filterPaths = rule.filterPaths;
     this.secretFields = rule.secretFields;
     this.fingerprint = rule.fingerprint;
+    this.typeFingerprint = rule.typeFingerprint;
     this.tokens = tokens;
     this.knownId = knownId;
   }
@@ -270,16 +275,37 @@ public final class EventRule {
     if (!id.readsList()) {
       String value = idOf(headers, body);
       return new EventKey(
-          fingerprint, value == null ? 0 : EventKey.hashOf(EventIds.indexedAs(value)));
+              fingerprint, value == null ? 0 : EventKey.hashOf(EventIds.indexedAs(value)))
+          .withType(typeFingerprint, typeHashOf(headers, body, null));
     }
+    List<Event> events = eventsOf(headers, body, List.of()).all();
     return EventKey.ofAll(
-        fingerprint,
-        eventsOf(headers, body, List.of()).all().stream()
-            .map(Event::id)
-            .filter(Objects::nonNull)
-            .map(EventIds::indexedAs)
-            .distinct()
-            .toList());
+            fingerprint,
+            events.stream()
+                .map(Event::id)
+                .filter(Objects::nonNull)
+                .map(EventIds::indexedAs)
+                .distinct()
+                .toList())
+        .withType(typeFingerprint, typeHashOf(headers, body, events));
+  }
+
+  /**
+   * Covers all events that {@link #find} would test.
+   *
+   * @param visited the events without the provider's lists, if they were read already
+   */
+  private long typeHashOf(Headers headers, LazyDecodedBody body, @Nullable List<Event> visited) {
+    if (!hasTypes()) {
+      return 0;
+    }
+    String first = typeOf(headers, body);
+    Predicate<Event> differs = event -> !Objects.equals(first, event.type());
+    boolean isMixed =
+        (type.readsList() && (visited == null || !lists.isEmpty()))
+            ? find(headers, body, differs) != null
+            : visited != null && visited.stream().anyMatch(differs);
+    return isMixed ? EventKey.SEVERAL_TYPES : first == null ? 0 : EventKey.hashOf(first);
   }
 
   /** The paths to the first item of the provider's lists; see {@link Batch#separate}. */
@@ -343,9 +369,16 @@ public final class EventRule {
     return keyOf(hook.headers(), shownBodyOf(hook));
   }
 
-  /** The same for an arriving hook, whose body verification has already decoded. */
+  /** The entry of a corrupt hook, which keeps it from being indexed again and again. */
+  public EventKey keyOfUnreadable() {
+    return new EventKey(fingerprint, 0).withType(typeFingerprint, 0);
+  }
+
+  /** The entry of an arriving hook, whose body verification has already decoded. */
   public EventKey keyOf(Hook.Content hook, LazyDecodedBody decoded) {
-    return secretFields.isEmpty() || !hasIds() ? keyOf(hook.headers(), decoded) : keyOf(hook);
+    return secretFields.isEmpty() || !(hasIds() || hasTypes())
+        ? keyOf(hook.headers(), decoded)
+        : keyOf(hook);
   }
 
   /**
@@ -397,6 +430,15 @@ public final class EventRule {
 
   public boolean hasIds() {
     return fingerprint != 0;
+  }
+
+  public boolean hasTypes() {
+    return typeFingerprint != 0;
+  }
+
+  /** Identifies how types are read; see {@link EventKey#typeRule}. */
+  public int typeFingerprint() {
+    return typeFingerprint;
   }
 
   /** Says how ids and types are read, in the same words on every node. */

@@ -28,6 +28,8 @@ public enum RowKind {
   BY_SOURCE(INDEX, "h"),
   BY_EVENT(INDEX, "v"),
   EVENT_INDEX_PROGRESS(INDEX, "t"),
+  BY_TYPE(INDEX, "k"),
+  TYPE_INDEX_PROGRESS(INDEX, "p"),
   DELIVERED(INDEX, "r"),
   DEDUPE(INDEX, "u"),
   DEDUPE_EXPIRY(INDEX, "e"),

@@ -140,7 +140,8 @@ class RetentionSweeperTest {
 
   @Test
   void deletesAllRowsOfADeliveredHookAfterTheRetentionPeriod() throws Exception {
-    get(rig.submit(rig.content(WritePathRig.SOURCE, "a", null, "POST").with(new EventKey(1, 2))));
+    EventKey indexed = new EventKey(1, 2).withType(3, 5);
+    get(rig.submit(rig.content(WritePathRig.SOURCE, "a", null, "POST").with(indexed)));
     delivered(only(), SINK);
 
     sweepUntilDone(RETENTION_PERIOD.minusSeconds(1));

@@ -72,10 +72,10 @@ class RowKindTest {
             Map.entry(
                 "index",
                 """
-                BY_EVENT=v BY_ID=i BY_SOURCE=h COPY=c DEAD=x DEDUPE=u DEDUPE_EXPIRY=e DELIVERED=r \
+                BY_EVENT=v BY_ID=i BY_SOURCE=h BY_TYPE=k COPY=c DEAD=x DEDUPE=u DEDUPE_EXPIRY=e DELIVERED=r \
                 DUE=d EVENT_INDEX_PROGRESS=t ORDER=o OUTBOX=w QUARANTINE_BY_SOURCE=q \
                 QUARANTINE_REPLICATED=z RESTORED=a SECRET_USE=sk SILENCE=sw STANDBY=g STATS_BUCKET=sb \
-                STATS_FLUSH=sf STATS_UNFLUSHED=su TRANSFER=y UNREPLICATED=l \
+                STATS_FLUSH=sf STATS_UNFLUSHED=su TRANSFER=y TYPE_INDEX_PROGRESS=p UNREPLICATED=l \
                 VERSION=nv VERSION_BY_HOOK=nh\
                 """),
             Map.entry(
@@ -170,6 +170,8 @@ class RowKindTest {
           List.of(OrderingKeyCodec.orderHead(1, order), OrderingKeyCodec.order(1, order, 2));
       case BY_ID -> List.of(HookKeyCodec.byId(ID));
       case BY_SOURCE -> List.of(HookKeyCodec.bySource(SOURCE, 1), HookKeyCodec.byTenant("acme"));
+      case BY_TYPE -> List.of(EventIndexCodec.byType(SOURCE, -1, 1));
+      case TYPE_INDEX_PROGRESS -> List.of(EventIndexCodec.typeProgress(SOURCE));
       case BY_EVENT -> List.of(EventIndexCodec.byEvent(-1, 1));
       case EVENT_INDEX_PROGRESS -> List.of(EventIndexCodec.progress(SOURCE));
       case DELIVERED -> List.of(HookKeyCodec.delivered(1, 2));

@@ -231,6 +231,18 @@ public final class Database implements AutoCloseable {
     return connector.connect();
   }
 
+  /** Runs a long statement outside a transaction, on a connection of its own. */
+  public void executeWithoutTimeout(String sql) throws StoreException {
+    try (Connection connection = connect();
+        var statement = connection.createStatement()) {
+      connection.setAutoCommit(true);
+      connection.setNetworkTimeout(Runnable::run, 0);
+      statement.execute(sql);
+    } catch (SQLException e) {
+      throw new DatabaseException(e, false);
+    }
+  }
+
   @Override
   public void close() {
     shared.close();

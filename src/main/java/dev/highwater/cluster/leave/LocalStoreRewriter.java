@@ -189,6 +189,8 @@ final class LocalStoreRewriter {
             RowKind.ORDER,
             RowKind.BY_EVENT,
             RowKind.EVENT_INDEX_PROGRESS,
+            RowKind.BY_TYPE,
+            RowKind.TYPE_INDEX_PROGRESS,
             RowKind.COPY,
             RowKind.STANDBY,
             RowKind.TRANSFER,

@@ -28,6 +28,8 @@ final class HookInsertColumns {
   final long[] eventSources;
   final long[] eventKeys;
   final String[] eventBatches;
+  final int[] typeRules;
+  final long[] typeHashes;
 
   /** For each hook, the index of its route in the arrays below, from 1. */
   final int[] routes;
@@ -63,6 +65,8 @@ final class HookInsertColumns {
     eventSources = new long[count];
     eventKeys = new long[count];
     eventBatches = new String[count];
+    typeRules = new int[count];
+    typeHashes = new long[count];
     routes = new int[count];
 
     Map<SourceRef, Long> sourceHashes = new HashMap<>();
@@ -79,6 +83,8 @@ final class HookInsertColumns {
       eventSources[i] = sourceHashes.computeIfAbsent(content.source(), EventColumns::source);
       eventKeys[i] = EventColumns.key(content.eventKey());
       eventBatches[i] = EventColumns.batch(content.eventKey());
+      typeRules[i] = content.eventKey().typeRule();
+      typeHashes[i] = content.eventKey().typeHash();
       routes[i] = numbers.computeIfAbsent(Route.of(hook), _ -> numbers.size() + 1);
     }
     sinks = joined(numbers.keySet(), Route::sinks);

@@ -66,11 +66,12 @@ public final class HookTable {
           FROM (SELECT *, unnest(string_to_array((?::text[])[route], ',')) AS sink,
               unnest(string_to_array((?::text[])[route], ',')::integer[]) AS owner
             FROM (SELECT *, generate_series(1, cardinality(ids)) AS hook, unnest(routes) AS route FROM p) h) u)
-        INSERT INTO hw_hook (id, seq, body_bytes, received_at, position, member, tenant, source, sinks, content, event_source, event_key, event_batch)
+        INSERT INTO hw_hook (id, seq, body_bytes, received_at, position, member, tenant, source, sinks, content, event_source, event_key, event_batch,
+          event_type_rule, event_type)
         OVERRIDING SYSTEM VALUE
         SELECT unnest(ids), unnest(seqs), unnest(sizes), unnest(times), position, member, unnest(?::text[]), unnest(?::text[]),
           string_to_array((?::text[])[unnest(routes)], ','), unnest(?::bytea[]), unnest(?::bigint[]), unnest(?::bigint[]),
-          unnest(array_replace(?::text[], '', NULL))::integer[]
+          unnest(array_replace(?::text[], '', NULL))::integer[], unnest(?::integer[]), unnest(?::bigint[])
         FROM p""";
 
   /** Apart, because the function would copy every body. */
@@ -302,7 +303,9 @@ public final class HookTable {
         columns.contents,
         columns.eventSources,
         columns.eventKeys,
-        columns.eventBatches);
+        columns.eventBatches,
+        columns.typeRules,
+        columns.typeHashes);
   }
 
   /**

@@ -8,8 +8,8 @@ import dev.highwater.cluster.rows.EventColumns;
 import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.hook.EventKey;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.search.TypeSampler;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up hooks by event id, and indexes those again whose key is stale: not made by their
+ * Looks up hooks by event id or type, and indexes those again whose key is stale: not made by their
  * source's current rule. Stale keys are found in the index itself, so there is no progress to
  * store.
  *
@@ -52,6 +53,35 @@ final class ClusterEventIndex {
       UNION ALL
       SELECT id, seq, body_bytes FROM hw_hook WHERE event_source = s.source AND event_key > (s.rule::bigint << 32) + 4294967295""";
 
+  private static final String STALE_TYPES =
+      """
+      SELECT id, seq, body_bytes FROM hw_hook WHERE event_source = s.source AND event_type_rule < s.rule
+      UNION ALL
+      SELECT id, seq, body_bytes FROM hw_hook WHERE event_source = s.source AND event_type_rule > s.rule""";
+
+  /** Each has its own rule, and is indexed on its own. */
+  private enum Field {
+    ID,
+    TYPE;
+
+    /** 0 if the source has none. */
+    int ruleOf(Source source) {
+      return this == ID ? source.events().fingerprint() : source.events().typeFingerprint();
+    }
+
+    String stale() {
+      return this == ID ? STALE : STALE_TYPES;
+    }
+
+    /**
+     * The key in {@code hw_event_rule}. A source's hash is odd, so its complement is no other's.
+     */
+    long claimKey(Source source) {
+      long hash = EventColumns.source(source.ref());
+      return this == ID ? hash : ~hash;
+    }
+  }
+
   private final Database database;
   private final MemberSession session;
   private final HookTable hooks;
@@ -59,8 +89,8 @@ final class ClusterEventIndex {
   private final BackgroundTask task =
       ClusterTasks.polling("event-index", INTERVAL, this::indexStale);
 
-  /** The rules of the previous step. The task's thread only. */
-  private Map<SourceRef, Integer> knownRules = Map.of();
+  /** The rules of the previous step, by claim key. The task's thread only. */
+  private final Map<Field, Map<Long, Integer>> knownRules = new EnumMap<>(Field.class);
 
   private record Candidate(long seq, boolean stale) {}
 
@@ -80,7 +110,7 @@ final class ClusterEventIndex {
   @Nullable List<Long> candidates(Transaction tx, HookQuery criteria, String eventId)
       throws SQLException {
     List<Source> searched =
-        withIds().filter(source -> criteria.matchesSource(source.ref())).toList();
+        sourcesWith(Field.ID).filter(source -> criteria.matchesSource(source.ref())).toList();
     List<Candidate> found =
         tx.query(
             """
@@ -93,7 +123,7 @@ final class ClusterEventIndex {
                 .formatted(STALE),
             row -> new Candidate(row.getLong(1), row.getBoolean(2)),
             hashesOf(searched),
-            rulesOf(searched),
+            rulesOf(Field.ID, searched),
             EventColumns.key(new EventKey(0, EventKey.hashOf(eventId))),
             MAX_CANDIDATES,
             MAX_CANDIDATES);
@@ -122,50 +152,74 @@ final class ClusterEventIndex {
         : found.stream().map(Candidate::seq).distinct().sorted(Comparator.reverseOrder()).toList();
   }
 
+  /** Returns the groups of hooks that may have a wanted type, or null if the index cannot tell. */
+  @Nullable List<ClusterTypeIndex.Group> typeGroups(
+      Transaction tx, HookQuery criteria, TypeSampler types) throws SQLException {
+    List<ClusterTypeIndex.Group> groups =
+        ClusterTypeIndex.groupsOf(
+            tx,
+            sourcesWith(Field.TYPE)
+                .filter(source -> criteria.matchesSource(source.ref()))
+                .toList());
+    // A stale hook may move to a group that is not listed while the search runs.
+    if (groups == null || groups.stream().anyMatch(ClusterTypeIndex.Group::isStale)) {
+      task.wake();
+      return null;
+    }
+    return ClusterTypeIndex.wanted(tx, hooks, groups, types);
+  }
+
   /** Indexes a batch of each source. Returns whether more may be left. */
   private boolean indexStale() throws StoreException {
-    List<Source> all = withIds().toList();
+    boolean more = indexStale(Field.ID);
+    return indexStale(Field.TYPE) || more;
+  }
+
+  private boolean indexStale(Field field) throws StoreException {
+    List<Source> all = sourcesWith(field).toList();
     if (all.isEmpty()) {
       return false;
     }
     session.require();
+    if (field == Field.TYPE && !database.transaction(ClusterTypeIndex::isReady)) {
+      return false;
+    }
     List<Source> stale =
         database.transaction(
             tx ->
                 tx.query(
                     "SELECT n FROM unnest(?::bigint[], ?::integer[]) WITH ORDINALITY s (source, rule, n), LATERAL ("
-                        + STALE
+                        + field.stale()
                         + " LIMIT 1) stale",
                     row -> all.get(row.getInt(1) - 1),
                     hashesOf(all),
-                    rulesOf(all)));
+                    rulesOf(field, all)));
     boolean more = false;
     for (Source source : stale) {
-      more |= database.transaction(tx -> claim(tx, source) && indexBatch(tx, source));
+      more |= database.transaction(tx -> claim(tx, field, source) && indexBatch(tx, field, source));
     }
-    knownRules =
-        all.stream()
-            .collect(Collectors.toMap(Source::ref, source -> source.events().fingerprint()));
+    knownRules.put(field, all.stream().collect(Collectors.toMap(field::claimKey, field::ruleOf)));
     return more;
   }
 
   /** While nodes disagree about a rule, the one that got its settings last has its way. */
-  private boolean claim(Transaction tx, Source source) throws SQLException {
-    int rule = source.events().fingerprint();
+  private boolean claim(Transaction tx, Field field, Source source) throws SQLException {
+    int rule = field.ruleOf(source);
     tx.defer("DELETE FROM hw_event_rule WHERE expires_at < hw_now()");
     return tx.update(
             """
             INSERT INTO hw_event_rule AS r VALUES (?, ?, hw_now() + ?)
             ON CONFLICT (event_source) DO UPDATE SET rule = excluded.rule, expires_at = excluded.expires_at
             WHERE r.rule = excluded.rule OR ?""",
-            EventColumns.source(source.ref()),
+            field.claimKey(source),
             rule,
             RULE_LEASE.toMillis(),
-            knownRules.getOrDefault(source.ref(), 0) != rule)
+            knownRules.getOrDefault(field, Map.of()).getOrDefault(field.claimKey(source), 0)
+                != rule)
         > 0;
   }
 
-  private boolean indexBatch(Transaction tx, Source source) throws SQLException {
+  private boolean indexBatch(Transaction tx, Field field, Source source) throws SQLException {
     EventRule rule = source.events();
     List<HookId> stale =
         tx.query(
@@ -176,10 +230,10 @@ final class ClusterEventIndex {
                 FROM (SELECT ?::bigint AS source, ?::integer AS rule) s, LATERAL (%s LIMIT ?) stale) batch
               WHERE bytes_before < ?))
             FOR NO KEY UPDATE SKIP LOCKED"""
-                .formatted(STALE),
+                .formatted(field.stale()),
             row -> Transaction.hookId(row, "id"),
             EventColumns.source(source.ref()),
-            rule.fingerprint(),
+            field.ruleOf(source),
             MAX_HOOKS_PER_STEP,
             MAX_BYTES_PER_STEP);
     List<EventKey> read = new ArrayList<>();
@@ -192,6 +246,15 @@ final class ClusterEventIndex {
       batchIds += read.getLast().batch().length;
     }
     HookId[] ids = stale.subList(0, read.size()).toArray(HookId[]::new);
+    if (field == Field.TYPE) {
+      return tx.update(
+              "UPDATE hw_hook SET event_type_rule = ?, event_type = (?::bigint[])[array_position(?, id)] WHERE id = ANY (?)",
+              rule.typeFingerprint(),
+              read.stream().mapToLong(EventKey::typeHash).toArray(),
+              ids,
+              ids)
+          > 0;
+    }
     long[] keys = read.stream().mapToLong(EventColumns::key).toArray();
     String[] batches = read.stream().map(EventColumns::batch).toArray(String[]::new);
     return tx.update(
@@ -211,19 +274,19 @@ final class ClusterEventIndex {
     try {
       return rule.keyOf(hooks.content(tx, id).orElseThrow());
     } catch (UnreadableValueException corrupt) {
-      return new EventKey(rule.fingerprint(), 0);
+      return rule.keyOfUnreadable();
     }
   }
 
-  private Stream<Source> withIds() {
-    return sources.all().stream().filter(source -> source.events().hasIds());
+  private Stream<Source> sourcesWith(Field field) {
+    return sources.all().stream().filter(source -> field.ruleOf(source) != 0);
   }
 
   private static long[] hashesOf(List<Source> sources) {
     return sources.stream().mapToLong(source -> EventColumns.source(source.ref())).toArray();
   }
 
-  private static int[] rulesOf(List<Source> sources) {
-    return sources.stream().mapToInt(source -> source.events().fingerprint()).toArray();
+  private static int[] rulesOf(Field field, List<Source> sources) {
+    return sources.stream().mapToInt(field::ruleOf).toArray();
   }
 }

@@ -12,9 +12,12 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.search.AggregateDeliveryStatus;
+import dev.highwater.operator.search.CorruptHook;
 import dev.highwater.operator.search.DeliverySummary;
 import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.operator.search.PageCollector;
+import dev.highwater.operator.search.TypeSampler;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.ValuePrefix;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -53,19 +56,6 @@ final class ClusterHookReader {
   private final ClusterEventIndex events;
   private final LongSupplier nanoTime;
 
-  /** Receives the hooks of a scan, newest first. */
-  interface Collector {
-    /** Whether to offer this hook with its whole body. */
-    boolean needsBody(HookHead hook);
-
-    void offer(HookHead hook, DeliverySummary deliveries);
-
-    void corrupt(long seq, HookId id, String reason);
-
-    /** How many it has kept. */
-    int size();
-  }
-
   private record Match(
       HookId id, long seq, int bytes, long detailBytes, AggregateDeliveryStatus state) {}
 
@@ -85,11 +75,11 @@ final class ClusterHookReader {
   }
 
   /**
-   * Offers matching hooks until the collector has {@code limit} or time runs out.
+   * Offers matching hooks until the collector is full or time runs out.
    *
    * @return the seq below which to continue, unless all hooks were examined
    */
-  OptionalLong scan(HookQuery criteria, long below, int limit, Collector collector)
+  OptionalLong scan(HookQuery criteria, long below, int limit, PageCollector collector)
       throws StoreException {
     session.require();
     return database.read(
@@ -195,10 +185,10 @@ final class ClusterHookReader {
     private final Transaction tx;
     private final HookQuery criteria;
     private final int limit;
-    private final Collector collector;
+    private final PageCollector collector;
     private final long deadline = nanoTime.getAsLong() + MAX_SCAN_TIME.toNanos();
 
-    Scan(Transaction tx, HookQuery criteria, int limit, Collector collector) {
+    Scan(Transaction tx, HookQuery criteria, int limit, PageCollector collector) {
       this.tx = tx;
       this.criteria = criteria;
       this.limit = limit;
@@ -209,21 +199,27 @@ final class ClusterHookReader {
       List<SourceRef> sources = HookIndexQueries.sources(tx, criteria);
       String eventId = criteria.indexedEventId();
       List<Long> shortlist = eventId == null ? null : events.candidates(tx, criteria, eventId);
+      List<ClusterTypeIndex.Group> types =
+          shortlist == null && criteria.eventType() != null
+              ? events.typeGroups(tx, criteria, new TypeSampler(collector.matcher()))
+              : null;
       long position = start;
       for (boolean first = true; ; first = false) {
         long below = position;
         int size = first ? limit + 1 : WINDOW;
         List<Long> seqs =
-            shortlist == null
-                ? HookIndexQueries.newest(tx, sources, below, size)
-                : shortlist.stream().filter(seq -> seq < below).limit(size).toList();
+            shortlist != null
+                ? shortlist.stream().filter(seq -> seq < below).limit(size).toList()
+                : types != null
+                    ? ClusterTypeIndex.newest(tx, types, below, size)
+                    : HookIndexQueries.newest(tx, sources, below, size);
         seqs = seqs.stream().filter(seq -> seq >= criteria.fromSeq()).toList();
         OptionalLong rest = offer(matches(seqs));
         if (rest.isPresent() || seqs.size() < size) {
           return rest;
         }
         position = seqs.getLast();
-        if (collector.size() == limit || (!first && isLate())) {
+        if (collector.isFull() || (!first && isLate())) {
           return OptionalLong.of(position);
         }
         if (first && shortlist == null) {
@@ -286,7 +282,7 @@ final class ClusterHookReader {
         // Bodies may inflate a hundredfold, and the server ends a transaction that stays idle.
         long batchDeadline = nanoTime.getAsLong() + MAX_SCAN_TIME.toNanos();
         for (Match match : batch) {
-          if (collector.size() == limit) {
+          if (collector.isFull()) {
             return OptionalLong.of(match.seq() + 1);
           }
           ValuePrefix content = contents.get(match.id());
@@ -313,13 +309,17 @@ final class ClusterHookReader {
           return;
         }
         Optional<HookHead> hook = hooks.head(tx, match.id(), match.seq(), content);
-        if (hook.isPresent() && collector.needsBody(hook.get())) {
+        if (hook.isPresent() && collector.matcher().needsBody(hook.get())) {
           hook = hooks.whole(tx, hook.get());
         }
-        hook.filter(found -> criteria.matchesGroup(found, all))
-            .ifPresent(found -> collector.offer(found, deliveries));
+        HookHead found = hook.orElse(null);
+        if (found != null
+            && criteria.matchesGroup(found, all)
+            && collector.matcher().matches(found)) {
+          collector.add(new HookWithDeliveries(found, all, routing.discardedSinks()), deliveries);
+        }
       } catch (UnreadableValueException e) {
-        collector.corrupt(match.seq(), match.id(), String.valueOf(e.getMessage()));
+        collector.add(new CorruptHook(match.seq(), match.id(), String.valueOf(e.getMessage())));
       }
     }
 

@@ -1,6 +1,7 @@
 package dev.highwater.cluster.search;
 
 import dev.highwater.cluster.database.Database;
+import dev.highwater.cluster.member.ClusterTasks;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
@@ -11,6 +12,7 @@ import dev.highwater.operator.search.HookSearch;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
 import dev.highwater.task.BackgroundTask;
+import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -40,6 +42,18 @@ class ClusterSearchConfiguration {
   @Bean
   BackgroundTask clusterEventIndexer(ClusterEventIndex events) {
     return events.task();
+  }
+
+  @Bean
+  BackgroundTask typeIndexBuilder(Database database, MemberSession session) {
+    return ClusterTasks.polling(
+            "type-index",
+            Duration.ofMinutes(1),
+            () -> {
+              session.require();
+              return ClusterTypeIndex.buildIfMissing(database);
+            })
+        .withLongSteps();
   }
 
   @Bean

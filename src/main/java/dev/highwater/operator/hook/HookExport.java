@@ -4,19 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookId;
 import dev.highwater.hook.HookPart;
 import dev.highwater.operator.http.ApiSerializationSetup;
 import dev.highwater.operator.search.CorruptHook;
 import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
-import dev.highwater.operator.search.HookSummary;
 import dev.highwater.operator.search.HookWithDeliveries;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.ReadBudgetExceededException;
 import dev.highwater.store.StoreException;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -36,9 +35,13 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JacksonSerializable;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.jsontype.TypeSerializer;
 
-/** Writes the results of one search as NDJSON, holding one hook at a time. Not thread-safe. */
+/**
+ * Writes the results of one search as NDJSON, holding one page and one large body at a time. Not
+ * thread-safe.
+ */
 final class HookExport {
 
   /** ASCII only, so that no tool takes a sender's text for a line break or a control sequence. */
@@ -48,12 +51,16 @@ final class HookExport {
           .writer()
           .with(JsonWriteFeature.ESCAPE_NON_ASCII)
           .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
-          .without(StreamWriteFeature.FLUSH_PASSED_TO_STREAM);
+          .without(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+          .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+          .withRootValueSeparator("");
+
+  private static final int BUFFER_BYTES = 64 * 1024;
 
   /** An export is long and cannot get a 503 halfway, so it waits longer than other calls. */
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-  /** Writes a body as a string without decoding it all at once. */
+  /** Writes a body as a string without decoding a large one all at once. */
   private static final class Utf8Text extends JacksonSerializable.Base {
 
     private final byte[] bytes;
@@ -64,7 +71,11 @@ final class HookExport {
 
     @Override
     public void serialize(JsonGenerator json, SerializationContext context) {
-      json.writeString(new InputStreamReader(new ByteArrayInputStream(bytes), UTF_8), -1);
+      if (bytes.length <= BUFFER_BYTES) {
+        json.writeString(new String(bytes, UTF_8));
+      } else {
+        json.writeString(new InputStreamReader(new ByteArrayInputStream(bytes), UTF_8), -1);
+      }
     }
 
     @Override
@@ -120,16 +131,26 @@ final class HookExport {
   }
 
   private HookPage nextPage() throws StoreException {
-    return hooks.page(query, below, (int) Math.min(remaining, HookSearch.MAX_PAGE_SIZE));
+    return hooks.load(query, below, (int) Math.min(remaining, HookSearch.MAX_PAGE_SIZE));
   }
 
-  void writeTo(OutputStream out, BooleanSupplier isClientGone) throws IOException {
+  void writeTo(OutputStream response, BooleanSupplier isClientGone) throws IOException {
+    try (var out = JSON.createGenerator(new BufferedOutputStream(response, BUFFER_BYTES))) {
+      writePages(out, isClientGone);
+    } catch (JacksonException e) {
+      throw e.getCause() instanceof IOException cause
+          ? cause
+          : new IOException("cannot send the export", e);
+    }
+  }
+
+  private void writePages(JsonGenerator out, BooleanSupplier isClientGone) {
     try (var _ = ReadBudget.PROCESS.open(MAX_WAIT)) {
       writePage(out);
       while (remaining > 0 && page.next().isPresent()) {
         below = page.next().getAsLong();
         // Without matches there is no write that could fail. A half-closed client still reads.
-        if (page.hooks().isEmpty() && isClientGone.getAsBoolean()) {
+        if (page.loaded().isEmpty() && isClientGone.getAsBoolean()) {
           writeIncomplete(out, "the client closed the connection");
           return;
         }
@@ -141,18 +162,18 @@ final class HookExport {
     }
   }
 
-  private void writeIncomplete(OutputStream out, String cause) throws IOException {
+  private void writeIncomplete(JsonGenerator out, String cause) {
     String error = "The export is incomplete because " + cause + "; continue with this cursor.";
     write(out, new ErrorLine(error, null, Long.toString(below)));
   }
 
-  private void writePage(OutputStream out) throws IOException, StoreException {
+  private void writePage(JsonGenerator out) throws StoreException {
     for (CorruptHook hook : page.corrupt()) {
       write(out, new ErrorLine(hook.reason(), hook.seq(), null));
     }
-    for (HookSummary hook : page.hooks()) {
-      below = hook.seq() + 1;
-      if (writeHook(out, hook.id())) {
+    for (HookWithDeliveries hook : page.loaded()) {
+      below = hook.head().seq() + 1;
+      if (writeHook(out, hook)) {
         remaining--;
       }
       ReadBudget.keepOnly(0);
@@ -160,8 +181,8 @@ final class HookExport {
     out.flush();
   }
 
-  private boolean writeHook(OutputStream out, HookId id) throws IOException, StoreException {
-    Loaded found = ReadBudget.<@Nullable Loaded, StoreException>retrying(() -> load(id));
+  private boolean writeHook(JsonGenerator out, HookWithDeliveries hook) throws StoreException {
+    Loaded found = ReadBudget.<@Nullable Loaded, StoreException>retrying(() -> load(hook));
     if (found == null) {
       return false;
     }
@@ -182,15 +203,17 @@ final class HookExport {
     return true;
   }
 
-  private @Nullable Loaded load(HookId id) throws StoreException {
-    HookWithDeliveries found = hooks.find(id);
+  private @Nullable Loaded load(HookWithDeliveries match) throws StoreException {
+    HookWithDeliveries found =
+        match.head().isWhole() ? match : hooks.find(match.hook().content().id());
     if (found == null) {
       return null;
     }
     Hook.Content hook = found.hook().content();
-    ShownBody body = ShownBody.of(hook, secrets, false);
+    Hook.Content masked = secrets.masked(hook);
+    ShownBody body = ShownBody.of(hook, masked, secrets);
     return new Loaded(
-        HookViews.HookDetail.of(found, secrets, history, now, Map.of()),
+        HookViews.HookDetail.of(found, masked, secrets, history, now, Map.of()),
         body,
         secrets.envelopeOf(hook),
         HookPart.storedEnvelopeOf(hook.headers()) != null);
@@ -199,7 +222,7 @@ final class HookExport {
   private static boolean isUtf8(byte[] body) {
     CharsetDecoder decoder = UTF_8.newDecoder();
     ByteBuffer bytes = ByteBuffer.wrap(body);
-    CharBuffer chars = CharBuffer.allocate(4096);
+    CharBuffer chars = CharBuffer.allocate(Math.min(body.length, 4096));
     CoderResult result;
     do {
       result = decoder.decode(bytes, chars.clear(), true);
@@ -207,14 +230,8 @@ final class HookExport {
     return !result.isError();
   }
 
-  private static void write(OutputStream out, Object line) throws IOException {
-    try {
-      JSON.writeValue(out, line);
-    } catch (JacksonException e) {
-      throw e.getCause() instanceof IOException cause
-          ? cause
-          : new IOException("cannot send the export", e);
-    }
-    out.write('\n');
+  private static void write(JsonGenerator out, Object line) {
+    out.writePOJO(line);
+    out.writeRaw('\n');
   }
 }

@@ -281,8 +281,18 @@ public final class HookViews {
         ClockHistory history,
         long now,
         Map<String, PullView> pulls) {
+      return of(found, secrets.masked(found.hook().content()), secrets, history, now, pulls);
+    }
+
+    /** The same for a caller that has the masked content already. */
+    static HookDetail of(
+        HookWithDeliveries found,
+        Hook.Content content,
+        HookRedactor secrets,
+        ClockHistory history,
+        long now,
+        Map<String, PullView> pulls) {
       Hook hook = found.hook();
-      Hook.Content content = secrets.masked(hook.content());
       EventRule events = secrets.eventRuleOf(hook.content());
       var body = events.shownBodyOf(found.head());
       DeliverySummary summary = found.summary();

@@ -14,10 +14,17 @@ public record ShownBody(Hook.Content hook, @Nullable String masked) {
 
   /** Call within {@code ReadBudget.retrying}. Only an admin may ask for the exact body. */
   public static ShownBody of(Hook.Content hook, HookRedactor secrets, boolean exact) {
-    MaskedBody body = exact ? null : secrets.maskedBody(hook);
-    // A download repeats the Content-Type.
-    Hook.Content shown = exact ? hook : secrets.masked(hook);
-    if (body == null || body.extent() == MaskedBody.Extent.NONE) {
+    return exact ? new ShownBody(hook, null) : of(hook, secrets.masked(hook), secrets);
+  }
+
+  /**
+   * The masked body.
+   *
+   * @param shown the hook with its headers masked, because a download repeats the Content-Type
+   */
+  static ShownBody of(Hook.Content hook, Hook.Content shown, HookRedactor secrets) {
+    MaskedBody body = secrets.maskedBody(hook);
+    if (body.extent() == MaskedBody.Extent.NONE) {
       return new ShownBody(shown, null);
     }
     return new ShownBody(

@@ -2,6 +2,7 @@ package dev.highwater.operator.search;
 
 import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.hook.EnvelopeIds;
+import dev.highwater.hook.EventKey;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookHead;
@@ -128,6 +129,12 @@ public final class HookMatcher {
   public boolean isWanted(EventRule.Event event) {
     return (query.eventId() == null || query.eventId().equals(event.id()))
         && (query.eventType() == null || isWantedType(event.type()));
+  }
+
+  /** Whether the hook, as it is shown, proves that this is the hash of an unwanted type. */
+  boolean rulesOutType(HookHead hook, long hash) {
+    String type = ruleFor(hook.content()).typeOf(maskedHeaders(hook.content()), shownBodyOf(hook));
+    return type != null && EventKey.hashOf(type) == hash && !isWantedType(type);
   }
 
   private boolean isWantedType(@Nullable String actual) {

@@ -6,12 +6,18 @@ import java.util.OptionalLong;
 /**
  * A page of search results, newest first.
  *
+ * @param hooks empty in a page of {@link HookSearch#load}
+ * @param loaded the matches of such a page, and otherwise empty
  * @param corrupt corrupt hooks in the scanned range, reported because they might match
  * @param next the exclusive upper seq of the next page, if any; each scan is bounded, so a short or
  *     empty page is not necessarily the last
  */
 public record HookPage(
-    List<HookSummary> hooks, List<CorruptHook> corrupt, OptionalLong next, Scanned scanned) {
+    List<HookSummary> hooks,
+    List<HookWithDeliveries> loaded,
+    List<CorruptHook> corrupt,
+    OptionalLong next,
+    Scanned scanned) {
 
   /**
    * How far the search got.
@@ -24,10 +30,11 @@ public record HookPage(
   }
 
   static final HookPage EMPTY =
-      new HookPage(List.of(), List.of(), OptionalLong.empty(), Scanned.NOTHING);
+      new HookPage(List.of(), List.of(), List.of(), OptionalLong.empty(), Scanned.NOTHING);
 
   public HookPage {
     hooks = List.copyOf(hooks);
+    loaded = List.copyOf(loaded);
     corrupt = List.copyOf(corrupt);
   }
 }

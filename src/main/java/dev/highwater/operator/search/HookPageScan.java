@@ -4,7 +4,6 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreException;
@@ -13,7 +12,6 @@ import dev.highwater.store.ValuePrefix;
 import dev.highwater.store.codec.HookCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -38,11 +36,9 @@ final class HookPageScan implements AutoCloseable {
   private final StoreHandle handle;
   private final HookQuery query;
   private final HookMatcher matcher;
-  private final int limit;
+  private final PageCollector found;
   private final LongSupplier nanoTime;
   private final ReverseDeliveryReader deliveries;
-  private final List<HookSummary> found = new ArrayList<>();
-  private final List<CorruptHook> corrupt = new ArrayList<>();
   private final Map<SourceRef, Map<Integer, String>> sinkNames = new HashMap<>();
   private final long startNanos;
   private int examined;
@@ -54,16 +50,11 @@ final class HookPageScan implements AutoCloseable {
    * @param from the lowest seq that will be examined
    */
   HookPageScan(
-      StoreHandle handle,
-      HookQuery query,
-      SourceDirectory sources,
-      long from,
-      int limit,
-      LongSupplier nanoTime) {
+      StoreHandle handle, HookQuery query, PageCollector found, long from, LongSupplier nanoTime) {
     this.handle = handle;
     this.query = query;
-    this.matcher = new HookMatcher(query, sources);
-    this.limit = limit;
+    this.matcher = found.matcher();
+    this.found = found;
     this.nanoTime = nanoTime;
     this.deliveries = new ReverseDeliveryReader(handle, from);
     this.startNanos = nanoTime.getAsLong();
@@ -71,7 +62,7 @@ final class HookPageScan implements AutoCloseable {
 
   /** Whether the page is full or a budget is exhausted. */
   boolean isDone() {
-    return found.size() + corrupt.size() == limit
+    return found.isFull()
         || examined == MAX_HOOKS
         || bytes > MAX_BYTES
         || (examined > 0 && nanoTime.getAsLong() - startNanos > MAX_NANOS);
@@ -134,7 +125,7 @@ final class HookPageScan implements AutoCloseable {
       var named = LocalHookSearch.named(hook, bySink, sinkNames.get(source));
       DeliverySummary summary = query.select(named.deliveries(), named.discardedSinks());
       if (summary != null && query.matchesGroup(hook, named.deliveries())) {
-        found.add(matcher.summaryOf(hook, summary));
+        found.add(named, summary);
       }
     }
   }
@@ -151,7 +142,7 @@ final class HookPageScan implements AutoCloseable {
     ValuePrefix value = HookReader.prefix(handle, seq);
     if (value != null) {
       bytes += value.length();
-      corrupt.add(new CorruptHook(seq, idIn(seq, value.bytes()), reason));
+      found.add(new CorruptHook(seq, idIn(seq, value.bytes()), reason));
     }
   }
 
@@ -171,11 +162,8 @@ final class HookPageScan implements AutoCloseable {
    * @param rest the last result of {@link #scan}
    */
   HookPage page(long rest) {
-    return new HookPage(
-        found,
-        corrupt,
-        rest == SearchCandidateIterator.NONE ? OptionalLong.empty() : OptionalLong.of(rest),
-        matcher.scanned());
+    return found.page(
+        rest == SearchCandidateIterator.NONE ? OptionalLong.empty() : OptionalLong.of(rest));
   }
 
   @Override

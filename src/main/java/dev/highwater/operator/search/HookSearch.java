@@ -23,6 +23,9 @@ public interface HookSearch {
    */
   HookPage page(HookQuery query, long below, int limit) throws StoreException;
 
+  /** The same with the hooks themselves, without large bodies, instead of their summaries. */
+  HookPage load(HookQuery query, long below, int limit) throws StoreException;
+
   /**
    * Returns a hook with its body and deliveries, or null if the id is unknown. The body stays
    * charged to the caller's {@link ReadBudget} account.

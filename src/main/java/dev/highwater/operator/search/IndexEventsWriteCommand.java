@@ -5,12 +5,14 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.command.Decision;
 import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.queue.rows.EventIndexRows;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.EventIndexCodec;
 import dev.highwater.store.codec.HookKeyCodec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -19,14 +21,17 @@ import java.util.Map;
  * back the rows of a deleted hook.
  *
  * @param keys by seq
- * @param progress the source's new progress row
+ * @param progress the source's new progress rows
  */
 record IndexEventsWriteCommand(
-    SourceRef source, Map<Long, EventKey> keys, Change progress, RedeliveryRetentionGuard retention)
+    SourceRef source,
+    Map<Long, EventKey> keys,
+    List<Change> progress,
+    RedeliveryRetentionGuard retention)
     implements WriteCommand<Boolean> {
 
   /** An estimate. */
-  private static final long LOG_BYTES_PER_HOOK = 128;
+  private static final long LOG_BYTES_PER_HOOK = 256;
 
   @Override
   public long bytes() {
@@ -37,28 +42,22 @@ record IndexEventsWriteCommand(
 
   @Override
   public Decision<Boolean> decide(StoreHandle view, long at) throws StoreException {
-    List<Change> changes = new ArrayList<>(List.of(progress));
+    List<Change> changes = new ArrayList<>(progress);
     for (var entry : keys.entrySet()) {
       long seq = entry.getKey();
       byte[] sourceKey = HookKeyCodec.bySource(source, seq);
-      byte[] stored = view.get(RowKind.BY_SOURCE, sourceKey);
-      if (stored == null) {
+      if (view.get(RowKind.BY_SOURCE, sourceKey) == null) {
         continue;
       }
+      List<Change> rows = EventIndexRows.rowsOf(source, seq, entry.getValue());
+      for (Change former : EventIndexRows.removal(view, sourceKey, seq)) {
+        if (rows.stream().noneMatch(row -> Arrays.equals(row.key(), former.key()))) {
+          changes.add(former);
+        }
+      }
+      changes.addAll(rows);
       changes.add(
           Change.put(RowKind.BY_SOURCE, sourceKey, EventIndexCodec.encode(entry.getValue())));
-      long former = EventIndexCodec.decode(stored).hash();
-      long hash = entry.getValue().hash();
-      if (former != 0 && former != hash) {
-        changes.add(Change.delete(RowKind.BY_EVENT, EventIndexCodec.byEvent(former, seq)));
-      }
-      if (hash != 0) {
-        changes.add(
-            Change.put(
-                RowKind.BY_EVENT,
-                EventIndexCodec.byEvent(hash, seq),
-                EventIndexCodec.encodeBatch(entry.getValue())));
-      }
     }
     return Decision.write(changes).whenApplied(retention::increment);
   }

@@ -29,6 +29,7 @@ import dev.highwater.task.BackgroundTask;
 import dev.highwater.task.TaskStatus;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -110,7 +111,7 @@ final class LocalEventIndexer {
   boolean pass() throws StoreException {
     boolean more = false;
     for (Source source : sources.all()) {
-      if (!task.isStopping() && source.events().hasIds()) {
+      if (!task.isStopping() && (source.events().hasIds() || source.events().hasTypes())) {
         more |= ReadBudget.PROCESS.inBackground(() -> step(source.ref(), source.events()));
       }
     }
@@ -122,8 +123,12 @@ final class LocalEventIndexer {
     Map<Long, EventKey> keys = new HashMap<>();
     long last = 0;
     boolean more = false;
+    long ids;
+    long types;
     try (StoreHandle handle = store.acquire()) {
-      long from = EventIndexRows.indexedUpTo(handle, source, rule.fingerprint()) + 1;
+      ids = EventIndexRows.indexedUpTo(handle, source, rule.fingerprint());
+      types = EventIndexRows.typesIndexedUpTo(handle, source, rule.typeFingerprint());
+      long from = Math.min(ids, types) + 1;
       if (from > detector.durableSeq()) {
         return false;
       }
@@ -136,11 +141,10 @@ final class LocalEventIndexer {
         long bytes = 0;
         for (int read = 1; !more && rows.next(); read++) {
           last = HookKeyCodec.seqOfSourceRow(rows.key());
-          if (EventIndexCodec.decode(rows.value()).rule() != rule.fingerprint()) {
+          EventKey stored = EventIndexCodec.decode(rows.value());
+          if (stored.rule() != rule.fingerprint() || stored.typeRule() != rule.typeFingerprint()) {
             Hook hook = HookEraser.readOrNull(handle, last);
-            keys.put(
-                last,
-                hook == null ? new EventKey(rule.fingerprint(), 0) : rule.keyOf(hook.content()));
+            keys.put(last, hook == null ? rule.keyOfUnreadable() : rule.keyOf(hook.content()));
             bytes +=
                 hook == null ? 0 : LazyDecodedBody.of(hook.content()).sizeUpTo(MAX_BYTES_PER_STEP);
           }
@@ -152,21 +156,30 @@ final class LocalEventIndexer {
       }
     }
     detector.requireValid();
-    return last > 0
-        && write(source, keys, EventIndexCodec.encodeProgress(rule.fingerprint(), last))
-        && more;
+    // Apart, because release 1.2.0 advances the first, and a new rule for one keeps the other
+    // valid.
+    List<Change> progress =
+        List.of(
+            Change.put(
+                RowKind.EVENT_INDEX_PROGRESS,
+                EventIndexCodec.progress(source),
+                EventIndexCodec.encodeProgress(rule.fingerprint(), Math.max(ids, last))),
+            Change.put(
+                RowKind.TYPE_INDEX_PROGRESS,
+                EventIndexCodec.typeProgress(source),
+                EventIndexCodec.encodeProgress(rule.typeFingerprint(), Math.max(types, last))));
+    return last > 0 && write(source, keys, progress) && more;
   }
 
-  private boolean write(SourceRef source, Map<Long, EventKey> keys, byte[] progress)
+  private boolean write(SourceRef source, Map<Long, EventKey> keys, List<Change> progress)
       throws StoreException {
-    var row = Change.put(RowKind.EVENT_INDEX_PROGRESS, EventIndexCodec.progress(source), progress);
     if (!keys.isEmpty()) {
       return writer
-          .execute(new IndexEventsWriteCommand(source, keys, row, retention))
+          .execute(new IndexEventsWriteCommand(source, keys, progress, retention))
           .orElse(false);
     }
     var batch = new StoreBatch();
-    HookRows.apply(batch, row);
+    progress.forEach(row -> HookRows.apply(batch, row));
     unsynced.write(batch);
     return true;
   }

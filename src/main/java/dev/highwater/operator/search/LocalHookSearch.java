@@ -59,7 +59,7 @@ public final class LocalHookSearch implements HookSearch {
   /**
    * Creates a search.
    *
-   * @param onUnindexed called when a search by event id meets hooks that are not indexed
+   * @param onUnindexed called when a search by event id or type meets hooks that are not indexed
    */
   LocalHookSearch(
       Store store,
@@ -76,14 +76,30 @@ public final class LocalHookSearch implements HookSearch {
 
   @Override
   public HookPage page(HookQuery query, long below, int limit) throws StoreException {
+    return page(query, below, limit, false);
+  }
+
+  @Override
+  public HookPage load(HookQuery query, long below, int limit) throws StoreException {
+    return page(query, below, limit, true);
+  }
+
+  private HookPage page(HookQuery query, long below, int limit, boolean keepsHooks)
+      throws StoreException {
     if (limit < 1 || limit > MAX_PAGE_SIZE) {
       throw new IllegalArgumentException(
           "a page has 1 to " + MAX_PAGE_SIZE + " rows, not " + limit);
     }
-    return ReadBudget.briefly(() -> readPage(query, below, limit));
+    return ReadBudget.briefly(
+        () ->
+            readPage(
+                query,
+                below,
+                new PageCollector(new HookMatcher(query, directory), limit, keepsHooks)));
   }
 
-  private HookPage readPage(HookQuery query, long below, int limit) throws StoreException {
+  private HookPage readPage(HookQuery query, long below, PageCollector found)
+      throws StoreException {
     var detector = new StaleReadDetector(queue);
     HookPage page;
     try (StoreHandle handle = store.acquire()) {
@@ -98,7 +114,7 @@ public final class LocalHookSearch implements HookSearch {
                       new SeqByTimeSearch.Range(
                           Math.max(range.from(), query.fromSeq()), range.end()))
               .toList();
-      page = page(handle, query, ranges, limit);
+      page = page(handle, query, ranges, found);
     } catch (UnreadableValueException e) {
       throw new StoreException("an index row is corrupt: " + e.getMessage(), e);
     }
@@ -108,46 +124,34 @@ public final class LocalHookSearch implements HookSearch {
 
   /** A page covers only the newest range. */
   private HookPage page(
-      StoreHandle handle, HookQuery query, List<SeqByTimeSearch.Range> ranges, int limit)
+      StoreHandle handle, HookQuery query, List<SeqByTimeSearch.Range> ranges, PageCollector found)
       throws StoreException {
     if (ranges.isEmpty()) {
       return HookPage.EMPTY;
     }
-    HookPage page = page(handle, query, ranges.getLast().from(), ranges.getLast().end(), limit);
+    HookPage page = page(handle, query, ranges.getLast().from(), ranges.getLast().end(), found);
     return page.next().isPresent() || ranges.size() == 1
         ? page
-        : new HookPage(
-            page.hooks(),
-            page.corrupt(),
-            OptionalLong.of(ranges.get(ranges.size() - 2).end()),
-            page.scanned());
+        : found.page(OptionalLong.of(ranges.get(ranges.size() - 2).end()));
   }
 
-  private HookPage page(StoreHandle handle, HookQuery query, long from, long end, int limit)
+  private HookPage page(
+      StoreHandle handle, HookQuery query, long from, long end, PageCollector found)
       throws StoreException {
-    try (var scan = new HookPageScan(handle, query, directory, from, limit, nanoTime)) {
+    try (var scan = new HookPageScan(handle, query, found, from, nanoTime)) {
+      AggregateDeliveryStatus state = query.state();
       String eventId = query.indexedEventId();
+      EventCandidates candidates = null;
       if (eventId != null) {
-        var candidates = new EventIdCandidates(handle, from, end);
-        Set<Integer> batchRules = new HashSet<>();
-        for (Source source : directory.all()) {
-          if (source.events().hasBatchIds() && query.matchesSource(source.ref())) {
-            batchRules.add(source.events().fingerprint());
-          }
-          if (source.events().hasIds()
-              && query.matchesSource(source.ref())
-              && candidates.addUnindexed(source)) {
-            onUnindexed.run();
-          }
-        }
-        candidates.addIndexed(eventId);
-        for (int rule : batchRules) {
-          candidates.addBatches(rule, eventId);
-        }
+        candidates = withId(handle, query, eventId, from, end);
+      } else if (query.eventType() != null) {
+        candidates = withType(handle, query, new TypeSampler(found.matcher()), from, end);
+      }
+      // If the type is common, the state may have a smaller index.
+      if (candidates != null && (eventId != null || state == null || candidates.floor() == from)) {
         long rest = scan.scan(candidates.iterator(), HookPageScan.MAX_HOOKS);
         return scan.page(candidates.floor() > from ? Math.max(rest, candidates.floor()) : rest);
       }
-      AggregateDeliveryStatus state = query.state();
       if (state == null) {
         return scan.page(scanHooks(scan, handle, query, from, end, HookPageScan.MAX_HOOKS));
       }
@@ -163,6 +167,46 @@ public final class LocalHookSearch implements HookSearch {
               ? scanHooks(scan, handle, query, from, rest, HookPageScan.MAX_HOOKS)
               : scan.scan(new SearchCandidateIterator.Precomputed(listed), HookPageScan.MAX_HOOKS));
     }
+  }
+
+  private EventCandidates withId(
+      StoreHandle handle, HookQuery query, String eventId, long from, long end)
+      throws StoreException {
+    var candidates = new EventCandidates(handle, from, end);
+    Set<Integer> batchRules = new HashSet<>();
+    for (Source source : directory.all()) {
+      if (source.events().hasBatchIds() && query.matchesSource(source.ref())) {
+        batchRules.add(source.events().fingerprint());
+      }
+      if (source.events().hasIds()
+          && query.matchesSource(source.ref())
+          && candidates.addUnindexed(source, false)) {
+        onUnindexed.run();
+      }
+    }
+    candidates.addIndexed(eventId);
+    for (int rule : batchRules) {
+      candidates.addBatches(rule, eventId);
+    }
+    return candidates;
+  }
+
+  /** Returns null if there are too many types. */
+  private @Nullable EventCandidates withType(
+      StoreHandle handle, HookQuery query, TypeSampler types, long from, long end)
+      throws StoreException {
+    var candidates = new EventCandidates(handle, from, end);
+    for (Source source : directory.all()) {
+      if (source.events().hasTypes() && query.matchesSource(source.ref())) {
+        if (candidates.addUnindexed(source, true)) {
+          onUnindexed.run();
+        }
+        if (!candidates.addTypes(source.ref(), types)) {
+          return null;
+        }
+      }
+    }
+    return candidates;
   }
 
   private static long scanHooks(

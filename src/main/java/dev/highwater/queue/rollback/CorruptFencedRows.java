@@ -31,7 +31,13 @@ final class CorruptFencedRows {
 
   private static final Logger log = LoggerFactory.getLogger(CorruptFencedRows.class);
   private static final List<RowKind> INDEX_KINDS =
-      List.of(RowKind.DUE, RowKind.BY_ID, RowKind.BY_SOURCE, RowKind.DEDUPE, RowKind.BY_EVENT);
+      List.of(
+          RowKind.DUE,
+          RowKind.BY_ID,
+          RowKind.BY_SOURCE,
+          RowKind.DEDUPE,
+          RowKind.BY_EVENT,
+          RowKind.BY_TYPE);
   private static final int MAX_LISTED_SEQS = 20;
 
   private final NavigableSet<Long> hooks = new TreeSet<>();

@@ -103,11 +103,8 @@ public final class HookRows {
         RowKind.BY_SOURCE,
         HookKeyCodec.bySource(footprint.source(), seq),
         EventIndexCodec.encode(footprint.eventKey()));
-    if (footprint.eventKey().hash() != 0) {
-      batch.put(
-          RowKind.BY_EVENT,
-          EventIndexCodec.byEvent(footprint.eventKey().hash(), seq),
-          EventIndexCodec.encodeBatch(footprint.eventKey()));
+    for (Change row : EventIndexRows.rowsOf(footprint.source(), seq, footprint.eventKey())) {
+      apply(batch, row);
     }
     if (hook.sinkIds().length == 0) {
       // A hook without sinks is retained like a delivered one.
@@ -141,12 +138,8 @@ public final class HookRows {
     changes.add(
         Change.delete(
             RowKind.BY_SOURCE, HookKeyCodec.bySource(footprint.source(), footprint.seq())));
-    if (footprint.eventKey().hash() != 0) {
-      changes.add(
-          Change.delete(
-              RowKind.BY_EVENT,
-              EventIndexCodec.byEvent(footprint.eventKey().hash(), footprint.seq())));
-    }
+    changes.addAll(
+        EventIndexRows.removal(footprint.source(), footprint.seq(), footprint.eventKey()));
     for (int sinkId : footprint.sinkIds()) {
       changes.add(Change.delete(RowKind.DELIVERY, HookKeyCodec.delivery(footprint.seq(), sinkId)));
       changes.add(
@@ -195,6 +188,7 @@ public final class HookRows {
         case BY_ID -> HookKeyCodec.numberOf(value);
         case BY_SOURCE -> HookKeyCodec.sourceRowOf(key).seq();
         case BY_EVENT -> EventIndexCodec.seqOf(key);
+        case BY_TYPE -> EventIndexCodec.seqOfTypeRow(key);
         case COPY -> ClusterKeyCodec.numberOf(key);
         case DEDUPE -> {
           DedupeValue original = DedupeValue.decodeOrNull(value);

@@ -7,13 +7,15 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the index of hooks by event id. A hook's {@link EventKey} is the value of its row in the
- * source index, so that it can be removed without reading the hook.
+ * Encodes the index of hooks by event id and type. A hook's {@link EventKey} is the value of its
+ * row in the source index, so that it can be removed without reading the hook.
  *
  * <pre>
- * h tenant source seq(8)    rule(4) hash(8), or no value
+ * h tenant source seq(8)    rule(4) hash(8), then the same for its type if it has a rule; or no value
  * v hash(8) seq(8)          no value, or for a batch hash(4) of each event id
  * t tenant source           rule(4) seq(8): its hooks up to that seq are indexed by that rule
+ * k tenant source hash(8) seq(8)    no value
+ * p tenant source           like t, for types
  * </pre>
  */
 public final class EventIndexCodec {
@@ -24,6 +26,34 @@ public final class EventIndexCodec {
 
   public static byte[] byEvent(long hash, long seq) {
     return ByteWriter.key(RowKind.BY_EVENT, 17).i64(hash).i64(seq).toBytes();
+  }
+
+  public static byte[] byType(SourceRef source, long hash, long seq) {
+    return HookKeyCodec.ofSource(RowKind.BY_TYPE, source).i64(hash).i64(seq).toBytes();
+  }
+
+  /** The common start of a source's {@link #byType} keys. */
+  public static byte[] byType(SourceRef source) {
+    return HookKeyCodec.ofSource(RowKind.BY_TYPE, source).toBytes();
+  }
+
+  /** The hash in a key that {@link #byType} made. */
+  public static long typeHashOf(byte[] key) {
+    return atTypeHash(key).i64();
+  }
+
+  public static long seqOfTypeRow(byte[] key) {
+    ByteReader reader = atTypeHash(key);
+    reader.i64();
+    return reader.i64();
+  }
+
+  private static ByteReader atTypeHash(byte[] key) {
+    var reader = ByteReader.key("a type index key", key);
+    reader.u8();
+    reader.skip(reader.u8()); // tenant
+    reader.skip(reader.u8()); // source
+    return reader;
   }
 
   /** The seq in a key that {@link #byEvent} made. */
@@ -55,22 +85,29 @@ public final class EventIndexCodec {
 
   /** The value of a row in the source index. */
   public static byte[] encode(EventKey key) {
-    return key.equals(EventKey.NONE)
-        ? new byte[0]
-        : new ByteWriter(VALUE_BYTES).i32(key.rule()).i64(key.hash()).toBytes();
+    if (key.rule() == 0 && key.hash() == 0 && key.typeRule() == 0) {
+      return new byte[0];
+    }
+    var value = new ByteWriter(2 * VALUE_BYTES).i32(key.rule()).i64(key.hash());
+    return (key.typeRule() == 0 ? value : value.i32(key.typeRule()).i64(key.typeHash())).toBytes();
   }
 
   /** Reads that value. A missing or malformed one means that the hook is not indexed. */
   public static EventKey decode(byte @Nullable [] value) {
-    if (value == null || value.length != VALUE_BYTES) {
+    if (value == null || (value.length != VALUE_BYTES && value.length != 2 * VALUE_BYTES)) {
       return EventKey.NONE;
     }
     var buffer = ByteBuffer.wrap(value);
-    return new EventKey(buffer.getInt(), buffer.getLong());
+    var key = new EventKey(buffer.getInt(), buffer.getLong());
+    return buffer.hasRemaining() ? key.withType(buffer.getInt(), buffer.getLong()) : key;
   }
 
   public static byte[] progress(SourceRef source) {
     return HookKeyCodec.ofSource(RowKind.EVENT_INDEX_PROGRESS, source).toBytes();
+  }
+
+  public static byte[] typeProgress(SourceRef source) {
+    return HookKeyCodec.ofSource(RowKind.TYPE_INDEX_PROGRESS, source).toBytes();
   }
 
   public static byte[] encodeProgress(int rule, long seq) {

@@ -195,7 +195,14 @@ public final class StoreVerifier {
         }
       }
       case BY_SOURCE -> {
-        long seq = HookKeyCodec.sourceRowOf(key).seq();
+        var row = HookKeyCodec.sourceRowOf(key);
+        long seq = row.seq();
+        long type = EventIndexCodec.decode(value).typeHash();
+        if (type != 0
+            && handle.get(RowKind.BY_TYPE, EventIndexCodec.byType(row.source(), type, seq))
+                == null) {
+          findings.fault("hook " + seq + " is not found by its event type");
+        }
         long hash = EventIndexCodec.decode(value).hash();
         if (hash != 0
             && handle.get(ColumnFamily.INDEX, EventIndexCodec.byEvent(hash, seq)) == null) {

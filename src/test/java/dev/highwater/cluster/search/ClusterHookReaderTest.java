@@ -1,6 +1,7 @@
 package dev.highwater.cluster.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestCluster;
 import dev.highwater.cluster.TestNode;
@@ -8,12 +9,13 @@ import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.ErasureFilter;
 import dev.highwater.cluster.rows.HookTable;
-import dev.highwater.hook.HookHead;
-import dev.highwater.hook.HookId;
-import dev.highwater.operator.search.DeliverySummary;
+import dev.highwater.operator.search.HookMatcher;
+import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.search.PageCollector;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,8 @@ class ClusterHookReaderTest {
   void aScanStopsBetweenSlowHooksAndContinuesWithoutAGap() throws StoreException {
     TestNode node = TestCluster.shared().a();
     List<String> sent = Stream.generate(() -> node.send("once", "{}")).limit(3).toList();
-    var collector = new RejectingCollector();
+    var criteria = new HookQuery("default", "once", null, 0, Long.MAX_VALUE, null);
+    var collector = new PageCollector(new HookMatcher(criteria, SourceDirectory.EMPTY), 50, false);
     var reader =
         new ClusterHookReader(
             node.bean(Database.class),
@@ -35,37 +38,53 @@ class ClusterHookReaderTest {
             node.bean(HookTable.class),
             node.bean(ErasureFilter.class),
             node.bean(ClusterEventIndex.class),
-            () -> TimeUnit.SECONDS.toNanos(collector.offered.size()));
-    var criteria = new HookQuery("default", "once", null, 0, Long.MAX_VALUE, null);
+            () -> TimeUnit.SECONDS.toNanos(collector.matcher().scanned().hooks()));
 
     OptionalLong next = reader.scan(criteria, Long.MAX_VALUE, 50, collector);
-    assertThat(collector.offered).containsExactly(sent.get(2));
+    assertThat(idsIn(collector.page(next))).containsExactly(sent.get(2));
 
     assertThat(reader.scan(criteria, next.orElseThrow(), 50, collector)).isPresent();
-    assertThat(collector.offered).containsExactly(sent.get(2), sent.get(1));
+    assertThat(idsIn(collector.page(next))).containsExactly(sent.get(2), sent.get(1));
   }
 
-  private static final class RejectingCollector implements ClusterHookReader.Collector {
-    private final List<String> offered = new ArrayList<>();
+  @Test
+  void aMissingTypeIndexIsBuiltAndHooksOfAnOlderReleaseAreFoundMeanwhile() throws StoreException {
+    TestNode node = TestCluster.shared().a();
+    Database database = node.bean(Database.class);
+    String source =
+        """
+        {"type": "none", "event-type": {"body": "type"}, "sinks": [{"name": "out", "type": "http", "url": "%s"}]}"""
+            .formatted(TestCluster.shared().consumer().url("typed"));
+    node.api().post("/api/v1/tenants/default/sources/typed", source).is(201);
+    String rare = node.send("typed", "{\"type\":\"rare\"}");
+    node.send("typed", "{\"type\":\"common\"}");
+    var search = node.bean(HookSearch.class);
+    var query =
+        new HookQuery(null, "typed", null, 0, Long.MAX_VALUE, null, null, "rare", null, null);
 
-    @Override
-    public boolean needsBody(HookHead hook) {
-      return false;
-    }
+    database.executeWithoutTimeout("DROP INDEX hw_hook_by_type");
+    database.transaction(
+        tx ->
+            tx.update(
+                "UPDATE hw_hook SET event_type_rule = 0, event_type = 0 WHERE source = 'typed'"));
+    assertThat(idsIn(search.page(query, Long.MAX_VALUE, 50))).containsExactly(rare);
 
-    @Override
-    public void offer(HookHead hook, DeliverySummary deliveries) {
-      offered.add(hook.content().id().toString());
-    }
+    await()
+        .ignoreExceptions()
+        .until(
+            () ->
+                !ClusterTypeIndex.buildIfMissing(database)
+                    && database.transaction(ClusterTypeIndex::isReady));
+    await()
+        .until(
+            () -> {
+              HookPage page = search.page(query, Long.MAX_VALUE, 50);
+              assertThat(idsIn(page)).containsExactly(rare);
+              return page.scanned().hooks() == 1;
+            });
+  }
 
-    @Override
-    public void corrupt(long seq, HookId id, String reason) {
-      throw new AssertionError(reason);
-    }
-
-    @Override
-    public int size() {
-      return 0;
-    }
+  private static List<String> idsIn(HookPage page) {
+    return page.hooks().stream().map(hook -> hook.id().toString()).toList();
   }
 }

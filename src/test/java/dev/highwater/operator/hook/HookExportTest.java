@@ -30,9 +30,14 @@ class HookExportTest {
 
     @Override
     public HookPage page(HookQuery query, long below, int limit) {
+      throw new AssertionError("an export needs no summaries");
+    }
+
+    @Override
+    public HookPage load(HookQuery query, long below, int limit) {
       pages++;
       OptionalLong next = below > 1 ? OptionalLong.of(below - 1) : OptionalLong.empty();
-      return new HookPage(List.of(), List.of(), next, new HookPage.Scanned(1, 0));
+      return new HookPage(List.of(), List.of(), List.of(), next, new HookPage.Scanned(1, 0));
     }
 
     @Override

@@ -43,7 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EventIndexTest {
 
   private final RedeliveryRetentionGuard guard = new RedeliveryRetentionGuard();
-  private Source source = SourceFixture.parse(SOURCE, Map.of("event-id.body", "id"));
+  private Source source =
+      SourceFixture.parse(SOURCE, Map.of("event-id.body", "id", "event-type.body", "ref"));
   private WritePathRig rig;
   private LongSupplier nanoTime = () -> 0;
 
@@ -101,6 +102,62 @@ class EventIndexTest {
   }
 
   @Test
+  void aTypeIsFoundBeforeAndAfterIndexingByNameOrPattern() throws Exception {
+    IntStream.range(0, 20).forEach(i -> get(rig.submit(hook(i))));
+    accept(20);
+    assertThat(hooksReadToFind(ofType("ref-7"))).isEqualTo(20);
+
+    index();
+
+    assertThat(hooksReadToFind(ofType("REF-7"))).isOne();
+    assertThat(hooksReadToFind(ofType("*f-20, other"))).isOne();
+  }
+
+  @Test
+  void aTypeRuleThatIsChangedRemovedAndRestoredFindsEveryHook() throws Exception {
+    accept(1);
+    accept(2);
+    for (String path : List.of("id", "ref", "id")) {
+      source = SourceFixture.parse(SOURCE, Map.of("event-id.body", "id", "event-type.body", path));
+      hooksReadToFind(ofType(path + "-1"));
+      index();
+      assertThat(hooksReadToFind(ofType(path + "-1"))).isOne();
+      assertThat(rows(RowKind.BY_TYPE)).isEqualTo(2);
+
+      source = SourceFixture.parse(SOURCE, Map.of("event-id.body", "id"));
+      index();
+      assertThat(rows(RowKind.BY_TYPE)).isZero();
+    }
+  }
+
+  @Test
+  void aBatchIsFoundByTheTypeOfAnyOfItsEvents() throws Exception {
+    accept(1);
+    var batch = rig.content(SOURCE, "[{\"ref\":\"ref-1\"},{\"ref\":\"rare\"}]", null, "POST");
+    get(rig.submit(batch.with(source.events().keyOf(batch))));
+
+    assertThat(hooksReadToFind(ofType("rare"))).isOne();
+  }
+
+  @Test
+  void aGuessAtAMaskedSecretInATypeChangesNothingInThePage() throws Exception {
+    var hook =
+        rig.content(SOURCE, "{\"ref\":\"x.a-long-secret-token\"}", null, "POST")
+            .with(Headers.of("Authorization", "Bearer a-long-secret-token"));
+    get(rig.submit(hook.with(source.events().keyOf(hook))));
+
+    HookPage wrong = page(ofType("x.b*"), Long.MAX_VALUE);
+    assertThat(wrong.hooks()).isEmpty();
+    assertThat(page(ofType("x.a*"), Long.MAX_VALUE)).isEqualTo(wrong);
+    assertThat(page(ofType("x.a-long-secret-token"), Long.MAX_VALUE)).isEqualTo(wrong);
+    assertThat(hooksReadToFind(ofType("x.(hidden)"))).isOne();
+  }
+
+  private static HookQuery ofType(String type) {
+    return new HookQuery(null, null, null, 0, Long.MAX_VALUE, null, null, type, null, null);
+  }
+
+  @Test
   void aChangedRuleReplacesTheRows() throws Exception {
     accept(1);
     accept(2);
@@ -138,13 +195,16 @@ class EventIndexTest {
     accept(1);
     var progress =
         new WriteCommand.Change(ColumnFamily.INDEX, EventIndexCodec.progress(SOURCE), null);
-    var late = new IndexEventsWriteCommand(SOURCE, Map.of(1L, new EventKey(1, 1)), progress, guard);
+    var late =
+        new IndexEventsWriteCommand(
+            SOURCE, Map.of(1L, new EventKey(1, 1)), List.of(progress), guard);
 
     new HookEraser(rig.store, rig.inspector, rig.writer, new ErasureDispatchLock(), _ -> {})
         .eraseBySeq(1);
     rig.writer.submit(late).join();
 
     assertThat(eventRows()).isZero();
+    assertThat(rows(RowKind.BY_TYPE)).isZero();
   }
 
   @Test
@@ -161,6 +221,7 @@ class EventIndexTest {
     rig.kill(1_000);
     rig = rig.restart();
     assertThat(eventRows()).isOne();
+    assertThat(rows(RowKind.BY_TYPE)).isOne();
   }
 
   private Hook.Content hook(int number) {
@@ -202,7 +263,10 @@ class EventIndexTest {
   }
 
   private int eventRows() throws StoreException {
-    RowKind kind = RowKind.BY_EVENT;
+    return rows(RowKind.BY_EVENT);
+  }
+
+  private int rows(RowKind kind) throws StoreException {
     int count = 0;
     try (var handle = rig.store.acquire();
         var rows = handle.scan(ColumnFamily.INDEX, kind.first(), kind.end(), Direction.FORWARD)) {

@@ -157,6 +157,7 @@ public abstract class SearchApiConformance {
         .containsExactly(failed, paid);
     assertThat(found("source=listed&event-type=charge.failed,")).containsExactly(failed);
     assertThat(found("source=listed&event-type=one,two")).containsExactly(comma);
+    awaitIndexed("source=listed&event-type=charge.*");
   }
 
   @Test

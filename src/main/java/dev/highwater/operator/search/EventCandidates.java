@@ -1,9 +1,12 @@
 package dev.highwater.operator.search;
 
 import dev.highwater.hook.EventKey;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.rows.EventIndexRows;
 import dev.highwater.source.Source;
+import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
+import dev.highwater.store.RowScan;
 import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StorageEngine.Direction;
 import dev.highwater.store.StoreException;
@@ -14,12 +17,12 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Collects the newest seqs that may have an event id: the index's entries, and the hooks that
- * {@link LocalEventIndexer} has yet to index. Not thread-safe.
+ * Collects the newest seqs that may have an event id or type: the index's entries, and the hooks
+ * that {@link LocalEventIndexer} has yet to index. Not thread-safe.
  */
-final class EventIdCandidates {
+final class EventCandidates {
 
-  private static final int MAX_SEQS = 10_000;
+  private static final int MAX_SEQS = 2_000;
   private static final int MAX_ROWS_PER_SOURCE = 50_000;
 
   /** With the cost of a row in bytes, this is 250,000 small batches or 8 million events. */
@@ -31,19 +34,26 @@ final class EventIdCandidates {
   private final long below;
   private final NavigableSet<Long> seqs = new TreeSet<>();
   private long floor;
+  private int typeHashes;
 
-  EventIdCandidates(StoreHandle handle, long from, long below) {
+  EventCandidates(StoreHandle handle, long from, long below) {
     this.handle = handle;
     this.floor = from;
     this.below = below;
   }
 
   /**
-   * Returns whether the source has any. Call before {@link #addIndexed}, since hooks move there.
+   * Returns whether the source has any. Call before reading the index, since hooks move there.
+   *
+   * @param byType whether the search is by type, and not by id
    */
-  boolean addUnindexed(Source source) throws StoreException {
-    int rule = source.events().fingerprint();
-    long from = Math.max(floor, EventIndexRows.indexedUpTo(handle, source.ref(), rule) + 1);
+  boolean addUnindexed(Source source, boolean byType) throws StoreException {
+    int rule = byType ? source.events().typeFingerprint() : source.events().fingerprint();
+    long indexed =
+        byType
+            ? EventIndexRows.typesIndexedUpTo(handle, source.ref(), rule)
+            : EventIndexRows.indexedUpTo(handle, source.ref(), rule);
+    long from = Math.max(floor, indexed + 1);
     if (from >= below) {
       return false;
     }
@@ -57,7 +67,8 @@ final class EventIdCandidates {
       long seq = below;
       for (int read = 1; seq > floor && rows.next(); read++) {
         seq = HookKeyCodec.seqOfSourceRow(rows.key());
-        if (EventIndexCodec.decode(rows.value()).rule() != rule) {
+        EventKey key = EventIndexCodec.decode(rows.value());
+        if ((byType ? key.typeRule() : key.rule()) != rule) {
           any = true;
           add(seq);
         }
@@ -75,6 +86,40 @@ final class EventIdCandidates {
       long seq = below;
       while (seq > floor && rows.next()) {
         seq = EventIndexCodec.seqOf(rows.key());
+        add(seq);
+      }
+    }
+  }
+
+  /** Adds the source's hooks of the wanted types. Returns false if there are too many types. */
+  boolean addTypes(SourceRef source, TypeSampler types) throws StoreException {
+    // Backward, because retention leaves its tombstones before the oldest hook of each type.
+    RowScan all =
+        handle.rows(RowKind.BY_TYPE).startingWith(EventIndexCodec.byType(source)).backward();
+    for (byte[] newest = all.firstKey(); newest != null; ) {
+      if (++typeHashes > TypeSampler.MAX_HASHES) {
+        return false;
+      }
+      long hash = EventIndexCodec.typeHashOf(newest);
+      long sample = EventIndexCodec.seqOfTypeRow(newest);
+      if (sample >= floor && types.mayWant(hash, () -> HookReader.headIfSound(handle, sample))) {
+        addType(source, hash);
+      }
+      newest = all.below(EventIndexCodec.byType(source, hash, 0)).firstKey();
+    }
+    return true;
+  }
+
+  private void addType(SourceRef source, long hash) throws StoreException {
+    try (var rows =
+        handle.scan(
+            RowKind.BY_TYPE,
+            EventIndexCodec.byType(source, hash, floor),
+            EventIndexCodec.byType(source, hash, below),
+            Direction.BACKWARD)) {
+      long seq = below;
+      while (seq > floor && rows.next()) {
+        seq = EventIndexCodec.seqOfTypeRow(rows.key());
         add(seq);
       }
     }
