@@ -24,6 +24,20 @@ public record Payload(String event, byte[] body) {
         .toList();
   }
 
+  /** JSON of about 1 KiB, with the addresses and escapes that a search for text has to decode. */
+  public static List<Payload> orders(String event) {
+    var random = new Random(1);
+    List<Payload> payloads = new ArrayList<>();
+    while (payloads.size() < RANDOM_BODIES) {
+      var text = new StringBuilder("{\"customer\":{\"name\":\"Ada M\\u00fcller\",\"email\":\"ada@example.com\"},\"items\":[");
+      while (text.length() < 970) {
+        text.append("{\"sku\":\"%x\",\"title\":\"Blue widget, large\",\"price\":%d},".formatted(random.nextLong(), random.nextInt(99_999)));
+      }
+      payloads.add(new Payload(event, text.append("{}]}").toString().getBytes(US_ASCII)));
+    }
+    return payloads;
+  }
+
   /** Every example in the index file of {@code @octokit/webhooks-examples}, in a fixed shuffle. */
   public static List<Payload> gitHubExamples(Path index) {
     var json = JsonMapper.shared();

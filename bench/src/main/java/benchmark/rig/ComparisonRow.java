@@ -34,7 +34,13 @@ enum ComparisonRow {
   VERIFY_ED25519,
   VERIFY_ECDSA,
   IDLE_MEMORY,
-  SMALL_SERVER;
+  SMALL_SERVER,
+  TEXT_SEARCH,
+  RARE_TYPE,
+  EXPORT,
+  SMALL_REPLAY,
+  COMMAND_EXIT,
+  MANY_SOURCES;
 
   /** Parses {@code all} or a comma-separated list. */
   static Set<ComparisonRow> parse(String names) {

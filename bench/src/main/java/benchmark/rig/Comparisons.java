@@ -75,6 +75,8 @@ final class Comparisons {
     measure(Set.of(ComparisonRow.SPLIT_LINEAR), () -> new SplitScenario(bed).measure());
     measure(Set.of(IDLE_MEMORY), () -> IdleMemory.measure(bed));
     measure(Set.of(ComparisonRow.SMALL_SERVER), () -> SmallServer.measure(bed));
+    measure(FullStore.ROWS, () -> FullStore.measure(bed));
+    measure(Set.of(ComparisonRow.MANY_SOURCES), () -> ManySources.measure(bed));
     System.out.println("\n" + bed.report().table());
     progress("wrote " + bed.report().file() + (failed ? "; logs are in " + bed.home() : ""));
     if (!failed) {

@@ -55,6 +55,12 @@ final class Driver {
     return run(server, traffic, () -> 0, phases).load();
   }
 
+  /** Sends at least that many hooks, and returns how many. Up to 100 are exact. */
+  long sendCount(Endpoint server, Traffic traffic, int count) throws IOException {
+    int connections = count <= 100 ? 1 : options.connections.getFirst();
+    return run(server, connections, traffic, () -> 0, "count:" + count).hooks();
+  }
+
   /** Like {@link #send}, and counts deliveries. */
   Window watch(Endpoint server, Traffic traffic, Destination destination, String... phases)
       throws IOException {
@@ -113,9 +119,15 @@ final class Driver {
 
   private Window run(Endpoint server, Traffic traffic, Counter deliveries, String... phases)
       throws IOException {
+    return run(server, options.connections.getFirst(), traffic, deliveries, phases);
+  }
+
+  private Window run(
+      Endpoint server, int connections, Traffic traffic, Counter deliveries, String... phases)
+      throws IOException {
     var edges = new CountingEdges(deliveries);
     String numbers = "";
-    try (var load = new LoadGenerator(server.port(), options.connections.getFirst(), traffic)) {
+    try (var load = new LoadGenerator(server.port(), connections, traffic)) {
       for (String phase : phases) {
         numbers = load.run(phase, edges).orElse("");
       }

@@ -37,6 +37,8 @@ final class Options {
   Set<ComparisonRow> comparisonRows = Set.of();
   int backlog = 5_000;
   int idle = 30;
+  int hooks = 300_000;
+  int sources = 5_000;
   String jar = System.getProperty("bench.jar");
   String baselineJar;
 
@@ -103,6 +105,8 @@ final class Options {
         comparisonRows = ComparisonRow.parse(value);
       }
       case "--backlog" -> backlog = Integer.parseInt(value);
+      case "--hooks" -> hooks = Integer.parseInt(value);
+      case "--sources" -> sources = Integer.parseInt(value);
       case "--idle" -> idle = Integer.parseInt(value);
       case "--backlogs" -> backlogs = numbers(value).stream().distinct().sorted().toList();
       case "--takeover-after" -> takeoverAfter = Integer.parseInt(value);

@@ -163,9 +163,13 @@ final class Server implements AutoCloseable {
     return command;
   }
 
+  String operatorUrl() {
+    return "http://127.0.0.1:" + operatorPort;
+  }
+
   String get(String path) {
     try {
-      var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + operatorPort + path));
+      var request = HttpRequest.newBuilder(URI.create(operatorUrl() + path));
       // Releases before 2.0 have no token.
       Path token = child.home().resolve("data/admin.token");
       if (Files.exists(token)) {
