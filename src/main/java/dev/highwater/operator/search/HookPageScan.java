@@ -42,6 +42,7 @@ final class HookPageScan implements AutoCloseable {
   private final Map<SourceRef, Map<Integer, String>> sinkNames = new HashMap<>();
   private final long startNanos;
   private int examined;
+  private int inState;
   private long bytes;
 
   /**
@@ -66,6 +67,11 @@ final class HookPageScan implements AutoCloseable {
         || examined == MAX_HOOKS
         || bytes > MAX_BYTES
         || (examined > 0 && nanoTime.getAsLong() - startNanos > MAX_NANOS);
+  }
+
+  /** Whether most hooks so far had the query's state, whatever else they lacked. */
+  boolean isStateCommon() {
+    return inState > examined / 2;
   }
 
   /**
@@ -97,9 +103,10 @@ final class HookPageScan implements AutoCloseable {
     Map<Integer, Delivery> bySink = null;
     if (query.state() != null && query.sink() == null) {
       bySink = deliveries.of(seq);
+      DeliverySummary stored = DeliverySummary.of(bySink.values(), false);
+      inState += stored.progress().state() == query.state() ? 1 : 0;
       // Only the hook's row shows a discarded delivery, so it may match in either way.
-      if (!query.matches(DeliverySummary.of(bySink.values(), false))
-          && !query.matches(DeliverySummary.of(bySink.values(), true))) {
+      if (!query.matches(stored) && !query.matches(DeliverySummary.of(bySink.values(), true))) {
         return;
       }
     }

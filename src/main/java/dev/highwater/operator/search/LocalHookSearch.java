@@ -155,13 +155,16 @@ public final class LocalHookSearch implements HookSearch {
       if (state == null) {
         return scan.page(scanHooks(scan, handle, query, from, end, HookPageScan.MAX_HOOKS));
       }
-      // A common state fills the page from the newest hooks; a rare one has a small index.
+      // A rare state has a small index. That of a common one costs more than it saves.
       long rest = scanHooks(scan, handle, query, from, end, INITIAL_SCAN_HOOKS);
       if (rest == SearchCandidateIterator.NONE || scan.isDone()) {
         return scan.page(rest);
       }
       List<Integer> sinks = query.matchesAllSources() ? null : sinksOf(handle, query);
-      long[] listed = HookByStatusScan.seqs(handle, query, state, sinks, from, rest);
+      long[] listed =
+          scan.isStateCommon()
+              ? null
+              : HookByStatusScan.seqs(handle, query, state, sinks, from, rest);
       return scan.page(
           listed == null
               ? scanHooks(scan, handle, query, from, rest, HookPageScan.MAX_HOOKS)
@@ -212,7 +215,9 @@ public final class LocalHookSearch implements HookSearch {
   private static long scanHooks(
       HookPageScan scan, StoreHandle handle, HookQuery query, long from, long end, int max)
       throws StoreException {
-    List<SourceRef> sources = query.matchesAllSources() ? null : sourcesOf(handle, query);
+    // A cursor over all hooks reads their bodies, though the deliveries may rule most of them out.
+    List<SourceRef> sources =
+        query.matchesAllSources() && query.state() == null ? null : sourcesOf(handle, query);
     try (SearchCandidateIterator all =
         sources == null
             ? new SearchCandidateIterator.AllHooks(handle, from, end)
