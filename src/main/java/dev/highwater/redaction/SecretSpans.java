@@ -38,7 +38,6 @@ public final class SecretSpans {
   /** Shorter values occur in ordinary text. */
   private static final int MIN_COPY_LENGTH = 8;
 
-  private static final Pattern RARELY_ESCAPED = Pattern.compile("[\\w.-]*");
   private static final Pattern NUMBER = Pattern.compile("[-+.\\deE]+");
   private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|(.))");
 
@@ -176,10 +175,8 @@ public final class SecretSpans {
     if (!hasEscapes(text)) {
       return;
     }
-    boolean escapesAll = text.contains("&lowbar;") || text.contains("&period;");
     List<String> doubtful =
         values.stream()
-            .filter(value -> escapesAll || !RARELY_ESCAPED.matcher(value).matches())
             .filter(value -> !NUMBER.matcher(value).matches() && hasRuns(runsOf(value), text, 0))
             .toList();
     addCopies(

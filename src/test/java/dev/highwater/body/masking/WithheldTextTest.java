@@ -117,9 +117,11 @@ class WithheldTextTest {
   }
 
   private static String secret(Random random) {
+    // Few encoders escape the marks of a token that is safe in URLs, but some do.
+    String marks = random.nextInt(4) == 0 ? "-_." : PUNCTUATION;
     var secret = new StringBuilder();
     for (String run : RUNS) {
-      secret.append(run).append(PUNCTUATION.charAt(random.nextInt(PUNCTUATION.length())));
+      secret.append(run).append(marks.charAt(random.nextInt(marks.length())));
     }
     return secret.toString();
   }
