@@ -209,8 +209,10 @@ public final class EventRule {
     }
     if (!head.isWhole()) {
       var start = new LazyDecodedBody(headers, head.bodyStart());
+      // The start of one value breaks off too, so only a line that ends within it counts.
       return start.hasLinesType()
-          || new Batch(start, values -> typeOf(headers, values), lists).hasLists();
+          || start.lists().findLine(_ -> true)
+          || !new Batch(start, values -> typeOf(headers, values), lists).firstItems().isEmpty();
     }
     String first = typeOf(headers, body);
     var compared = new AtomicInteger();
