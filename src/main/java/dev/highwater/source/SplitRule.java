@@ -72,10 +72,12 @@ public record SplitRule(
         : lists.stream().filter(list -> !list.isEmpty()).toList();
   }
 
-  /** See {@link ElementValues#hasOtherShape}. */
+  /** See {@link ElementValues#hasOtherShape}. A flat object at the path is one element. */
   boolean hasOtherShape(LazyDecodedBody body, List<BodyPath> paths) {
     List<PathSteps> steps = paths.stream().map(BodyPath::steps).toList();
-    return loneObjects().stream().anyMatch(list -> ElementValues.hasOtherShape(body, list, steps));
+    return loneObjects().stream()
+        .filter(list -> list.entersList() || !body.lists().objectsAt(list, 1).isFlat())
+        .anyMatch(list -> ElementValues.hasOtherShape(body, list, steps));
   }
 
   boolean hasEmptyList(LazyDecodedBody body) {
