@@ -51,6 +51,7 @@ class BodyRulesIT {
         type: basic
         secrets: ["user:secret"]
         dedupe: {body: "$.alerts[0].id"}
+        split: false
         sinks:
           - name: out
             type: http

@@ -45,7 +45,7 @@ class StoredReplaysTest {
   }
 
   @Test
-  void replaysOnlyHooksMatchingTheFilter() throws StoreException {
+  void replaysOnlyHooksThatMatchTheFilterOrCannotBeRead() throws StoreException {
     rig.accept("{\"type\":\"push\"}", "{\"type\":\"ping\"}", "no JSON");
     rig.settle();
     rig.attempts.clear();
@@ -58,7 +58,7 @@ class StoredReplaysTest {
 
     assertThat(rig.attempts)
         .extracting(ReplayRig.RecordedAttempt::body)
-        .containsExactly("{\"type\":\"push\"}");
+        .containsExactlyInAnyOrder("{\"type\":\"push\"}", "no JSON");
   }
 
   @Test
