@@ -114,7 +114,7 @@ final class LaunchArguments {
   private void inspect(String name, @Nullable String value) {
     if (WITH_ONE_DASH.matcher(name).matches()) {
       mistakes.add(
-          SettingsErrorMasker.maskName(name)
+          SettingsErrorMasker.maskOption(name)
               + " has no effect here. Write --SETTING=VALUE, or put Java's options before -jar.");
     } else if (value == null) {
       if (name.matches("--[A-Za-z][A-Za-z-]*|-(c|v|version|help|check|config)")

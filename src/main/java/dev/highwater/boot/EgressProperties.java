@@ -160,8 +160,7 @@ record EgressProperties(
         if (url.matches() && IpAddressRange.address(entry) == null) {
           // Ignoring the rest would allow more than was written.
           throw new IllegalArgumentException(
-              "an entry covers every port and path of a host; write only "
-                  + IN_BRACKETS.matcher(url.group(1)).replaceFirst("$1"));
+              "an entry covers every port and path of a host; write only the host");
         } else if (ADDRESS.matcher(entry).matches()) {
           ranges.add(IpAddressRange.parse(entry));
         } else {

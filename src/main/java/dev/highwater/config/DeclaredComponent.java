@@ -124,10 +124,6 @@ final class DeclaredComponent {
       checkSize(key, entries.size());
       List<Object> completed = new ArrayList<>();
       for (Object entry : entries) {
-        // The binder converts the blank in "404," to null.
-        if (entry == null) {
-          throw new InvalidSettingException(key, "has an empty entry");
-        }
         // A set has lost its duplicates, so a position in it may not be the one written.
         String at = type == Set.class ? key : key + "[" + completed.size() + "]";
         completed.add(completeValue(at, entry, secrets));
@@ -182,7 +178,7 @@ final class DeclaredComponent {
     }
   }
 
-  private Collection<Object> collect(List<Object> entries) {
+  Collection<Object> collect(List<Object> entries) {
     return type == Set.class ? Set.copyOf(entries) : List.copyOf(entries);
   }
 
@@ -202,10 +198,7 @@ final class DeclaredComponent {
     if (text.isEmpty()) {
       return null;
     }
-    if (valueType.isEnum()) {
-      return valueType.getEnumConstants()[description.values().indexOf(text)];
-    }
-    Object value = Objects.requireNonNull(SettingValueParser.parser(valueType)).apply(text);
+    Object value = SettingValueParser.parse(valueType, text);
     return Objects.requireNonNull(value, () -> accessor + " cannot be " + text);
   }
 

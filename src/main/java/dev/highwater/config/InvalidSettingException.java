@@ -8,8 +8,9 @@ public sealed class InvalidSettingException extends IllegalArgumentException {
   private final String problem;
 
   InvalidSettingException(String key, String problem) {
-    super(key + " " + problem);
-    this.key = key;
+    String shown = SettingsErrorMasker.maskName(key);
+    super(shown + " " + problem);
+    this.key = shown;
     this.problem = problem;
   }
 

@@ -8,8 +8,9 @@ public final class PlaceholderException extends IllegalArgumentException {
   private final String problem;
 
   PlaceholderException(String key, String problem) {
-    super(key + ": " + problem);
-    this.key = key;
+    String shown = SettingsErrorMasker.maskName(key);
+    super(shown + ": " + problem);
+    this.key = shown;
     this.problem = problem;
   }
 

@@ -67,13 +67,18 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
 
   /** The value of a property from any source. */
   public @Nullable Object resolve(ConfigurationProperty property) {
-    if (!(property.getValue() instanceof String written)) {
-      return property.getValue();
-    }
-    String key = property.getName().toString();
     ConfigurationPropertySource source = property.getSource();
-    boolean variable =
-        source != null && source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+    return resolve(
+        property.getName().toString(),
+        property.getValue(),
+        source != null && source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource);
+  }
+
+  /** The value of a setting, which may be that of an environment variable. */
+  public @Nullable Object resolve(String key, @Nullable Object value, boolean variable) {
+    if (!(value instanceof String written)) {
+      return resolve(key, value);
+    }
     String text = variable ? SecretResolver.withoutLineEnd(written) : written;
     return variable && SecretNames.holdsSecret(key) && !isReference(text)
         ? text

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -49,18 +48,10 @@ final class PropertiesFileLoader extends PropertiesPropertySourceLoader {
       limits.addDocument();
       properties.forEach(limits::addValue);
       all.putAll(properties);
-      documents.add(withProtectedKeys(document));
+      documents.add(document);
     }
     limits.addPlaceholders(all);
     return UnlistedSourcesPropertySource.all(documents);
-  }
-
-  private static PropertySource<?> withProtectedKeys(PropertySource<?> document) {
-    Map<String, Object> properties = new LinkedHashMap<>();
-    ((OriginTrackedMapPropertySource) document)
-        .getSource()
-        .forEach((key, value) -> properties.put(MapKeyEscaper.protect(key), value));
-    return new OriginTrackedMapPropertySource(document.getName(), properties, true);
   }
 
   /**

@@ -29,7 +29,7 @@ public final class SecretNames {
           .collect(Collectors.joining("|"));
 
   /** Alternatives of a regular expression. They err towards hiding too much. */
-  static final String WORDS = ENDINGS + "|passphrase|credential|api[-_]?key|" + DECLARED;
+  private static final String WORDS = ENDINGS + "|passphrase|credential|api[-_]?key|" + DECLARED;
 
   private static final Pattern WORD = Pattern.compile(WORDS, Pattern.CASE_INSENSITIVE);
   private static final Pattern SECRET_KEY =

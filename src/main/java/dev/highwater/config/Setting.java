@@ -14,14 +14,13 @@ import java.lang.annotation.Target;
  * Nullable}, it stays null unless set. Otherwise it gets its default, or else is empty.
  *
  * <p>To share a declaration, put it on an annotation of your own. On a record, it gives the title
- * and help of the whole. It must not target parameters: Spring's binder rereads all their
- * annotations for each parameter, which is slow with thousands of sources.
+ * and help of the whole.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.TYPE})
 public @interface Setting {
 
-  /** Only for {@link ExactBinder}, and a name that Java forbids a component, such as wait. */
+  /** Only for a name that Java forbids a component, such as wait. */
   String name() default "";
 
   /** The label in the form. */

@@ -51,6 +51,29 @@ public record SettingDescription(
     return null;
   }
 
+  /** The same setting with these nested ones. */
+  public SettingDescription withFields(List<SettingDescription> nested) {
+    return new SettingDescription(
+        name,
+        title,
+        help,
+        kind,
+        nested,
+        list,
+        map,
+        values,
+        keywords,
+        defaultValue,
+        example,
+        required,
+        sourceTypes,
+        main,
+        group,
+        multiline,
+        lenient,
+        since);
+  }
+
   /** Says what to write instead of a section or a list. */
   public String describeOneValue() {
     return example == null ? "one value" : "one value, such as " + example;

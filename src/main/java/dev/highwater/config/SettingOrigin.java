@@ -2,12 +2,12 @@ package dev.highwater.config;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
+import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.SystemEnvironmentOrigin;
 import org.springframework.boot.origin.TextResourceOrigin;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.Resource;
 
@@ -24,15 +24,11 @@ public final class SettingOrigin {
    * Whether somebody wrote an empty text. An empty variable, an empty file of a config tree and a
    * YAML name without a value do not count, because a missing value looks the same.
    */
-  public static boolean isWrittenAsEmpty(ConfigurationProperty property) {
-    Origin origin = property.getOrigin();
-    Origin own = origin instanceof PropertySourceOrigin outer ? outer.getOrigin() : origin;
-    ConfigurationPropertySource source = property.getSource();
+  public static boolean isWrittenAsEmpty(PropertySource<?> source, String name) {
     // A config tree's values are not Strings.
-    return "".equals(property.getValue())
-        && !(own instanceof YamlFlattener.NullOrigin)
-        && !(source != null
-            && source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource);
+    return "".equals(source.getProperty(name))
+        && !(OriginLookup.getOrigin(source, name) instanceof YamlFlattener.NullOrigin)
+        && !(source instanceof SystemEnvironmentPropertySource);
   }
 
   /** Whether the value is YAML's empty map or list. */

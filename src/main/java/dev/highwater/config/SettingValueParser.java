@@ -55,9 +55,26 @@ public final class SettingValueParser {
 
   private SettingValueParser() {}
 
-  /** Null for a type that only Spring Boot converts. */
-  static @Nullable Function<String, @Nullable Object> parser(Class<?> type) {
-    return PARSERS.get(ClassUtils.resolvePrimitiveIfNecessary(type));
+  /** False for a type that only Spring Boot converts. */
+  static boolean parses(Class<?> type) {
+    return PARSERS.containsKey(ClassUtils.resolvePrimitiveIfNecessary(type));
+  }
+
+  /** Parses text, a boolean, a number, a size, a duration or the constant of an enum. */
+  public static @Nullable Object parse(Class<?> type, String text) {
+    if (type.isEnum()) {
+      return Stream.of(type.getEnumConstants())
+          .filter(constant -> letters(((Enum<?>) constant).name()).equals(letters(text)))
+          .findFirst()
+          .orElse(null);
+    }
+    return Objects.requireNonNull(PARSERS.get(ClassUtils.resolvePrimitiveIfNecessary(type)))
+        .apply(text);
+  }
+
+  /** SCRAM-SHA-256 and scram_sha_256 are one constant. */
+  private static String letters(String text) {
+    return keyword(text).replaceAll("[^\\p{L}\\p{Nd}]", "");
   }
 
   /** A value from a fixed set, such as a type: in lower case, without surrounding spaces. */

@@ -1,203 +1,141 @@
 package dev.highwater.config;
 
-import dev.highwater.config.MisplacedSecrets.Suspect;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
+import static dev.highwater.config.SettingDescription.uniform;
+
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.origin.Origin;
-import org.springframework.boot.origin.OriginLookup;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Removes {@link MisplacedSecrets} from an error about settings, whichever parser wrote it. Every
- * such error passes here on its way to the log or the API. Binders change the case of what they
- * quote and drop punctuation, so only letters and digits are compared. Confined to one thread.
+ * A typo can turn a secret into the name or value of any setting, so an error about settings names
+ * the file, the line and the known setting, and quotes no other input. Highwater's own messages
+ * quote no text value, and their keys pass {@link #maskName}. Thread-safe.
  */
 public final class SettingsErrorMasker {
   public static final String HIDDEN = "(hidden)";
 
+  /** Is listed in {@code spring.factories}, because errors occur before there are beans. */
+  public interface Vocabulary {
+    /** The names between the dots of all settings. */
+    Stream<String> names();
+  }
+
+  private static final Supplier<Set<String>> KNOWN =
+      SingletonSupplier.of(
+          () ->
+              SpringFactoriesLoader.loadFactories(
+                      Vocabulary.class, Vocabulary.class.getClassLoader())
+                  .stream()
+                  .flatMap(Vocabulary::names)
+                  .map(SettingDescription::uniform)
+                  .collect(Collectors.toUnmodifiableSet()));
+
+  /** The maps in which users choose the name of a section, and those of texts. */
+  private static final Set<String> OF_SECTIONS = Set.of("sources", "tenants", "tokens", "targets");
+
+  private static final Set<String> OF_TEXTS =
+      Set.of("headers", "parameters", "properties", "claims");
+
+  private static final Set<String> NO_MAP = Set.of("highwater.claims", "signature.headers");
+
+  private static final Pattern CHOSEN_NAME = Pattern.compile("[\\w.!#$%&'*+^`|~-]+");
   private static final Pattern SETTING =
       Pattern.compile("(?i)(?:highwater|server|management|logging|spring(?!.config))[._].*");
-  private static final Pattern IGNORED = Pattern.compile("\\P{Alnum}+");
 
-  /** Shorter text occurs in any message, so it counts only after its name. */
-  private static final int MIN_LENGTH_ALONE = 6;
-
-  private record Entry(Suspect suspect, Supplier<@Nullable Origin> origin) {}
-
-  private final List<Entry> entries = new ArrayList<>();
-  private final Set<String> chosenNames = new HashSet<>();
+  /** Shorter text occurs in any message. */
+  private static final int MIN_HIDDEN_LENGTH = 6;
 
   private SettingsErrorMasker() {}
 
-  /** For a document of the API, flattened as in a properties file. */
-  public static SettingsErrorMasker of(Map<String, ?> settings) {
-    var masker = new SettingsErrorMasker();
-    settings.forEach(
-        (name, value) -> {
-          masker.addName(name, () -> null);
-          masker.addValue(name, value, () -> null);
-        });
-    return masker;
+  /**
+   * Returns a key up to its first part that may be a secret: any but an index, the name of a map's
+   * entry, and a known name with at most two typos.
+   */
+  public static String maskName(String key) {
+    String previous = "";
+    boolean isInTexts = false;
+    for (Matcher part = SettingKey.PART.matcher(key); part.find(); ) {
+      String name = SettingKey.nameIn(part);
+      boolean isChosen = isInTexts || OF_SECTIONS.contains(previous);
+      if (!(isChosen ? CHOSEN_NAME.matcher(name).matches() : isKnown(uniform(name)))) {
+        // As in "password:abc", whose space is missing.
+        String start = name.split("[:= ]", 2)[0];
+        return key.substring(0, part.start())
+            + (part.group(1) == null && isKnown(uniform(start)) ? start : "")
+            + HIDDEN;
+      }
+      isInTexts |= OF_TEXTS.contains(name) && !NO_MAP.contains(previous + "." + name);
+      previous = isChosen ? "" : uniform(name);
+    }
+    return key;
   }
 
-  /** Returns a setting's name as it may be shown. */
-  public static String maskName(String name) {
-    return of(Map.of(name, "")).mask(name);
+  /** Where there is no line to go by, a name is shown as far as it has the characters of one. */
+  public static String maskOption(String option) {
+    return option.replaceFirst("(?s)[^\\w.\\[\\]-].*", HIDDEN);
   }
 
-  /** For files, arguments and variables. Reads all of them, so call it only after an error. */
-  public static SettingsErrorMasker of(ConfigurableEnvironment environment) {
-    var masker = new SettingsErrorMasker();
+  private static boolean isKnown(String name) {
+    return name.matches("\\d{1,3}")
+        || KNOWN.get().contains(name)
+        || KNOWN.get().stream()
+            .anyMatch(
+                known ->
+                    Math.abs(known.length() - name.length()) <= 2
+                        && distance(name, known) <= Math.min(2, known.length() / 3));
+  }
+
+  /** Edit distance, counting a swap of adjacent letters as one edit. */
+  public static int distance(String a, String b) {
+    int[][] cost = new int[a.length() + 1][b.length() + 1];
+    for (int i = 0; i <= a.length(); i++) {
+      for (int j = 0; j <= b.length(); j++) {
+        if (i == 0 || j == 0) {
+          cost[i][j] = i + j;
+          continue;
+        }
+        boolean same = a.charAt(i - 1) == b.charAt(j - 1);
+        cost[i][j] =
+            Math.min(
+                cost[i - 1][j - 1] + (same ? 0 : 1), Math.min(cost[i - 1][j], cost[i][j - 1]) + 1);
+        if (i > 1
+            && j > 1
+            && a.charAt(i - 1) == b.charAt(j - 2)
+            && a.charAt(i - 2) == b.charAt(j - 1)) {
+          cost[i][j] = Math.min(cost[i][j], cost[i - 2][j - 2] + 1);
+        }
+      }
+    }
+    return cost[a.length()][b.length()];
+  }
+
+  /** For a library's message, which may quote any value of the files, arguments and variables. */
+  public static String maskValues(String text, ConfigurableEnvironment environment) {
     var placeholders = new PlaceholderExpander(environment);
-    for (PropertySource<?> source : environment.getPropertySources()) {
-      PropertySource<?> whole =
-          source instanceof UnlistedSourcesPropertySource file ? file.getSource() : source;
-      if (whole instanceof EnumerablePropertySource<?> listed) {
-        for (String name : listed.getPropertyNames()) {
-          if (SETTING.matcher(name).matches()) {
-            masker.add(listed, name, placeholders);
+    String masked = text;
+    for (EnumerablePropertySource<?> source : UnlistedSourcesPropertySource.listed(environment)) {
+      for (String name : source.getPropertyNames()) {
+        try {
+          String value =
+              SETTING.matcher(name).matches()
+                  ? String.valueOf(placeholders.resolvePlaceholders(source.getProperty(name)))
+                      .strip()
+                  : "";
+          if (value.length() >= MIN_HIDDEN_LENGTH && !KNOWN.get().contains(value)) {
+            masked = masked.replace(value, HIDDEN);
           }
+        } catch (SettingsFileException | IllegalStateException _) {
+          // A file of a config tree that cannot be read cannot have been quoted.
         }
       }
     }
-    return masker;
-  }
-
-  private void add(PropertySource<?> source, String name, PlaceholderExpander placeholders) {
-    Supplier<@Nullable Origin> origin = () -> OriginLookup.getOrigin(source, name);
-    // Variables are named by a shell, and nothing marks the names that users choose in them.
-    if (!(source instanceof SystemEnvironmentPropertySource)) {
-      addName(name, origin);
-    }
-    try {
-      Object written = source.getProperty(name);
-      Object expanded = placeholders.resolvePlaceholders(written);
-      addValue(name, expanded, origin);
-      if (written instanceof String && !written.equals(expanded)) {
-        addValue(name, written, origin);
-      }
-    } catch (SettingsFileException | IllegalStateException _) {
-      // A file of a config tree that cannot be read cannot have been quoted.
-    }
-  }
-
-  private void addName(String name, Supplier<@Nullable Origin> origin) {
-    MisplacedSecrets.chosenNames(name).forEach(chosen -> chosenNames.add(letters(chosen)));
-    MisplacedSecrets.inName(name).forEach(suspect -> entries.add(new Entry(suspect, origin)));
-  }
-
-  private void addValue(String name, @Nullable Object value, Supplier<@Nullable Origin> origin) {
-    MisplacedSecrets.inValue(name, Objects.toString(value, ""))
-        .forEach(suspect -> entries.add(new Entry(suspect, origin)));
-  }
-
-  /** Returns the text with {@value #HIDDEN} in place of whatever may be a secret. */
-  public String mask(String text) {
-    var message = new Message(text);
-    entries.forEach(entry -> hide(entry.suspect(), message));
-    return message.masked();
-  }
-
-  /** What to append to the masked text: where the hidden part is, and the likely mistake. */
-  public String hintFor(String text) {
-    var message = new Message(text);
-    for (Entry entry : entries) {
-      if (hide(entry.suspect(), message)) {
-        String cause = entry.suspect().cause();
-        String origin = SettingOrigin.inParentheses(entry.origin().get());
-        return "; the hidden text"
-            + (text.contains(origin) ? "" : origin)
-            + " may be a secret"
-            + (cause.isEmpty() ? "" : ": " + cause);
-      }
-    }
-    return "";
-  }
-
-  /** Returns the masked error with its hint. */
-  public String explain(String error) {
-    return mask(error) + hintFor(error);
-  }
-
-  private boolean hide(Suspect suspect, Message message) {
-    String text = letters(suspect.text());
-    return suspect.after().isEmpty()
-        ? text.length() >= MIN_LENGTH_ALONE && !chosenNames.contains(text) && message.hide(text)
-        : message.hideAfter(letters(suspect.after()), text);
-  }
-
-  private static String letters(String text) {
-    return IGNORED.matcher(text).replaceAll("").toLowerCase(Locale.ROOT);
-  }
-
-  /** A text, searched by its letters and digits. */
-  private static final class Message {
-    private final String text;
-    private final String letters;
-
-    /** Where each of the letters is in the text. */
-    private final int[] positions;
-
-    private final BitSet hidden = new BitSet();
-
-    Message(String text) {
-      this.text = text;
-      this.letters = letters(text);
-      this.positions = new int[letters.length()];
-      for (int at = 0, count = 0; at < text.length(); at++) {
-        if (text.charAt(at) < 128 && Character.isLetterOrDigit(text.charAt(at))) {
-          positions[count++] = at;
-        }
-      }
-    }
-
-    boolean hide(String secret) {
-      int first = letters.indexOf(secret);
-      for (int at = first; at >= 0; at = letters.indexOf(secret, at + secret.length())) {
-        hidden.set(positions[at], positions[at + secret.length() - 1] + 1);
-      }
-      return first >= 0;
-    }
-
-    /** Hides as many whole words of the secret as follow the name; it may be quoted in part. */
-    boolean hideAfter(String name, String secret) {
-      boolean found = false;
-      int at = name.isEmpty() ? -1 : letters.indexOf(name);
-      for (; at >= 0; at = letters.indexOf(name, at + 1)) {
-        int start = at + name.length();
-        for (int i = start;
-            i < Math.min(letters.length(), start + secret.length())
-                && letters.charAt(i) == secret.charAt(i - start);
-            i++) {
-          if (i + 1 == letters.length() || positions[i + 1] > positions[i] + 1) {
-            hidden.set(positions[start], positions[i] + 1);
-            found = true;
-          }
-        }
-      }
-      return found;
-    }
-
-    String masked() {
-      var masked = new StringBuilder();
-      int from = 0;
-      for (int at = hidden.nextSetBit(0); at >= 0; at = hidden.nextSetBit(from)) {
-        masked.append(text, from, at).append(HIDDEN);
-        from = hidden.nextClearBit(at);
-      }
-      return masked.append(text, from, text.length()).toString();
-    }
+    return masked;
   }
 }

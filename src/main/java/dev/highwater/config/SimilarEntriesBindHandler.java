@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.StreamSupport;
@@ -20,10 +21,15 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Applies {@link SimilarNames} to maps of records. Left alone, the binder makes an entry of every
- * spelling of a name, and fills each with the settings of all of them.
+ * Keeps entries of a map apart whose names differ only in dashes, such as two tokens. Left alone,
+ * the binder makes an entry of every spelling of a name, and fills each with the settings of all of
+ * them.
  */
 public final class SimilarEntriesBindHandler extends AbstractBindHandler {
   private final BindHandler parent;
@@ -98,7 +104,7 @@ public final class SimilarEntriesBindHandler extends AbstractBindHandler {
     for (ConfigurationPropertySource source : sources) {
       if (source instanceof IterableConfigurationPropertySource names) {
         names.stream()
-            .filter(name -> map.isAncestorOf(name) && SimilarNames.defines(source, name, settings))
+            .filter(name -> map.isAncestorOf(name) && defines(source, name, settings))
             .map(name -> name.getElement(map.getNumberOfElements(), Form.ORIGINAL))
             .filter(keys::contains)
             .forEach(own::add);
@@ -112,7 +118,47 @@ public final class SimilarEntriesBindHandler extends AbstractBindHandler {
       ConfigurationPropertyName entry,
       List<ConfigurationPropertySource> sources,
       Class<?> type) {
-    var own = sources.stream().map(source -> SimilarNames.without(source, entry, others)).toList();
+    var own = sources.stream().map(source -> without(source, entry, others)).toList();
     return new Binder(own, placeholders).bindOrCreate(entry, Bindable.of(type), parent);
+  }
+
+  /**
+   * Whether the property makes its entry one of its own. A spelling with none of the {@code
+   * settings} only overrides those of another, and so does a variable, which can have no dashes.
+   */
+  private static boolean defines(
+      ConfigurationPropertySource source, ConfigurationPropertyName name, Set<String> settings) {
+    return settings.contains(name.getLastElement(Form.UNIFORM)) && keepsDashes(source);
+  }
+
+  /** False for environment variables. */
+  private static boolean keepsDashes(ConfigurationPropertySource source) {
+    return source.getUnderlyingSource() instanceof EnumerablePropertySource<?> listed
+        && !(listed instanceof SystemEnvironmentPropertySource);
+  }
+
+  /** The properties of an entry, without those that are written under the {@code others} keys. */
+  private static ConfigurationPropertySource without(
+      ConfigurationPropertySource source, ConfigurationPropertyName entry, Set<String> others) {
+    if (!keepsDashes(source)) {
+      return source;
+    }
+    var listed = (EnumerablePropertySource<?>) Objects.requireNonNull(source.getUnderlyingSource());
+    Map<String, Object> kept = new LinkedHashMap<>();
+    for (String written : listed.getPropertyNames()) {
+      var name = ConfigurationPropertyName.adapt(written, '.');
+      if ((entry.equals(name) || entry.isAncestorOf(name))
+          && !others.contains(name.getElement(entry.getNumberOfElements() - 1, Form.ORIGINAL))) {
+        // The map's own value has the origin that errors name.
+        kept.put(
+            written,
+            listed instanceof MapPropertySource map
+                ? map.getSource().get(written)
+                : listed.getProperty(written));
+      }
+    }
+    return Objects.requireNonNull(
+        ConfigurationPropertySource.from(
+            new OriginTrackedMapPropertySource(listed.getName(), kept)));
   }
 }

@@ -12,6 +12,7 @@ import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.boot.env.PropertySourceInfo;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginLookup;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
@@ -59,6 +60,17 @@ public final class UnlistedSourcesPropertySource
 
   static List<PropertySource<?>> all(List<PropertySource<?>> sources) {
     return sources.stream().<PropertySource<?>>map(UnlistedSourcesPropertySource::of).toList();
+  }
+
+  /** The property sources that list their names, hidden ones too, highest precedence first. */
+  public static List<EnumerablePropertySource<?>> listed(Environment environment) {
+    List<EnumerablePropertySource<?>> all = new ArrayList<>();
+    for (PropertySource<?> source : ((ConfigurableEnvironment) environment).getPropertySources()) {
+      if (source instanceof EnumerablePropertySource<?> listed) {
+        all.add(listed instanceof UnlistedSourcesPropertySource file ? file.getSource() : listed);
+      }
+    }
+    return all;
   }
 
   /** All property sources with their hidden names listed, highest precedence first. */

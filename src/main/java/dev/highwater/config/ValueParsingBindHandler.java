@@ -11,7 +11,6 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.env.MapPropertySource;
 
 /**
  * Makes Spring Boot's binder read text by {@link PlaceholderExpander} and other values by {@link
@@ -20,12 +19,9 @@ import org.springframework.core.env.MapPropertySource;
  * one.
  */
 public final class ValueParsingBindHandler extends AbstractBindHandler {
-  private final @Nullable PlaceholderExpander placeholders;
+  private final PlaceholderExpander placeholders;
 
-  /**
-   * @param placeholders null if the values are final, as in a document of the API
-   */
-  public ValueParsingBindHandler(BindHandler parent, @Nullable PlaceholderExpander placeholders) {
+  public ValueParsingBindHandler(BindHandler parent, PlaceholderExpander placeholders) {
     super(parent);
     this.placeholders = placeholders;
   }
@@ -35,13 +31,9 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
     ConfigurationProperty property = property(name, context);
     Object value = result;
-    String own = property != null && result instanceof String ? ownMapValue(name, property) : null;
-    if (own != null) {
-      value =
-          placeholders == null ? own : String.valueOf(placeholders.resolve(name.toString(), own));
-    } else if (property != null
+    if (property != null
         && property.getValue() instanceof String raw
-        && (raw.contains("${") || (placeholders != null && raw.matches("(?s).*[\\r\\n]")))) {
+        && (raw.contains("${") || raw.matches("(?s).*[\\r\\n]"))) {
       if (result instanceof String) {
         value = text(property);
       } else if (result instanceof List<?> list
@@ -61,7 +53,11 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
       throws Exception {
     ConfigurationProperty property = property(name, context);
-    Object value = property == null ? null : read(property, target.getBoxedType().toClass());
+    Class<?> type = target.getBoxedType().toClass();
+    Object value =
+        property == null || !SettingValueParser.parses(type)
+            ? null
+            : SettingValueParser.parse(type, text(property));
     return value == null
         ? super.onFailure(name, target, context, error)
         : super.onSuccess(name, target, context, value);
@@ -73,36 +69,7 @@ public final class ValueParsingBindHandler extends AbstractBindHandler {
     return property != null && property.getName().equals(name) ? property : null;
   }
 
-  /**
-   * The binder ignores dashes, so it gives the headers x-api-key and x-apikey the same value.
-   * Returns the value under this exact spelling if the binder chose another, otherwise null.
-   */
-  private static @Nullable String ownMapValue(
-      ConfigurationPropertyName name, ConfigurationProperty property) {
-    var source = property.getSource();
-    if (source == null || !(source.getUnderlyingSource() instanceof MapPropertySource map)) {
-      return null;
-    }
-    var spelling = new StringBuilder();
-    for (int i = 0; i < name.getNumberOfElements(); i++) {
-      String element = name.getElement(i, ConfigurationPropertyName.Form.ORIGINAL);
-      spelling.append(
-          name.isNumericIndex(i) ? "[" + element + "]" : i == 0 ? element : "." + element);
-    }
-    String key = spelling.toString();
-    Object own = MapKeyEscaper.isEntry(key) ? map.getSource().get(key) : null;
-    return own == null || own.toString().equals(property.getValue().toString())
-        ? null
-        : own.toString();
-  }
-
   private String text(ConfigurationProperty property) {
-    return String.valueOf(
-        placeholders == null ? property.getValue() : placeholders.resolve(property));
-  }
-
-  private @Nullable Object read(ConfigurationProperty property, Class<?> type) {
-    var parser = SettingValueParser.parser(type);
-    return parser == null ? null : parser.apply(text(property));
+    return String.valueOf(placeholders.resolve(property));
   }
 }

@@ -136,11 +136,7 @@ final class YamlFlattener {
       } else if (path.startsWith("highwater") && lacksColon(map, entry.getValueNode())) {
         throw withoutValue(path, key);
       } else if (entries.put(key.getValue(), entry) != null) {
-        throw invalid(
-            "found duplicate key "
-                + SettingsErrorMasker.of(Map.of(child(path, key.getValue(), key), ""))
-                    .mask(key.getValue()),
-            key);
+        throw invalid("found duplicate key " + SettingsErrorMasker.maskName(key.getValue()), key);
       }
     }
     for (Node merge : merges) {
@@ -201,7 +197,7 @@ final class YamlFlattener {
             : node instanceof ScalarNode
                 ? new TextResourceOrigin(file, location)
                 : new EmptyCollectionOrigin(file, location);
-    properties.put(MapKeyEscaper.protect(path), OriginTrackedValue.of(value, origin));
+    properties.put(path, OriginTrackedValue.of(value, origin));
   }
 
   private void check(Node node, int depth) {

@@ -142,10 +142,7 @@ final class SinkInstanceFactory {
       throw new InvalidSinkException(
           source.ref(),
           definition.name(),
-          "has the unknown type \""
-              + definition.type()
-              + "\"; supported types: "
-              + String.join(", ", factories.keySet()));
+          "has an unknown type; supported types: " + String.join(", ", factories.keySet()));
     }
     try {
       var transform =

@@ -1,6 +1,5 @@
 package dev.highwater.ingest;
 
-import dev.highwater.config.SecretShape;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.TrafficCounts.Kind;

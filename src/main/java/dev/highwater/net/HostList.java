@@ -43,9 +43,7 @@ final class HostList {
       if (host == null) {
         throw new IllegalArgumentException(
             key
-                + ": \""
-                + text
-                + "\" is not a name, address or range such as .example.com or 10.0.0.0/8");
+                + " has an entry that is not a name, address or range such as .example.com or 10.0.0.0/8");
       }
       entries.add(new Entry(host, hasPort ? Integer.parseInt(withPort.group(2)) : ANY_PORT));
     }

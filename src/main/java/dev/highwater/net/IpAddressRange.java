@@ -60,17 +60,17 @@ public final class IpAddressRange {
     int slash = text.indexOf('/');
     InetAddress address = address(slash < 0 ? text : text.substring(0, slash));
     if (address == null) {
-      throw notARange(where, text);
+      throw notARange(where);
     }
     byte[] network = address.getAddress();
     int bits = slash < 0 ? network.length * 8 : prefix(text, slash + 1);
     if (bits < 0 || bits > network.length * 8) {
-      throw notARange(where, text);
+      throw notARange(where);
     }
     var range = new IpAddressRange(network, bits);
     if (!Arrays.equals(network, range.network)) {
       throw new IllegalArgumentException(
-          where + "\"" + text + "\" has host bits set; write the first address of the range");
+          where + "has host bits set; write the first address of the range");
     }
     return range;
   }
@@ -91,12 +91,9 @@ public final class IpAddressRange {
     return bits;
   }
 
-  private static IllegalArgumentException notARange(String where, String text) {
+  private static IllegalArgumentException notARange(String where) {
     return new IllegalArgumentException(
-        where
-            + "\""
-            + text
-            + "\" is not a range of addresses such as 10.0.0.0/8, 203.0.113.7 or 2001:db8::/32");
+        where + "is not a range of addresses such as 10.0.0.0/8, 203.0.113.7 or 2001:db8::/32");
   }
 
   /** Parses an IP literal without port, brackets or zone; returns null if it is invalid. */

@@ -94,7 +94,7 @@ record NotificationTarget(
           known.stream().filter(type -> type.equals(name) || type.startsWith(name + ".")).toList();
       check(
           !matching.isEmpty(),
-          key + " has the unknown type \"" + event + "\"; use some of " + String.join(", ", known));
+          key + " has an unknown type; use some of " + String.join(", ", known));
       wanted.addAll(matching);
     }
     return events.isEmpty() ? known : List.copyOf(wanted);

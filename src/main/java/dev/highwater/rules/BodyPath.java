@@ -77,8 +77,7 @@ public final class BodyPath {
       return dotted;
     }
     if (text.matches("\\.[^.].*")) {
-      throw new IllegalArgumentException(
-          "has the path \"" + text + "\", which starts with a dot; leave the dot out");
+      throw new IllegalArgumentException("has a path that starts with a dot; leave the dot out");
     }
     JsonPath path;
     try {
@@ -88,14 +87,13 @@ public final class BodyPath {
         return dotted;
       }
       throw new IllegalArgumentException(
-          "has the path \"" + text + "\", which is neither JSONPath nor dot-separated names", e);
+          "has a path that is neither JSONPath nor dot-separated names", e);
     }
     // The library also treats a path that names several members as definite.
     if (!path.isDefinite()
         || path.getPath().contains("','")
         || QUOTED.matcher(text).replaceAll("").contains("(")) {
-      throw new IllegalArgumentException(
-          "has the path \"" + text + "\", which can match more than one value");
+      throw new IllegalArgumentException("has a path that can match more than one value");
     }
     PathSteps steps =
         PathSteps.of(

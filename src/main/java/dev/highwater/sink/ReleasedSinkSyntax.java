@@ -3,8 +3,8 @@ package dev.highwater.sink;
 import static dev.highwater.sink.SinkSettingsBinder.require;
 
 import dev.highwater.config.ExactBinder;
-import dev.highwater.config.SettingValueParser;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Spellings of the common sink settings that {@link ExactBinder} would take but release 1.2.0
@@ -12,6 +12,10 @@ import java.util.Map;
  */
 final class ReleasedSinkSyntax {
   private static final String RATE = "rate-limit.hooks-per-second";
+  private static final Pattern NUMBER_IN_NAME =
+      Pattern.compile(
+          "transform\\.headers(\\..+[.\\[]\\d+]?(\\..*)?|[.\\[]\\d+]?[.\\[].*)"
+              + "|(headers|oauth2\\.parameters)\\.(?=.*[^\\w.-]).*\\.\\d+(\\..*)?");
 
   private ReleasedSinkSyntax() {}
 
@@ -41,12 +45,8 @@ final class ReleasedSinkSyntax {
     require(
         settings.keySet().stream().noneMatch(key -> ExactBinder.isBelow(key, "transform.body")),
         "transform.body must be one string; in YAML, put it in single quotes or after |");
-    settings.forEach(
-        (key, value) ->
-            require(
-                key.matches("http-?[vV]ersion")
-                    || !key.matches("(?i)http[-_]*version")
-                    || value.equals(SettingValueParser.keyword(value)),
-                "http-version must be 1.1, 2 or h2c"));
+    require(
+        settings.keySet().stream().noneMatch(NUMBER_IN_NAME.asMatchPredicate()),
+        "headers and parameters must not have a name with a number beside a dot");
   }
 }

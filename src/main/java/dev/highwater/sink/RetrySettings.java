@@ -107,10 +107,7 @@ public record RetrySettings(
     }
     Integer count = SettingValueParser.integer(attempts);
     if (count == null || count < 1) {
-      throw new IllegalArgumentException(
-          "retry.attempts must be a positive number or \"endless\", not \""
-              + attempts.strip()
-              + "\"");
+      throw new IllegalArgumentException("retry.attempts must be a positive number or \"endless\"");
     }
     return count;
   }

@@ -1,35 +1,28 @@
 package dev.highwater.sink;
 
-import java.util.ArrayList;
+import dev.highwater.config.ExactBinder;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an HTTP sink's {@code headers} and {@code oauth2.parameters}, which may be written as
- * lists, as for curl or Kubernetes. Binding turns each item's index into a name.
- *
- * <p>An item that is not understood is a {@link Mistake}. In a stored source, which must load all
- * the same, it keeps that name.
+ * Reads the {@code headers} and {@code oauth2.parameters} that a stored HTTP sink has as lists,
+ * which releases before 2.0 accepted. Binding turns each item's index into a name, and an item that
+ * is not understood keeps that name.
  */
 public final class SinkMapReader {
   /** The parameters that the token request sets itself. */
   public static final Set<String> RESERVED_PARAMETERS =
       Set.of("grant_type", "client_id", "client_secret", "scope", "audience");
 
-  private static final String HEADERS = "headers";
-  private static final String PARAMETERS = "oauth2.parameters";
   private static final Pattern ITEM = Pattern.compile("(\\d{1,3})(?:\\.(.+))?");
-  private static final Pattern AUTHENTICATION =
-      Pattern.compile("(?i)bearer[-_]*token|(basic|oauth2)[.\\[].+");
 
   /** The padding of a bare base64 value is no separator. */
   private static final Pattern HEADER_LINE = Pattern.compile("(?s)([^:=]+)(?::|=(?=[^=]))(.*)");
@@ -38,24 +31,11 @@ public final class SinkMapReader {
   private static final Pattern PARAMETER_LINE =
       Pattern.compile("(?s)([^\\s=]+?)(?::\\s|\\s*=(?=[^=]))(.*)");
 
-  /**
-   * A mistake. Neither part quotes what was written, which may be a secret.
-   *
-   * @param key relative to the sink
-   */
-  public record Mistake(String key, String problem) {}
+  private SinkMapReader() {}
 
-  private final Map<String, String> entries = new LinkedHashMap<>();
-  private final List<Mistake> mistakes = new ArrayList<>();
-
-  /**
-   * @param objection why a name cannot be sent, or null
-   */
-  private SinkMapReader(
-      String key,
-      Map<String, String> bound,
-      Pattern line,
-      Function<String, @Nullable String> objection) {
+  private static Map<String, String> read(
+      Map<String, String> bound, Pattern line, Predicate<String> canBeSent) {
+    Map<String, String> entries = new HashMap<>();
     Map<String, Map<String, String>> items = new TreeMap<>();
     bound.forEach(
         (name, value) -> {
@@ -69,34 +49,24 @@ public final class SinkMapReader {
           }
         });
     if (!entries.isEmpty() || !items.containsKey("0")) {
-      entries.putAll(bound);
-      if (bound.keySet().stream().anyMatch(name -> name.endsWith(".0"))) {
-        mistakes.add(new Mistake(key, "has a list as a value; write one text for each name"));
-      }
-      return;
+      return Map.copyOf(bound);
     }
     Set<String> taken = new HashSet<>();
     items.forEach(
         (index, fields) -> {
           Map<String, String> meant = meaningOf(fields, line);
-          String problem = meant.isEmpty() ? "must be \"name: value\" or {name, value}" : null;
-          for (String name : meant.keySet()) {
-            if (problem == null) {
-              problem = objection.apply(name);
-            }
-            if (problem == null && !taken.add(name.toLowerCase(Locale.ROOT))) {
-              problem = "repeats the name of another entry";
-            }
-          }
-          if (problem == null) {
+          if (!meant.isEmpty()
+              && meant.keySet().stream()
+                  .allMatch(
+                      name -> canBeSent.test(name) && taken.add(name.toLowerCase(Locale.ROOT)))) {
             entries.putAll(meant);
           } else {
-            mistakes.add(new Mistake(key + "[" + index + "]", problem));
             fields.forEach(
                 (field, value) ->
                     entries.put(field.isEmpty() ? index : index + "." + field, value));
           }
         });
+    return Map.copyOf(entries);
   }
 
   /**
@@ -105,57 +75,34 @@ public final class SinkMapReader {
    * @param authenticates whether another setting sets {@code Authorization}
    */
   public static Map<String, String> headers(Map<String, String> bound, boolean authenticates) {
-    return Map.copyOf(readHeaders(bound, authenticates).entries);
+    return read(
+        bound,
+        HEADER_LINE,
+        name ->
+            ForwardedHeaderSelector.isToken(name)
+                && !name.equalsIgnoreCase("host")
+                && !ForwardedHeaderSelector.isReserved(name)
+                && !(authenticates && name.equalsIgnoreCase("authorization")));
   }
 
   /** Returns the parameters to send. */
   public static Map<String, String> parameters(Map<String, String> bound) {
-    return Map.copyOf(readParameters(bound).entries);
+    return read(
+        bound,
+        PARAMETER_LINE,
+        name -> !name.isBlank() && !RESERVED_PARAMETERS.contains(name.toLowerCase(Locale.ROOT)));
   }
 
   /** The fixed {@code Host} in the flat settings of a valid HTTP sink, or null. */
   public static @Nullable UrlHost fixedHostIn(Map<String, String> settings) {
-    return UrlHost.fixedIn(below(HEADERS, settings));
-  }
-
-  /** Finds what would not be sent as meant, in the flat settings of an HTTP sink. */
-  public static List<Mistake> mistakesIn(Map<String, String> settings) {
-    boolean authenticates = settings.keySet().stream().anyMatch(AUTHENTICATION.asMatchPredicate());
-    var all = new ArrayList<>(readHeaders(below(HEADERS, settings), authenticates).mistakes);
-    all.addAll(readParameters(below(PARAMETERS, settings)).mistakes);
-    return all;
-  }
-
-  private static SinkMapReader readHeaders(Map<String, String> bound, boolean authenticates) {
-    return new SinkMapReader(
-        HEADERS,
-        bound,
-        HEADER_LINE,
-        name -> {
-          if (!ForwardedHeaderSelector.isToken(name)) {
-            return "does not start with a header name; write \"name: value\"";
+    Map<String, String> headers = new HashMap<>();
+    settings.forEach(
+        (key, value) -> {
+          if (ExactBinder.isBelow(key, "headers")) {
+            headers.put(ExactBinder.nameBelow(key, "headers"), value);
           }
-          if (name.equalsIgnoreCase("host")) {
-            return "names Host, which needs headers to be a map of names and values";
-          }
-          if (ForwardedHeaderSelector.isReserved(name)) {
-            return "names a reserved header";
-          }
-          return authenticates && name.equalsIgnoreCase("authorization")
-              ? "names the header that the sink's authentication sets"
-              : null;
         });
-  }
-
-  private static SinkMapReader readParameters(Map<String, String> bound) {
-    return new SinkMapReader(
-        PARAMETERS,
-        bound,
-        PARAMETER_LINE,
-        name ->
-            name.isBlank() || RESERVED_PARAMETERS.contains(name.toLowerCase(Locale.ROOT))
-                ? "has an empty or reserved name"
-                : null);
+    return UrlHost.fixedIn(headers);
   }
 
   /** Empty if the item is not understood. A text has one field, without a name. */
@@ -176,18 +123,5 @@ public final class SinkMapReader {
     return name != null || value != null || fields.keySet().stream().anyMatch(f -> f.endsWith(".0"))
         ? Map.of()
         : fields;
-  }
-
-  /** The entries of one map, named as the binder names them. */
-  private static Map<String, String> below(String map, Map<String, String> settings) {
-    Map<String, String> found = new TreeMap<>();
-    settings.forEach(
-        (key, value) -> {
-          String dotted = key.replaceAll("\\[(\\d+)]", ".$1");
-          if (dotted.regionMatches(true, 0, map + ".", 0, map.length() + 1)) {
-            found.put(dotted.substring(map.length() + 1), value);
-          }
-        });
-    return found;
   }
 }

@@ -39,18 +39,14 @@ public final class TlsBundles {
   public Bundle of(SourceRef source, String name) {
     if (!mayUse.test(source, name)) {
       throw new UnusableBundleException(
-          "ssl-bundle \""
-              + name
-              + "\" is not allowed for stored sources; add it to "
+          "ssl-bundle is not allowed for stored sources; add it to "
               + "highwater.egress.stored-sources.ssl-bundles");
     }
     try {
       bundles.getBundle(name);
     } catch (NoSuchSslBundleException e) {
       throw new UnusableBundleException(
-          "ssl-bundle \""
-              + name
-              + "\" does not exist; define it under spring.ssl.bundle.pem or spring.ssl.bundle.jks");
+          "ssl-bundle does not exist; define it under spring.ssl.bundle.pem or spring.ssl.bundle.jks");
     }
     // Handlers cannot be removed, so add one per name. Without a handler, Spring warns that the
     // reload has no effect.

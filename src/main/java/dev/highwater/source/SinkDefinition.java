@@ -1,7 +1,5 @@
 package dev.highwater.source;
 
-import static dev.highwater.config.SettingDescription.uniform;
-
 import dev.highwater.config.Setting;
 import dev.highwater.rules.FilterRuleSettings;
 import dev.highwater.rules.HookFilter;
@@ -57,10 +55,9 @@ public record SinkDefinition(
     return common.version() != null || common.debounce() != null;
   }
 
-  /** Whether one of the type's settings, or any below it, is present in any spelling. */
+  /** Whether one of the type's settings, or any below it, is present. */
   public boolean has(String setting) {
-    return settings.keySet().stream()
-        .anyMatch(key -> uniform(setting).equals(uniform(key.split("[.\\[]", 2)[0])));
+    return settings.keySet().stream().anyMatch(key -> setting.equals(key.split("[.\\[]", 2)[0]));
   }
 
   /** Omits the settings, which may hold secrets. */

@@ -1,5 +1,6 @@
 package dev.highwater.source;
 
+import dev.highwater.config.SettingsErrorMasker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,9 @@ public final class SourceConfigurationException extends RuntimeException {
   }
 
   public SourceConfigurationException(String key, String problem, @Nullable Throwable cause) {
-    super(key + ": " + problem, cause);
-    this.key = key;
+    String shown = SettingsErrorMasker.maskName(key);
+    super(shown + ": " + problem, cause);
+    this.key = shown;
     this.problem = problem;
   }
 

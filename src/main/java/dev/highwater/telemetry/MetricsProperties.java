@@ -27,10 +27,7 @@ record MetricsProperties(@DefaultValue List<String> detail) {
     for (String tenant : detail) {
       if (!SourceRef.isName(tenant)) {
         throw new IllegalArgumentException(
-            "highwater.metrics.detail must name tenants, and \""
-                + tenant
-                + "\" is not a valid name: "
-                + SourceRef.NAME_RULE);
+            "highwater.metrics.detail must name tenants: " + SourceRef.NAME_RULE);
       }
     }
   }

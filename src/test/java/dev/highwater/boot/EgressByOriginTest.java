@@ -166,15 +166,15 @@ class EgressByOriginTest {
 
   @ParameterizedTest
   @CsvSource({
-    "localhost:3000, localhost",
-    "10.1.2.3:80, 10.1.2.3",
-    "[::1]:3000, ::1",
-    "https://user:secret@orders.internal/hooks, orders.internal"
+    "localhost:3000",
+    "10.1.2.3:80",
+    "[::1]:3000",
+    "https://user:secret@orders.internal/hooks"
   })
-  void anEntryWithAPortOrAsAUrlIsRefusedWithWhatToWrite(String entry, String host) {
+  void anEntryWithAPortOrAsAUrlIsRefusedWithWhatToWrite(String entry) {
     assertThatThrownBy(() -> properties("stored-sources.allow[0]=" + entry))
         .rootCause()
-        .hasMessageEndingWith("write only " + host);
+        .hasMessageEndingWith("write only the host");
   }
 
   @Test

@@ -30,8 +30,7 @@ class StartFailureIT {
     assertThat(result.lines)
         .singleElement()
         .asString()
-        .startsWith(
-            "highwater cannot start: highwater.flux-capacitor (command line) is not a setting");
+        .startsWith("highwater cannot start: highwater.(hidden) (command line) is not a setting");
   }
 
   @Test
@@ -76,7 +75,8 @@ class StartFailureIT {
 
     ProcessResult result = run(List.of("sh", "-c", script), List.of(), Map.of("LC_ALL", "C"));
 
-    assertThat(result.lines).last().asString().contains("zürich");
+    // A variable that cannot be decoded is refused before its value is compared.
+    assertThat(result.lines).last().asString().endsWith("must be one of local, dual");
   }
 
   private record ProcessResult(int status, List<String> lines) {}

@@ -127,8 +127,8 @@ class SettingsFileLimitsTest {
     var placeholders = new PlaceholderExpander(environment);
 
     assertThat(placeholders.resolve("a", "${l1}")).isEqualTo("lol".repeat(9));
-    assertThatThrownBy(() -> placeholders.resolve("a", "${l12}"))
-        .hasMessageStartingWith("a: " + EXPANDS);
+    assertThatThrownBy(() -> placeholders.resolve("secrets", "${l12}"))
+        .hasMessageStartingWith("secrets: " + EXPANDS);
   }
 
   @Test

@@ -100,7 +100,7 @@ class SettingsFilesTest {
   @ParameterizedTest
   @CsvSource({
     "mine.yml, UTF-8, 'a: 1\nb: [', 'is not YAML: expected the node content, but found'",
-    "mine.yml, UTF-8, 'a: 1\na: 2', 'is not YAML: found duplicate key a in line 2, column 1'",
+    "mine.yml, UTF-8, 'a: 1\na: 2', 'is not YAML: found duplicate key (hidden) in line 2, column 1'",
     "mine.yml, UTF-8, 'a: 1\nb: *Xy12', 'is not YAML: found undefined alias in line 2, column 4'",
     "mine.yml, UTF-8, 'a: !Xy12', 'is not YAML: could not determine a constructor for the tag in'",
     "mine.yml, UTF-8, 'a: !x!Xy12', 'is not YAML: found undefined tag in line 1, column 4'",

@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.util.unit.DataSize;
 
 @Tag("fast")
@@ -115,7 +116,8 @@ class ValueParsingBindHandlerTest {
               "root",
               Bindable.of(Everything.class),
               new ValueParsingBindHandler(
-                  new NoUnboundElementsBindHandler(BindHandler.DEFAULT), null));
+                  new NoUnboundElementsBindHandler(BindHandler.DEFAULT),
+                  new PlaceholderExpander(new StandardEnvironment())));
     } catch (BindException e) {
       throw new AssertionError("the binder refuses " + settings, e);
     }

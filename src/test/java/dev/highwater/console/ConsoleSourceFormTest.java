@@ -269,7 +269,7 @@ class ConsoleSourceFormTest {
     create(
         "form-edit",
         """
-        {'type':'Bearer','secrets':['first','second'],'maxBody':'1MB','dedupe':'none','response':{'body':''},
+        {'type':'Bearer','secrets':['first','second'],'max-body':'1MB','dedupe':'none','response':{'body':''},
          'methods':'PUT, PATCH','sinks':[{'name':'a','type':'http','url':'URL','permanent-statuses':[],
           'headers':{'X-Old':'old'},'basic':{'username':'u','password':'p'},'retry':{'delays':'1s, 2s'},
           'transform':{'body':'body'},

@@ -190,12 +190,12 @@ class ReloadTest extends ReloadingNodeFixture {
       bearer-token:hunter2 | below highwater.sources.x.sinks[0] in line 3, column | a space is missing after the colon
       bearer-token: abc,hunter2 | below highwater.sources.x.sinks[0] in line 3 | contains a comma
       secrets: [{hunter2}] | sinks[0].secrets[0] in line 3 | starts with { needs quotes
-      secrets: [{hunter2: x}] | settings.yml, line 3 | a secret is text
+      secrets: [{hunter2: x}] | settings.yml, line 3 | secrets must be a list
       headers: {Authorization:Bearer hunter2} | sinks[0].headers in line 3 | a space is missing
-      headers: {'Authorization:Bearer hunter2': ''} | Authorization:(hidden) is not a header name | a space may be missing
+      headers: {'Authorization:Bearer hunter2': ''} | settings.yml, line 3 | headers.(hidden) is not a header name
       transform.headers.X-Key: Bearer hunter2 | transform.headers.X-Key is invalid | needs quotes
       bearer-token: *hunter2 | line 3 | quote a value that starts with *
-      retry.attempts: 5 bearer-token:hunter2 | settings.yml, line 3 | a comma or line break
+      retry.attempts: 5 bearer-token:hunter2 | settings.yml, line 3 | retry.attempts: must be a positive number
       bearer-tokn: hunter2 | bearer-tokn is not a setting | valid settings: basic, bearer-token
       """)
   void aTypoNextToASecretIsStillExplained(String setting, String place, String cause)

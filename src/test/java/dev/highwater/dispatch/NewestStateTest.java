@@ -983,7 +983,7 @@ class NewestStateTest extends KeyedOrderFixture {
           order-by=source;debounce.quiet=5s;debounce.at-most=1s | must not be shorter
           order-by=source;version=updated_at                    | version must be body:<path>
           order-by=source;version=body:$..v                     | more than one value
-          order-by=source;version=header:two words              | version: "two words" is not a valid header name
+          order-by=source;version=header:two words              | version does not have a valid header name
           order-by=source;version=header:Authorization          | can hold credentials
           order-by=source;version=cel:body.v +                  | version is invalid at line 1
           order-by=source;version=cel:body.v > 1                | version must give a number, a timestamp or [version, rank]

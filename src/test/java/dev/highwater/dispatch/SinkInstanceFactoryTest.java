@@ -44,7 +44,7 @@ class SinkInstanceFactoryTest {
     assertThatThrownBy(() -> prepare(sink("main", "htpp")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "sink main of source default/stripe has the unknown type \"htpp\"; supported "
+            "sink main of source default/stripe has an unknown type; supported "
                 + "types: http, log");
   }
 

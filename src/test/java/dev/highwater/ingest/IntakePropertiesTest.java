@@ -89,7 +89,6 @@ class IntakePropertiesTest {
     assertThatThrownBy(
             () -> bound(Map.of("highwater.intake.trusted-proxies", "10.0.0.0/8, proxy.internal")))
         .rootCause()
-        .hasMessageContaining(
-            "highwater.intake.trusted-proxies[1]: \"proxy.internal\" is not a range of addresses");
+        .hasMessageContaining("highwater.intake.trusted-proxies[1]: is not a range of addresses");
   }
 }

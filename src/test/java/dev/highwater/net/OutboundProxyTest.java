@@ -97,7 +97,7 @@ class OutboundProxyTest {
   void namesAnInvalidNoProxyEntry(String entry) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> OutboundProxy.of("proxy:1", "", "", List.of(entry), List.of()))
-        .withMessageStartingWith("highwater.egress.proxy.no-proxy: \"" + entry + "\"");
+        .withMessageStartingWith("highwater.egress.proxy.no-proxy has an entry that is not");
   }
 
   @Test

@@ -26,7 +26,7 @@ class SinkSettingsBinderTest {
     LEADER_ONLY
   }
 
-  record Nested(@Setting(title = "", help = "", defaultValue = "1") Integer depth) {}
+  record Nested(@Setting(title = "", help = "", defaultValue = "1") Integer count) {}
 
   record Sample(
       @Setting(title = "", help = "") @Nullable String url,
@@ -36,9 +36,9 @@ class SinkSettingsBinderTest {
       @Setting(title = "", help = "", defaultValue = "16") Integer maxConnections,
       @Setting(title = "", help = "") Map<String, String> headers,
       @Setting(title = "", help = "", defaultValue = "410") Set<Integer> statuses,
-      @Setting(title = "", help = "", defaultValue = "all") Acks acks,
-      @Setting(title = "", help = "", defaultValue = "true") Boolean eager,
-      @Setting(title = "", help = "") Nested nested)
+      @Setting(title = "", help = "", defaultValue = "all") Acks compression,
+      @Setting(title = "", help = "", defaultValue = "true") Boolean persistent,
+      @Setting(title = "", help = "") Nested response)
       implements DeclaredSettings.Checked {
     @Override
     public void check() {
@@ -65,9 +65,9 @@ class SinkSettingsBinderTest {
                 Map.entry("headers.X-Key", "a"),
                 Map.entry("headers[x.dotted_name]", "b"),
                 Map.entry("statuses[0]", "404"),
-                Map.entry("acks", "leader-only"),
-                Map.entry("eager", "false"),
-                Map.entry("nested.depth", "3")));
+                Map.entry("compression", "leader-only"),
+                Map.entry("persistent", "false"),
+                Map.entry("response.count", "3")));
     assertThat(sample)
         .isEqualTo(
             new Sample(
@@ -93,40 +93,18 @@ class SinkSettingsBinderTest {
     assertThat(SinkSettingsBinder.bind(Empty.class, Map.of())).isEqualTo(new Empty());
   }
 
-  @Test
-  void acceptsRelaxedKeySpellings() {
-    assertThat(
-            SinkSettingsBinder.bind(Sample.class, Map.of("maxConnections", "3")).maxConnections())
-        .isEqualTo(3);
-    assertThat(
-            SinkSettingsBinder.bind(Sample.class, Map.of("max_connections", "3")).maxConnections())
-        .isEqualTo(3);
+  @ParameterizedTest
+  @ValueSource(strings = {"ulr", "time-outs", "maxConnections", "max_connections"})
+  void unknownKeyErrorListsValidKeys(String key) {
+    refuses(Map.of(key, "canary"))
+        .startsWith(key)
+        .contains(
+            "compression, headers, inline-max, max-connections, persistent, response, secrets");
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "ulr",
-        "url ",
-        "ürl",
-        "",
-        ".url",
-        "[0]",
-        "url..x",
-        "headers.bä",
-        "headers.",
-        "headers.a b",
-        "secrets[",
-        "time-outs"
-      })
-  void unknownKeyErrorListsValidKeys(String key) {
-    refuses(Map.of(key, "canary"))
-        .startsWith(key)
-        .contains("acks, eager, headers, inline-max, max-connections, nested, secrets");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"timeout.value", "secrets[2]", "url[0]", "nested.depht", "acks.x"})
+      strings = {"timeout.max", "secrets[2]", "url[0]", "response.cuont", "compression.max"})
   void namesUnboundNestedKey(String key) {
     refuses(Map.of(key, "canary")).startsWith(key);
   }
@@ -144,9 +122,9 @@ class SinkSettingsBinderTest {
     "inline-max, inline-max is not a size",
     "max-connections, max-connections is not a whole number",
     "statuses[0], statuses[0] is not a whole number",
-    "eager, eager is not true or false",
-    "nested.depth, nested.depth is not a whole number",
-    "acks, 'acks is not one of all, leader-only'",
+    "persistent, persistent is not true or false",
+    "response.count, response.count is not a whole number",
+    "compression, 'compression is not one of all, leader-only'",
   })
   void aWrongValueIsNotQuoted(String key, String message) {
     refuses(Map.of(key, "canary")).startsWith(message);

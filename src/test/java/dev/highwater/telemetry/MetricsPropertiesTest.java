@@ -15,8 +15,7 @@ class MetricsPropertiesTest {
     assertThat(new MetricsProperties(List.of("acme", "acme", "globex")).detail())
         .containsExactly("acme", "globex");
     assertThatThrownBy(() -> new MetricsProperties(List.of("*")))
-        .hasMessageStartingWith(
-            "highwater.metrics.detail must name tenants, and \"*\" is not a valid name");
+        .hasMessageStartingWith("highwater.metrics.detail must name tenants: use 1 to 63");
   }
 
   @Test

@@ -52,7 +52,7 @@ final class IneffectiveSettingsCheck {
                             text.contains("${" + name + "}") || text.contains("${" + name + ":")))
         .map(
             name ->
-                SettingsErrorMasker.maskName("--" + name)
+                SettingsErrorMasker.maskOption("--" + name)
                     + " is not a setting, and no placeholder refers to it")
         .toList();
   }

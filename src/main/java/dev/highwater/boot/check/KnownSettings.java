@@ -5,6 +5,13 @@ import dev.highwater.boot.check.SettingNameTree.Keyed;
 import dev.highwater.boot.check.SettingNameTree.Leaf;
 import dev.highwater.boot.check.SettingNameTree.Open;
 import dev.highwater.boot.check.SettingNameTree.Section;
+import dev.highwater.config.DeclaredSettings;
+import dev.highwater.config.SettingDescription;
+import dev.highwater.config.SettingsErrorMasker;
+import dev.highwater.sink.CommonSinkSettings;
+import dev.highwater.sink.SinkTypes;
+import dev.highwater.source.SinkDefinition;
+import dev.highwater.source.config.SourceProperties;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
@@ -31,11 +38,28 @@ import org.springframework.util.ClassUtils;
  * own settings declares its prefix in {@code additional-spring-configuration-metadata.json} and
  * rejects unknown names itself.
  */
-public final class KnownSettings {
+public final class KnownSettings implements SettingsErrorMasker.Vocabulary {
   public static final String ROOT = "highwater";
   private static final String METADATA = "META-INF/spring-configuration-metadata.json";
 
-  private KnownSettings() {}
+  @Override
+  public Stream<String> names() {
+    ClassLoader loader = getClass().getClassLoader();
+    return Stream.of(
+            Stream.of(ROOT, "pen"),
+            load(loader).names(),
+            new SpringSettingNames(loader).parts(),
+            namesIn(DeclaredSettings.describe(SourceProperties.class)),
+            namesIn(DeclaredSettings.describe(SinkDefinition.Identity.class)),
+            namesIn(DeclaredSettings.describe(CommonSinkSettings.class)),
+            namesIn(SinkTypes.ALL))
+        .flatMap(names -> names);
+  }
+
+  private static Stream<String> namesIn(List<SettingDescription> settings) {
+    return settings.stream()
+        .flatMap(one -> Stream.concat(Stream.of(one.name()), namesIn(one.fields())));
+  }
 
   /** Reads the metadata of every jar. The tree is not modified afterwards. */
   static SettingNameTree load(ClassLoader loader) {

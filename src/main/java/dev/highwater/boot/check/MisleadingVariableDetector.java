@@ -29,7 +29,8 @@ record MisleadingVariableDetector(ConfigurableEnvironment environment, SettingNa
 
   /**
    * Spring also looks for a name with an underscore for every dash. That cannot spell a dash in a
-   * chosen name, and it does not list the keys of a map in that spelling.
+   * chosen name, and it does not list the keys of a map in that spelling. Sources and tenants are
+   * not read by Spring.
    */
   private boolean isReadWithUnderscores(String written, List<Step> steps) {
     int end = steps.size();
@@ -38,7 +39,8 @@ record MisleadingVariableDetector(ConfigurableEnvironment environment, SettingNa
     }
     String entry = nameOf(steps.subList(0, end));
     int length = end + 1;
-    return written.equals(asVariable(nameOf(steps).replace('-', '_')))
+    return !entry.matches("highwater\\.(sources|tenants)\\..*")
+        && written.equals(asVariable(nameOf(steps).replace('-', '_')))
         && !entry.contains("-")
         && (end == 0
             || namesInFiles()
@@ -51,10 +53,7 @@ record MisleadingVariableDetector(ConfigurableEnvironment environment, SettingNa
   }
 
   private Stream<String> namesInFiles() {
-    return environment.getPropertySources().stream()
-        .map(
-            source ->
-                source instanceof UnlistedSourcesPropertySource file ? file.getSource() : source)
+    return UnlistedSourcesPropertySource.listed(environment).stream()
         .flatMap(
             source ->
                 source instanceof OriginTrackedMapPropertySource file

@@ -2,9 +2,9 @@ package dev.highwater.boot.check;
 
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SettingOrigin;
+import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +29,8 @@ final class MisreadSettingsCheck {
           Pattern.compile(
               "highwater\\.((tenants\\.[^.\\[]+\\.)?sources|access\\.tokens|notifications\\.targets)\\.[^.\\[]+"));
 
-  private static final Pattern SOURCE = Pattern.compile(".*\\.sources\\.[^.]+");
+  private static final Pattern TRACE_HEADER =
+      Pattern.compile("highwater\\.traces\\.headers\\.[\\w.-]*+[^\\w.\\[-].*");
   private static final Pattern DROPPED = Pattern.compile("[^\\w.-]");
   private static final Pattern SINK_SECRETS =
       Pattern.compile("highwater\\..*\\.sinks\\[\\d+]\\.secrets");
@@ -41,7 +42,6 @@ final class MisreadSettingsCheck {
   private final PlaceholderExpander placeholders;
   private final Set<String> errors = new LinkedHashSet<>();
   private final Set<String> variables = new TreeSet<>();
-  private final Set<String> entriesWithType = new HashSet<>();
 
   /** The spellings of each entry, by its name without dashes. */
   private final Map<String, Set<String>> spellings = new TreeMap<>();
@@ -53,15 +53,13 @@ final class MisreadSettingsCheck {
   /** One message for each flaw, without any value. */
   static List<String> errors(ConfigurableEnvironment environment) {
     var check = new MisreadSettingsCheck(environment);
-    for (PropertySource<?> source : environment.getPropertySources()) {
-      Object whole =
-          source instanceof UnlistedSourcesPropertySource file ? file.getSource() : source;
-      if (whole instanceof SystemEnvironmentPropertySource variables) {
-        check.variables.addAll(List.of(variables.getPropertyNames()));
-      } else if (whole instanceof EnumerablePropertySource<?> listed) {
-        for (String name : listed.getPropertyNames()) {
-          check.checkName(name, listed);
-          check.checkValue(name, listed);
+    for (EnumerablePropertySource<?> source : UnlistedSourcesPropertySource.listed(environment)) {
+      for (String name : source.getPropertyNames()) {
+        if (source instanceof SystemEnvironmentPropertySource) {
+          check.variables.add(name);
+        } else {
+          check.checkName(name, source);
+          check.checkValue(name, source);
         }
       }
     }
@@ -70,6 +68,11 @@ final class MisreadSettingsCheck {
   }
 
   private void checkName(String name, PropertySource<?> source) {
+    if (TRACE_HEADER.matcher(name).matches()) {
+      errors.add(
+          located("highwater.traces.headers", name, source)
+              + " has a name with an unusual character; if that is meant, write it as \"[name]\"");
+    }
     for (Pattern kind : ENTRIES) {
       Matcher found = kind.matcher(name);
       if (found.lookingAt()) {
@@ -77,9 +80,6 @@ final class MisreadSettingsCheck {
         if (spellings.computeIfAbsent(entry.replace("-", ""), _ -> new TreeSet<>()).add(entry)
             && DROPPED.matcher(entry).find()) {
           errors.add(located(entry, name, source) + " must have only a-z, 0-9 and - in its name");
-        }
-        if (name.equalsIgnoreCase(entry + ".type")) {
-          entriesWithType.add(entry);
         }
       }
     }
@@ -101,13 +101,10 @@ final class MisreadSettingsCheck {
     }
   }
 
-  /** The binder takes names that differ only in dashes for one, unless each is defined in full. */
+  /** A variable cannot tell names apart that differ only in dashes. */
   private void checkTwins(Set<String> twins) {
     String first = twins.iterator().next();
     String problem = String.join(" and ", twins) + " differ only in dashes, so ";
-    if (SOURCE.matcher(first).matches() && !entriesWithType.containsAll(twins)) {
-      errors.add(problem + "they would share settings; use one spelling, or give each its type");
-    }
     String prefix = UnknownSettingsCheck.asVariable(first) + "_";
     variables.stream()
         .filter(variable -> variable.toUpperCase(Locale.ROOT).startsWith(prefix))
@@ -118,6 +115,7 @@ final class MisreadSettingsCheck {
   }
 
   private static String located(String shown, String name, PropertySource<?> source) {
-    return shown + SettingOrigin.inParentheses(OriginLookup.getOrigin(source, name));
+    return SettingsErrorMasker.maskName(shown)
+        + SettingOrigin.inParentheses(OriginLookup.getOrigin(source, name));
   }
 }

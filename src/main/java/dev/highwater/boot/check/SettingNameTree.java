@@ -1,5 +1,7 @@
 package dev.highwater.boot.check;
 
+import static dev.highwater.config.SettingsErrorMasker.distance;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -109,6 +111,18 @@ sealed interface SettingNameTree {
     };
   }
 
+  /** All names at any depth. */
+  default Stream<String> names() {
+    return switch (this) {
+      case Open _, Leaf _ -> Stream.empty();
+      case Keyed(SettingNameTree value) -> value.names();
+      case Indexed(SettingNameTree element) -> element.names();
+      case Section section ->
+          section.children.values().stream()
+              .flatMap(child -> Stream.concat(Stream.of(child.name), child.node.names()));
+    };
+  }
+
   /**
    * A step in the name of a setting.
    *
@@ -214,30 +228,6 @@ sealed interface SettingNameTree {
         .min(Comparator.comparingInt(child -> distance(written, child.getKey())))
         .map(child -> path + '.' + child.getValue().name)
         .orElse(null);
-  }
-
-  /** Edit distance, counting a swap of adjacent letters as one edit. */
-  private static int distance(String a, String b) {
-    int[][] cost = new int[a.length() + 1][b.length() + 1];
-    for (int i = 0; i <= a.length(); i++) {
-      for (int j = 0; j <= b.length(); j++) {
-        if (i == 0 || j == 0) {
-          cost[i][j] = i + j;
-          continue;
-        }
-        boolean same = a.charAt(i - 1) == b.charAt(j - 1);
-        cost[i][j] =
-            Math.min(
-                cost[i - 1][j - 1] + (same ? 0 : 1), Math.min(cost[i - 1][j], cost[i][j - 1]) + 1);
-        if (i > 1
-            && j > 1
-            && a.charAt(i - 1) == b.charAt(j - 2)
-            && a.charAt(i - 2) == b.charAt(j - 1)) {
-          cost[i][j] = Math.min(cost[i][j], cost[i - 2][j - 2] + 1);
-        }
-      }
-    }
-    return cost[a.length()][b.length()];
   }
 
   private static String uniform(String name) {

@@ -10,11 +10,11 @@ import dev.highwater.config.InvalidSettingException.UnknownKeyException;
 import dev.highwater.config.PlaceholderExpander;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.SettingDescription;
+import dev.highwater.config.SettingLocator;
 import dev.highwater.config.SettingOrigin;
 import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnreadableSecretException;
 import dev.highwater.dispatch.InvalidSinkException;
-import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkTypes;
 import dev.highwater.source.SinkDefinition;
@@ -50,7 +50,7 @@ final class SettingsFileCheck {
 
   private final IsolatedSettings settings;
   private final Map<String, String> written;
-  private final SettingsErrorMasker masker;
+  private final SettingLocator locator;
   private final List<StandIn> standIns = new ArrayList<>();
 
   /**
@@ -64,7 +64,7 @@ final class SettingsFileCheck {
   SettingsFileCheck(IsolatedSettings settings) {
     this.settings = settings;
     this.written = settings.values();
-    this.masker = SettingsErrorMasker.of(settings.environment());
+    this.locator = new SettingLocator(settings.environment());
   }
 
   /** The errors of settings that have all their variables and files. */
@@ -73,7 +73,7 @@ final class SettingsFileCheck {
     validateAll(
         UnknownSettingsCheck.unknown(
             settings.environment(), KnownSettings.load(getClass().getClassLoader())));
-    return maskedErrors();
+    return locatedErrors();
   }
 
   /** Checks the loaded file, with stand-ins for the variables and files that are not at hand. */
@@ -93,8 +93,8 @@ final class SettingsFileCheck {
     return new Report(
         hasOwn ? Math.max(sources, count(SOURCE_TYPE)) : 0,
         Math.max(sinks, count(SINK_TYPE)),
-        maskedErrors(),
-        warnings.stream().limit(MAX_ERRORS).map(masker::mask).toList(),
+        locatedErrors(),
+        warnings.stream().limit(MAX_ERRORS).toList(),
         standIns.stream()
             .flatMap(one -> one.references().stream().map(text -> shown(one.key(), text)))
             .toList());
@@ -114,14 +114,14 @@ final class SettingsFileCheck {
     }
   }
 
-  private List<String> maskedErrors() {
-    return errors.stream().limit(MAX_ERRORS).map(masker::explain).toList();
+  private List<String> locatedErrors() {
+    return errors.stream().limit(MAX_ERRORS).map(locator::locate).toList();
   }
 
   /** A secret may have been typed in place of its file's path. */
   private Reference shown(String key, String text) {
     boolean isBarePath = !text.startsWith("${") && !SecretResolver.namesFile(text);
-    return new Reference(key, isBarePath ? masker.mask(text) : text);
+    return new Reference(key, isBarePath ? SettingsErrorMasker.HIDDEN : text);
   }
 
   private int count(Pattern keys) {
@@ -169,12 +169,16 @@ final class SettingsFileCheck {
   }
 
   private void validate(Runnable step) {
+    Set<String> removed = new HashSet<>();
     for (var failure = failureOf(step); failure != null; failure = failureOf(step)) {
       String error = describe(failure);
       StandIn blamed = blamedFor(failure, error);
       if (blamed == null || !blamed.advance(settings)) {
         Matcher found = PART.matcher(error);
         String part = found.find() ? found.group() : null;
+        if (part != null && !removed.add(uniform(part))) {
+          return; // Its variables and arguments cannot be removed, and are incomplete alone.
+        }
         report(error, blamed, part);
         if (part == null
             || errors.size() >= MAX_ERRORS
@@ -189,9 +193,9 @@ final class SettingsFileCheck {
   /** Takes an error that no form of a stand-in avoids. */
   private void report(String error, @Nullable StandIn blamed, @Nullable String part) {
     if (blamed == null) {
-      errors.add(error);
+      errors.add(locator.locate(error));
     } else if (conflicts.containsKey(blamed)) {
-      errors.add(conflicts.getOrDefault(blamed, error));
+      errors.add(locator.locate(conflicts.getOrDefault(blamed, error)));
     } else if (blamed.isPartial()) {
       errors.add(
           located(blamed.key())
@@ -240,25 +244,13 @@ final class SettingsFileCheck {
   /** Names a sink's setting by its whole key, as other errors do. */
   private String describe(RuntimeException failure) {
     if (failure instanceof InvalidSinkException invalid) {
-      String key = keyOfSink(invalid.source(), invalid.sink());
+      String key =
+          locator.keyOfSink(invalid.source().tenant(), invalid.source().name(), invalid.sink());
       if (key != null) {
         return StartFailureReporter.oneLine(invalid.messageAt(key));
       }
     }
     return StartFailureReporter.explain(failure);
-  }
-
-  private @Nullable String keyOfSink(SourceRef source, String sink) {
-    String tenant = source.tenant();
-    String prefix = "(tenants\\." + tenant + "\\.)" + (tenant.equals("default") ? "?" : "");
-    var name =
-        Pattern.compile(
-            "highwater\\." + prefix + "sources\\." + source.name() + "\\.sinks\\[\\d+]\\.name");
-    return written.keySet().stream()
-        .filter(key -> name.matcher(key).matches() && sink.equals(written.get(key)))
-        .map(key -> key.substring(0, key.length() - ".name".length()))
-        .findFirst()
-        .orElse(null);
   }
 
   /** The stand-in whose setting the error begins with, or else a neighbour that it mentions. */

@@ -1,7 +1,6 @@
 package dev.highwater.boot.check;
 
 import dev.highwater.cli.SettingsChecker;
-import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.Utf8Variables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +76,7 @@ final class SettingsFileChecker implements SettingsChecker {
         reports.add(run(file, isChosen ? null : own == null ? List.of() : own.inEffect()));
       }
     } catch (IOException | RuntimeException e) {
-      return failed(SettingsErrorMasker.of(Map.of()).explain(StartFailureReporter.explain(e)));
+      return failed(StartFailureReporter.explain(e));
     } catch (StackOverflowError _) {
       return failed("a setting is nested too deeply");
     }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,6 +52,11 @@ final class SpringSettingNames {
     return names.contains(name)
         || open.stream().anyMatch(map -> name.startsWith(map + ".") || name.startsWith(map + "["))
         || (isEmpty && names.stream().anyMatch(known -> known.startsWith(name + ".")));
+  }
+
+  /** The names between the dots of all settings. */
+  Stream<String> parts() {
+    return names.stream().flatMap(name -> Stream.of(name.split("\\.")));
   }
 
   static String uniform(String name) {

@@ -1,6 +1,6 @@
 package dev.highwater.boot.check;
 
-import dev.highwater.config.SecretNames;
+import dev.highwater.config.SettingLocator;
 import dev.highwater.config.SettingOrigin;
 import dev.highwater.config.SettingsErrorMasker;
 import java.io.IOException;
@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -69,25 +68,36 @@ public final class StartFailureReporter implements SpringBootExceptionReporter {
   public boolean reportException(Throwable failure) {
     hasReported = true;
     String reason = reason(failure);
-    SettingsErrorMasker secrets =
-        context == null
-            ? SettingsErrorMasker.of(Map.of())
-            : SettingsErrorMasker.of(context.getEnvironment());
     Log log = LogFactory.getLog(StartFailureReporter.class);
-    String trace = stackTraceOf(failure);
     if (reason != null) {
-      System.err.println("highwater cannot start: " + secrets.explain(oneLine(reason)));
+      String line = oneLine(reason);
+      System.err.println(
+          "highwater cannot start: "
+              + (context == null
+                  ? line
+                  : new SettingLocator(context.getEnvironment()).locate(line)));
       if (log.isDebugEnabled()) {
-        log.debug("Startup failed: " + secrets.mask(trace));
+        // Without the messages of the causes, which may quote a part of a value.
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+        log.debug(
+            Stream.of(cause.getStackTrace())
+                .map(frame -> "\n\tat " + frame)
+                .collect(
+                    Collectors.joining("", "Startup failed: " + cause.getClass().getName(), "")));
       }
       return true;
     }
-    String masked = secrets.mask(trace);
+    String trace = stackTraceOf(failure);
+    String masked = withoutValues(trace);
     if (masked.equals(trace)) {
       return false;
     }
     log.error("Startup failed: " + masked);
     return true;
+  }
+
+  private String withoutValues(String text) {
+    return context == null ? text : SettingsErrorMasker.maskValues(text, context.getEnvironment());
   }
 
   /** Prints why a check ended, unless its start failed, which has been reported. */
@@ -156,24 +166,15 @@ public final class StartFailureReporter implements SpringBootExceptionReporter {
     if (property == null) {
       return binding.getName() + " cannot be read as " + typeOf(binding);
     }
-    // A value in place of a section may be its credential, such as a target's Slack URL.
-    Class<?> type = binding.getTarget().getType().resolve(Object.class);
-    boolean hidden =
-        type.isRecord() || type == Map.class || isSecret(property.getName().toString());
-    return property.getName()
+    return SettingsErrorMasker.maskName(property.getName().toString())
         + SettingOrigin.inParentheses(property.getOrigin())
         + " must be "
-        + typeOf(binding)
-        + (hidden ? "" : ", not " + property.getValue());
+        + typeOf(binding);
   }
 
   private static @Nullable String fromInvalidValue(Throwable cause) {
     return cause instanceof InvalidConfigurationPropertyValueException invalid
-        ? invalid.getName()
-            + " cannot be "
-            + (isSecret(invalid.getName()) ? "the given value" : invalid.getValue())
-            + ": "
-            + invalid.getReason()
+        ? invalid.getName() + " cannot have this value: " + invalid.getReason()
         : null;
   }
 
@@ -188,10 +189,6 @@ public final class StartFailureReporter implements SpringBootExceptionReporter {
     return String.valueOf(cause.getMessage()).startsWith("SSL is enabled but no trust material")
         ? "a port has TLS settings but no certificate; set bundle, certificate or key-store in server.ssl or management.server.ssl. With any TLS setting of its own, the operator port inherits none"
         : null;
-  }
-
-  private static boolean isSecret(String name) {
-    return SecretNames.suggestsSecret(name) || name.contains("key");
   }
 
   private static String typeOf(BindException binding) {
@@ -246,13 +243,15 @@ public final class StartFailureReporter implements SpringBootExceptionReporter {
         .map(analyzer -> analyzer.analyze(failure))
         .filter(Objects::nonNull)
         .findFirst()
-        .map(analysis -> analysis.getDescription())
+        .map(analysis -> withoutValues(analysis.getDescription()))
         .orElse(null);
   }
 
   static String oneLine(String reason) {
+    // An error about a server names its address, which may have a login.
     return ISO_DURATION
-        .matcher(reason)
+        .matcher(
+            reason.replaceAll("(?<=://)(?!user:password@)\\S+(?=@)", SettingsErrorMasker.HIDDEN))
         .replaceAll(StartFailureReporter::asWritten)
         .replaceAll("\\s+", " ")
         .strip();

@@ -7,6 +7,7 @@ import dev.highwater.boot.check.SettingNameTree.Mismatch;
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingOrigin;
+import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import dev.highwater.source.config.SourceProperties;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
@@ -202,7 +202,7 @@ public final class UnknownSettingsCheck
     }
     return miss == null
         ? null
-        : name
+        : SettingsErrorMasker.maskName(name.toString())
             + SettingOrigin.inParentheses(property == null ? null : property.getOrigin())
             + " is not a setting"
             + hint(parts, miss, known);
@@ -226,7 +226,7 @@ public final class UnknownSettingsCheck
     }
     return miss.suggestion() == null
         ? dottedNameHint(parts, depth, known)
-        : ", did you mean " + miss.suggestion() + "?";
+        : ", did you mean " + SettingsErrorMasker.maskName(miss.suggestion()) + "?";
   }
 
   /** Explains an unknown setting that comes from a name such as {@code shop.eu}. */
@@ -323,12 +323,7 @@ public final class UnknownSettingsCheck
 
   /** The values, as written, of the settings that have a placeholder. */
   static Stream<String> textsWithPlaceholders(ConfigurableEnvironment environment) {
-    return environment.getPropertySources().stream()
-        .map(
-            source ->
-                source instanceof UnlistedSourcesPropertySource file ? file.getSource() : source)
-        .filter(EnumerablePropertySource.class::isInstance)
-        .map(source -> (EnumerablePropertySource<?>) source)
+    return UnlistedSourcesPropertySource.listed(environment).stream()
         .flatMap(
             source ->
                 Stream.of(source.getPropertyNames())

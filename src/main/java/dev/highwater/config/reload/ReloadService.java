@@ -1,6 +1,6 @@
 package dev.highwater.config.reload;
 
-import dev.highwater.config.SettingsErrorMasker;
+import dev.highwater.config.SettingLocator;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.config.reload.ReloadStatus.SourceChanges;
 import dev.highwater.config.reload.ReloadStatus.State;
@@ -109,7 +109,7 @@ public final class ReloadService {
       settings = EnvironmentLoader.load(startup, files);
       status = load(settings, files, explicit);
     } catch (RuntimeException e) {
-      status = failed(SettingsErrorMasker.of(settings).explain(target.explain(e)));
+      status = failed(new SettingLocator(settings).locate(target.explain(e)));
     } catch (StackOverflowError _) {
       // Parsers recurse, so this is a fault of the file.
       status = failed("a setting is nested too deeply");
@@ -165,7 +165,6 @@ public final class ReloadService {
             ? Set.of()
             : new ReloadableSettings(settings).lostSince(new ReloadableSettings(running));
     return Stream.concat(lost.stream(), files.shortenedSecrets().stream())
-        .map(SettingsErrorMasker::maskName)
         .distinct()
         .sorted()
         .toList();

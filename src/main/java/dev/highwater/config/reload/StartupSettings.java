@@ -87,7 +87,7 @@ final class StartupSettings {
         .distinct()
         .filter(name -> !Objects.equals(values.get(name), other.values.get(name)))
         .map(ConfigurationPropertyName::toString)
-        .map(SettingsErrorMasker::maskName)
+        .map(SettingsErrorMasker::maskOption)
         .sorted()
         .toList();
   }

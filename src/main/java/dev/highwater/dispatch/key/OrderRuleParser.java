@@ -46,10 +46,7 @@ public final class OrderRuleParser {
       return new OrderRule.Computed(new SourceExpression(expression, source));
     }
     throw new IllegalArgumentException(
-        KEY
-            + " must be source, tenant, header:<name>, body:<path> or cel:<expression>, not \""
-            + text
-            + "\"");
+        KEY + " must be source, tenant, header:<name>, body:<path> or cel:<expression>");
   }
 
   /**
@@ -59,7 +56,7 @@ public final class OrderRuleParser {
    */
   public static String headerName(String setting, String name) {
     if (!ForwardedHeaderSelector.isToken(name)) {
-      throw new IllegalArgumentException(setting + ": \"" + name + "\" is not a valid header name");
+      throw new IllegalArgumentException(setting + " does not have a valid header name");
     }
     return name.toLowerCase(Locale.ROOT);
   }

@@ -37,10 +37,7 @@ public sealed interface VersionRule
       return new InHeader(name, source.secretLocations());
     }
     throw new IllegalArgumentException(
-        "version must be body:<path>, header:<name> or cel:<expression>, such as body:updated_at,"
-            + " not \""
-            + value.strip()
-            + "\"");
+        "version must be body:<path>, header:<name> or cel:<expression>, such as body:updated_at");
   }
 
   /** Changes with the setting, after which the remembered versions mean something else. */

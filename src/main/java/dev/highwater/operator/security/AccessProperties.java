@@ -80,8 +80,7 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
       } else if (!ISSUER.matcher(issuer).matches()) {
         throw new IllegalArgumentException(
             KEY
-                + "issuer must be a URI like https://login.example.com/realms/ops, not "
-                + issuer
+                + "issuer must be a URI like https://login.example.com/realms/ops"
                 + (issuer.startsWith("http:") ? "; plain http is allowed only for localhost" : ""));
       } else if (!hasRoles) {
         throw new IllegalArgumentException(

@@ -24,15 +24,14 @@ public sealed interface StorageLocation {
   /**
    * Parses a location.
    *
-   * @throws IllegalArgumentException if it is invalid; the message starts with the input
+   * @throws IllegalArgumentException if it is invalid; the message follows the name of the setting
    */
   static StorageLocation of(String text) {
     if (text.startsWith("s3:")) {
       var parts = S3.matcher(text);
       if (!parts.matches()) {
         throw new IllegalArgumentException(
-            text
-                + " is not of the form s3://bucket/prefix; a bucket has 3 to 63 lower-case letters, digits or ._-, and a prefix has letters, digits or /!_.*'()=-");
+            "is not of the form s3://bucket/prefix; a bucket has 3 to 63 lower-case letters, digits or ._-, and a prefix has letters, digits or /!_.*'()=-");
       }
       String prefix = parts.group(2) == null ? "" : parts.group(2).replaceAll("^/+|/+$", "");
       return new Bucket(parts.group(1), prefix.isEmpty() ? "" : prefix + "/");
@@ -43,10 +42,10 @@ public sealed interface StorageLocation {
         return new Directory(path);
       }
     } catch (InvalidPathException e) {
-      throw new IllegalArgumentException(text + " is not a valid path", e);
+      throw new IllegalArgumentException("is not a valid path", e);
     }
     throw new IllegalArgumentException(
-        text + " is neither an absolute path nor of the form s3://bucket/prefix");
+        "is neither an absolute path nor of the form s3://bucket/prefix");
   }
 
   /** Opens the store, which connects on first use. */

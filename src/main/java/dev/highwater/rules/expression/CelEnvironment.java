@@ -30,7 +30,6 @@ import dev.cel.runtime.CelRuntimeFactory;
 import dev.cel.runtime.CelRuntimeLibrary;
 import dev.cel.runtime.CelStandardFunctions;
 import dev.cel.runtime.standard.StringFunction.StringOverload;
-import dev.highwater.config.SecretShape;
 import dev.highwater.config.SettingsErrorMasker;
 import java.net.URLEncoder;
 import java.util.Arrays;
@@ -41,7 +40,6 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The variables and functions of the language. A function whose work or result can be much larger
@@ -249,7 +247,7 @@ final class CelEnvironment {
     } else if (contains(text, "\\{\\{\\s*\\.?(body|headers|query|event)\\b")) {
       hint = "; this is not a template, so join text with +, as in \"by \" + body.user";
     }
-    String shown = withoutSecret(message, text, kind);
+    String shown = withoutInput(message);
     if (hint.isEmpty() && kind == Expression.Kind.HEADER && !shown.equals(message)) {
       hint = "; fixed text needs quotes inside the expression, or belongs in headers";
     }
@@ -263,22 +261,13 @@ final class CelEnvironment {
 
   /**
    * CEL quotes the token at which it stopped, which is a piece of a credential if that lacks its
-   * quotes. Any word of a header may be one; elsewhere a plain word is a misspelt name.
+   * quotes. The position says as much.
    */
-  private static String withoutSecret(String message, String text, Expression.Kind kind) {
+  private static String withoutInput(String message) {
     Matcher quoted = QUOTED_INPUT.matcher(message);
-    if (!quoted.find()) {
-      return message;
-    }
-    String input = quoted.group();
-    boolean harmless =
-        !contains(input, "\\p{Alnum}")
-            || (kind != Expression.Kind.HEADER
-                && input.matches("\\W{0,4}[A-Za-z_]{1,19}\\W{0,4}")
-                && Stream.of(text.split("\\s+"))
-                    .filter(SecretShape::looksGenerated)
-                    .noneMatch(word -> word.contains(input.replaceAll("\\W", ""))));
-    return harmless ? message : message.substring(0, quoted.start()) + SettingsErrorMasker.HIDDEN;
+    return quoted.find() && contains(quoted.group(), "\\p{Alnum}")
+        ? message.substring(0, quoted.start()) + SettingsErrorMasker.HIDDEN
+        : message;
   }
 
   private static boolean contains(String text, String regex) {

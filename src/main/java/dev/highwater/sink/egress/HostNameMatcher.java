@@ -37,7 +37,7 @@ public final class HostNameMatcher {
           || !LABELS.matcher(normalized).matches()
           || NUMBER.matcher(normalized).matches()) {
         throw new IllegalArgumentException(
-            "\"" + name + "\" is not a host name such as orders.example or *.example");
+            "is not a host name such as orders.example or *.example");
       }
       (wildcard ? wildcardDomains : exact).add(normalized);
     }

@@ -1,7 +1,5 @@
 package dev.highwater.sink.http;
 
-import static dev.highwater.config.SettingDescription.uniform;
-
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.HostNames;
 import dev.highwater.net.OutboundProxy;
@@ -185,8 +183,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
    * Unless {@code max-connections} is written, further attempts start and wait for a connection.
    */
   private static SinkAttemptBounds bounds(SinkFactoryInput spec, HttpSinkSettings settings) {
-    return spec.settings().keySet().stream()
-            .anyMatch(key -> uniform(key).equals(uniform("max-connections")))
+    return spec.settings().containsKey("max-connections")
         ? new SinkAttemptBounds(settings.timeout(), settings.maxConnections())
         : SinkAttemptBounds.of(settings.timeout());
   }

@@ -6,6 +6,7 @@ import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.Setting;
 import dev.highwater.config.Setting.Kind;
 import dev.highwater.config.SettingValueParser;
+import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.sink.ForwardedHeaderSelector;
 import dev.highwater.sink.SharedSetting;
 import dev.highwater.sink.SignatureRenewal;
@@ -246,7 +247,8 @@ public record HttpSinkSettings(
     headers.forEach(
         (name, value) -> {
           require(
-              ForwardedHeaderSelector.isToken(name), "headers." + name + " is not a header name");
+              ForwardedHeaderSelector.isToken(name),
+              SettingsErrorMasker.maskName("headers." + name) + " is not a header name");
           require(
               name.equalsIgnoreCase("host") || !ForwardedHeaderSelector.isReserved(name),
               "headers." + name + " is reserved");

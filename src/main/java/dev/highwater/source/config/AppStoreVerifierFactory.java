@@ -62,7 +62,7 @@ final class AppStoreVerifierFactory {
                   case "sandbox" -> AppStoreRules.SANDBOX;
                   default ->
                       throw new SourceConfigurationException(
-                          key, "\"" + name + "\" is not known; use production or sandbox");
+                          key, "is not known; use production or sandbox");
                 })
         .collect(Collectors.toUnmodifiableSet());
   }

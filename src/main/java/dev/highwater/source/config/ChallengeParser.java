@@ -44,8 +44,7 @@ final class ChallengeParser {
             : properties.method().strip().toUpperCase(Locale.ROOT);
     if (!METHODS.contains(method)) {
       throw new SourceConfigurationException(
-          key + ".method",
-          "\"" + properties.method() + "\" is wrong; use GET, HEAD, OPTIONS or POST");
+          key + ".method", "is wrong; use GET, HEAD, OPTIONS or POST");
     }
     boolean post = method.equals("POST");
     if (post && rule.when() == null) {

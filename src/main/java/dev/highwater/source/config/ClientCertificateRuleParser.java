@@ -77,16 +77,14 @@ final class ClientCertificateRuleParser {
     try {
       return text == null ? null : CertificateSubjectPattern.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new SourceConfigurationException(
-          key + ".subject", "\"" + text + "\" " + e.getMessage(), e);
+      throw new SourceConfigurationException(key + ".subject", String.valueOf(e.getMessage()), e);
     }
   }
 
   private @Nullable String dnsName(@Nullable String text) {
     if (text != null && !HOST.matcher(text.toLowerCase(Locale.ROOT)).matches()) {
       throw new SourceConfigurationException(
-          key + ".dns-name",
-          "\"" + text + "\" is not the full name of a host; wildcards are not expanded");
+          key + ".dns-name", "is not the full name of a host; wildcards are not expanded");
     }
     return text;
   }
@@ -97,13 +95,13 @@ final class ClientCertificateRuleParser {
         return text;
       }
     } catch (URISyntaxException e) {
-      throw new SourceConfigurationException(key + ".uri", notAUri(text), e);
+      throw new SourceConfigurationException(key + ".uri", notAUri(), e);
     }
-    throw new SourceConfigurationException(key + ".uri", notAUri(text));
+    throw new SourceConfigurationException(key + ".uri", notAUri());
   }
 
-  private static String notAUri(String text) {
-    return "\"" + text + "\" is not a full URI such as spiffe://acme.example/partner";
+  private static String notAUri() {
+    return "is not a full URI such as spiffe://acme.example/partner";
   }
 
   private @Nullable String digest(String name, @Nullable String text) {
@@ -116,12 +114,12 @@ final class ClientCertificateRuleParser {
         return HexFormat.of().formatHex(bytes);
       }
     } catch (IllegalArgumentException e) {
-      throw new SourceConfigurationException(key + name, notADigest(text), e);
+      throw new SourceConfigurationException(key + name, notADigest(), e);
     }
-    throw new SourceConfigurationException(key + name, notADigest(text));
+    throw new SourceConfigurationException(key + name, notADigest());
   }
 
-  private static String notADigest(String text) {
-    return "\"" + text + "\" is not a SHA-256: 64 hex digits, with or without colons";
+  private static String notADigest() {
+    return "is not a SHA-256: 64 hex digits, with or without colons";
   }
 }

@@ -250,9 +250,7 @@ final class CustomSchemeParser {
       case "rfc3339" ->
           new TimestampRule(
               location, Duration.ofSeconds(1), tolerance, TimestampRule.Format.RFC_3339);
-      default ->
-          throw invalid(
-              ".timestamp.unit", "\"" + properties.unit() + "\" is wrong; use s, ms or rfc3339");
+      default -> throw invalid(".timestamp.unit", "is wrong; use s, ms or rfc3339");
     };
   }
 
@@ -271,8 +269,7 @@ final class CustomSchemeParser {
     try {
       template = SignedContentTemplate.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new SourceConfigurationException(
-          key + ".signed", "\"" + text + "\" is wrong: " + e.getMessage(), e);
+      throw new SourceConfigurationException(key + ".signed", "is wrong: " + e.getMessage(), e);
     }
     boolean hasSecret = template.parts().contains(new SignedContentTemplate.Part.Secret());
     if (hasSecret != (algorithm == SignatureAlgorithm.SHA256)) {
@@ -333,7 +330,7 @@ final class CustomSchemeParser {
     }
     if (properties.hash() != null) {
       if (!SettingValueParser.keyword(properties.hash()).equals("body")) {
-        throw invalid(".event-key.hash", "\"" + properties.hash() + "\" is wrong; use body");
+        throw invalid(".event-key.hash", "is wrong; use body");
       }
       keys.add(new DedupeKeySpec.BodyHash());
     }
@@ -354,9 +351,7 @@ final class CustomSchemeParser {
         String.join(", ", Stream.of(constants).map(CustomSchemeParser::kebabCase).toList());
     throw invalid(
         name,
-        (text == null || text.isEmpty() ? "is missing" : "\"" + text + "\" is not known")
-            + "; use one of "
-            + known);
+        (text == null || text.isEmpty() ? "is missing" : "is not known") + "; use one of " + known);
   }
 
   private static String kebabCase(Enum<?> constant) {

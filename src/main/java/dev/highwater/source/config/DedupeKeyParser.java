@@ -32,7 +32,7 @@ final class DedupeKeyParser {
 
   static DedupeKeySpec header(String key, String name) {
     if (name.isEmpty() || !name.chars().allMatch(DedupeKeyParser::isTokenCharacter)) {
-      throw new SourceConfigurationException(key, "\"" + name + "\" is not the name of a header");
+      throw new SourceConfigurationException(key, "is not the name of a header");
     }
     return new DedupeKeySpec.Header(name);
   }
@@ -53,8 +53,7 @@ final class DedupeKeyParser {
     try {
       return BodyPath.parseLenient(path);
     } catch (IllegalArgumentException e) {
-      throw new SourceConfigurationException(
-          key, "\"" + path + "\" is wrong: " + e.getMessage(), e);
+      throw new SourceConfigurationException(key, "is wrong: " + e.getMessage(), e);
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.highwater.source.config;
 
 import dev.highwater.config.Setting;
-import dev.highwater.config.SettingValueParser;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,6 @@ public record DedupeProperties(
         @Nullable Duration window,
     @Setting(title = "Key part", help = "Several values that form the key together.")
         @Nullable List<Part> join) {
-  static final String EXPECTED =
-      "none, or one of {header: <name>}, {body: <path>} and {join: [...]}, perhaps with window";
 
   /** One part of a joined key; set exactly one component. */
   public record Part(
@@ -28,26 +25,4 @@ public record DedupeProperties(
           @Nullable String header,
       @Setting(title = "Body path", help = "The field that holds it.", example = "event.id")
           @Nullable String body) {}
-
-  /**
-   * Converts an unquoted YAML {@code off}, which is read as false.
-   *
-   * @throws IllegalArgumentException for true
-   */
-  public static DedupeProperties of(Boolean word) {
-    return of(word ? "on" : "off");
-  }
-
-  /**
-   * Converts a keyword. The binder finds this method by name.
-   *
-   * @throws IllegalArgumentException for an unknown keyword
-   */
-  public static DedupeProperties of(String word) {
-    return switch (SettingValueParser.keyword(word)) {
-      case "" -> new DedupeProperties(null, null, null, null);
-      case "none", "off", "false", "no" -> new DedupeProperties(null, null, Duration.ZERO, null);
-      default -> throw new IllegalArgumentException("must be " + EXPECTED);
-    };
-  }
 }

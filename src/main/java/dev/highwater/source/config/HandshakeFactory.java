@@ -58,9 +58,7 @@ final class HandshakeFactory {
     return switch (configured) {
       case "on", "true", "yes" -> true;
       case "off", "false", "no" -> false;
-      default ->
-          throw new SourceConfigurationException(
-              key, "\"" + configured + "\" is not known; use on or off");
+      default -> throw new SourceConfigurationException(key, "is not known; use on or off");
     };
   }
 

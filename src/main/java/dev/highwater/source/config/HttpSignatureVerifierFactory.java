@@ -79,7 +79,7 @@ final class HttpSignatureVerifierFactory {
     }
     throw new SourceConfigurationException(
         key,
-        (name == null ? "is missing" : "\"" + name + "\" is not known")
+        (name == null ? "is missing" : "is not known")
             + "; use one of "
             + String.join(", ", known));
   }
@@ -93,9 +93,7 @@ final class HttpSignatureVerifierFactory {
       } else if (!MessageSignaturePolicy.DERIVED.contains(name)) {
         throw new SourceConfigurationException(
             key,
-            "\""
-                + name
-                + "\" is not known; use a header or one of "
+            "is not known; use a header or one of "
                 + String.join(", ", MessageSignaturePolicy.DERIVED));
       }
     }

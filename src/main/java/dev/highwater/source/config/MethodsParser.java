@@ -47,8 +47,7 @@ final class MethodsParser {
       String upper = SettingValueParser.keyword(method).toUpperCase(Locale.ROOT);
       if (!METHODS.contains(upper)) {
         throw new SourceConfigurationException(
-            key + "[" + i + "]",
-            "\"" + method + "\" is wrong; use GET, POST, PUT, PATCH or DELETE");
+            key + "[" + i + "]", "is wrong; use GET, POST, PUT, PATCH or DELETE");
       }
       methods.add(upper);
     }
@@ -172,7 +171,7 @@ final class MethodsParser {
   }
 
   private static boolean forwardsQuery(Map.Entry<String, String> setting) {
-    return setting.getKey().matches("(?i)forward(\\[\\d+])?")
+    return setting.getKey().matches("forward(\\[\\d+])?")
         && Stream.of(setting.getValue().split(",", -1))
             .anyMatch(part -> SettingValueParser.keyword(part).equals("query"));
   }

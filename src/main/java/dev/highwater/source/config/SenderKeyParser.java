@@ -58,8 +58,7 @@ final class SenderKeyParser {
       case "hex" -> SecretFormat.HEX;
       case "base64" -> SecretFormat.BASE64;
       default ->
-          throw new SourceConfigurationException(
-              key, "\"" + name + "\" is not known; use raw, hex or base64");
+          throw new SourceConfigurationException(key, "is not known; use raw, hex or base64");
     };
   }
 

@@ -6,6 +6,7 @@ import dev.highwater.config.InvalidSettingException.UnknownKeyException;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.config.SettingValueParser;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.CommonSinkSettings;
@@ -15,7 +16,6 @@ import dev.highwater.source.SourceConfigurationException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,9 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SinkDefinitionParser {
   private static final int MAX_SINKS = 64;
-
-  /** The binder writes {@code secrets[0]} as {@code secrets.0} when a map takes any key. */
-  private static final Pattern INDEX = Pattern.compile("\\.(\\d+)(?=\\.|$)");
+  private static final String NO_FILE =
+      "starts with file:, but no file is read here; give the value itself";
 
   /** The entries of a lenient map that are treated like any other secret. The rest are text. */
   private static final Pattern CREDENTIAL =
@@ -61,7 +60,7 @@ final class SinkDefinitionParser {
       SinkDefinition sink = sink(sinkKey, configured.get(i));
       if (!names.add(sink.name())) {
         throw new SourceConfigurationException(
-            sinkKey + ".name", "\"" + sink.name() + "\" is the name of another sink here");
+            sinkKey + ".name", "is the name of another sink here");
       }
       sinks.add(sink);
     }
@@ -77,25 +76,26 @@ final class SinkDefinitionParser {
   }
 
   private SinkDefinition sink(String key, Map<String, String> configured) {
-    Map<String, String> settings = new TreeMap<>();
-    configured.forEach(
-        (name, value) -> settings.put(INDEX.matcher(name).replaceAll("[$1]"), value));
+    Map<String, String> settings = new TreeMap<>(configured);
     try {
       var identity = ExactBinder.take(SinkDefinition.Identity.class, settings);
       String name = name(key + ".name", identity.name());
       String type = name(key + ".type", SettingValueParser.keyword(identity.type()));
-      var flaws = new SinkFlawReader(key);
       settings.replaceAll(
           (setting, value) -> {
             SettingDescription declared = describe(type, setting);
             if (isReadAsSecret(declared, setting, value)) {
               return secrets.read(key + "." + setting, value);
             }
-            return flaws.read(setting, declared, value);
+            // A stored sink sends the text itself.
+            if (declared != null
+                && declared.lenient()
+                && SecretResolver.namesFile(value)
+                && !SettingFlaws.tolerates(key + "." + setting, NO_FILE)) {
+              throw new SourceConfigurationException(key + "." + setting, NO_FILE);
+            }
+            return value;
           });
-      if (type.equals("http")) {
-        flaws.checkMaps(settings);
-      }
       return SinkDefinition.of(name, type, settings);
     } catch (IllegalArgumentException e) {
       String message = String.valueOf(e.getMessage());
@@ -116,7 +116,7 @@ final class SinkDefinitionParser {
   }
 
   private boolean isReadAsSecret(@Nullable SettingDescription setting, String key, String value) {
-    if (setting != null && SettingDescription.uniform(key).equals("basic.username")) {
+    if (setting != null && key.equals("basic.username")) {
       // It may be an API key. No user name has a colon, so none is mistaken for a file.
       return SecretResolver.namesFile(value);
     }
@@ -131,20 +131,18 @@ final class SinkDefinitionParser {
           : secrets.isForConfiguration() && SecretResolver.namesFile(value);
     }
     // An empty list or map is flattened to an empty text.
-    boolean whole =
-        (setting.list() || setting.map()) && key.toLowerCase(Locale.ROOT).endsWith(setting.name());
+    boolean whole = (setting.list() || setting.map()) && key.endsWith(setting.name());
     return !(whole && value.isEmpty());
   }
 
   /** An API key as the user name needs no password, as far as {@link EmptyPasswordCheck} allows. */
   private static boolean isEmptyBasicPassword(String key, String value) {
-    return value.isEmpty() && SettingDescription.uniform(key).equals("basic.password");
+    return value.isEmpty() && key.equals("basic.password");
   }
 
   private static String name(String key, String text) {
     if (!SourceRef.isName(text)) {
-      throw new SourceConfigurationException(
-          key, "\"" + text + "\" is wrong: " + SourceRef.NAME_RULE);
+      throw new SourceConfigurationException(key, "is wrong: " + SourceRef.NAME_RULE);
     }
     return text;
   }

@@ -5,17 +5,10 @@ import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceConfigurationException;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /**
  * Builds sources from API documents with the configuration's keys, binder and messages. Rejects
@@ -88,27 +81,16 @@ public final class SourceDocumentParser {
   }
 
   /** An empty document yields the defaults. */
-  private static <T> T bind(Map<String, Object> document, Class<T> type) {
-    Map<String, Object> rooted = new TreeMap<>();
-    document.forEach(
-        (key, value) -> rooted.put(key.startsWith("[") ? ROOT + key : ROOT + "." + key, value));
-    // Skips the quadratic search for lists split across property sources: there is only one.
-    var binding = new StrictBinder(List.of(), null);
-    // No placeholder resolver, so the environment cannot be read.
-    var binder = new Binder(new MapConfigurationPropertySource(rooted));
-    T bound = binding.bind(binder, ConfigurationPropertyName.of(ROOT), Bindable.of(type));
-    binding.rejectUnknownKeys();
-    return bound == null ? new Binder().bindOrCreate("nothing", type) : bound;
+  private static <T extends Record> T bind(Map<String, Object> document, Class<T> type) {
+    var reader = new SourceSettingsReader<>(ROOT, type);
+    new TreeMap<>(document)
+        .forEach(
+            (key, value) -> reader.add(SourceSettingsReader.keyOf(type, key), value.toString()));
+    return reader.bind();
   }
 
-  /** Makes a comma-separated list of keys relative to the document. */
-  public static String withoutRoot(String keys) {
-    return Arrays.stream(keys.split(", ", -1))
-        .map(
-            key ->
-                key.equals(ROOT)
-                    ? ""
-                    : key.startsWith(ROOT + ".") ? key.substring(ROOT.length() + 1) : key)
-        .collect(Collectors.joining(", "));
+  /** Makes a key relative to the document. */
+  public static String withoutRoot(String key) {
+    return key.equals(ROOT) ? "" : key.replaceFirst("^" + ROOT + "\\.", "");
   }
 }

@@ -159,9 +159,7 @@ final class SourceFactory {
       case null -> provider.neverRetries() && properties.recovery() == null;
       case "refuse" -> false;
       case "local" -> true;
-      default ->
-          throw new SourceConfigurationException(
-              key, "\"" + policy + "\" is not known; use refuse or local");
+      default -> throw new SourceConfigurationException(key, "is not known; use refuse or local");
     };
   }
 
@@ -178,7 +176,7 @@ final class SourceFactory {
     if (provider == null) {
       throw new SourceConfigurationException(
           key + ".type",
-          (type == null || type.isEmpty() ? "is missing" : "\"" + type + "\" is not known")
+          (type == null || type.isEmpty() ? "is missing" : "is not known")
               + "; use one of "
               + String.join(", ", ProviderRegistry.types())
               + ", or custom");
@@ -282,9 +280,9 @@ final class SourceFactory {
         return url;
       }
     } catch (URISyntaxException e) {
-      throw new SourceConfigurationException(key, notAUrl(text), e);
+      throw new SourceConfigurationException(key, notAUrl(), e);
     }
-    throw new SourceConfigurationException(key, notAUrl(text));
+    throw new SourceConfigurationException(key, notAUrl());
   }
 
   /** {@link URI} finds no host in a name with an underscore. */
@@ -294,8 +292,8 @@ final class SourceFactory {
         || (authority != null && authority.matches("([^@]*@)?[\\w.-]+(:[0-9]+)?"));
   }
 
-  private static String notAUrl(String text) {
-    return "\"" + text + "\" is not a full URL such as https://hooks.example.com/webhooks/name";
+  private static String notAUrl() {
+    return "is not a full URL such as https://hooks.example.com/webhooks/name";
   }
 
   private static UnaryOperator<RequestVerifier> onFailure(String key, String policy) {
@@ -305,7 +303,7 @@ final class SourceFactory {
       case "quarantine" -> RequestVerifier::quarantining;
       default ->
           throw new SourceConfigurationException(
-              key, "\"" + policy + "\" is not known; use reject, quarantine or flag");
+              key, "is not known; use reject, quarantine or flag");
     };
   }
 
@@ -402,8 +400,7 @@ final class SourceFactory {
     try {
       charset = MimeTypeUtils.parseMimeType(contentType).getCharset();
     } catch (InvalidMimeTypeException e) {
-      throw new SourceConfigurationException(
-          key + ".content-type", "\"" + contentType + "\" is not a content type", e);
+      throw new SourceConfigurationException(key + ".content-type", "is not a content type", e);
     }
     return new SuccessResponse(status, body == null ? null : encode(body, charset), contentType);
   }

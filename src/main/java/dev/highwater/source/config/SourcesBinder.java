@@ -1,110 +1,210 @@
 package dev.highwater.source.config;
 
-import dev.highwater.config.MapKeyEscaper;
+import static dev.highwater.config.SettingDescription.uniform;
+
+import dev.highwater.config.PlaceholderException;
 import dev.highwater.config.PlaceholderExpander;
+import dev.highwater.config.Setting;
+import dev.highwater.config.SettingKey;
 import dev.highwater.config.SettingOrigin;
+import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.config.SourcesProperties.TenantProperties;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.origin.OriginLookup;
+import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Reads the sources from the environment, in linear time. */
+/**
+ * Sorts the settings of files, variables and arguments by tenant and source, and binds each source
+ * on its own, in linear time. Single use, not thread-safe.
+ */
 final class SourcesBinder {
-  private static final ConfigurationPropertyName SOURCES =
-      ConfigurationPropertyName.of("highwater.sources");
-  private static final ConfigurationPropertyName TENANTS =
-      ConfigurationPropertyName.of("highwater.tenants");
+  /** The groups are the tenant, the source and the rest. Each may be missing. */
+  private static final Pattern KEY =
+      Pattern.compile(
+          "(?is)highwater(?=\\.(?:sources|tenants)(?![^.\\[]))(?:\\.tenants(%1$s)?)?(?:\\.sources(?![^.\\[])(%1$s)?)?(.*)"
+              .formatted("\\.[^.\\[]++|\\.?\\[[^]]++]"));
 
-  private final Environment environment;
+  /**
+   * One value.
+   *
+   * @param name as its property source has it
+   * @param key relative to the source, or to the tenant
+   */
+  record Written(PropertySource<?> source, String name, SettingKey key) {
+    boolean isVariable() {
+      return source instanceof SystemEnvironmentPropertySource;
+    }
+
+    String describe() {
+      return SettingsErrorMasker.maskName(key.text())
+          + SettingOrigin.inParentheses(PropertySourceOrigin.get(source, name));
+    }
+  }
+
+  private final List<EnumerablePropertySource<?>> propertySources;
   private final PlaceholderExpander placeholders;
-  private final StrictBinder binding;
+
+  /** By tenant and source. The tenant is empty for the default one, the source for a limit. */
+  private final Map<String, Map<String, List<Written>>> tenants = new LinkedHashMap<>();
+
+  /** Thousands of sources share a few keys. */
+  private final Map<String, SettingKey> keys = new HashMap<>();
 
   SourcesBinder(Environment environment) {
-    this.environment = environment;
     this.placeholders = new PlaceholderExpander(environment);
-    this.binding =
-        new StrictBinder(UnlistedSourcesPropertySource.unhiddenSources(environment), placeholders);
+    this.propertySources = UnlistedSourcesPropertySource.listed(environment);
   }
 
   SourcesProperties bind() {
-    PropertySlice all = PropertySlice.of(environment);
-    var properties =
-        new SourcesProperties(sources(SOURCES, all.at(SOURCES)), tenants(all.at(TENANTS)));
-    binding.rejectUnknownKeys();
-    refuseAlteredNames();
-    return properties;
+    // A variable cannot have the dashes of a name, so the names in files must be known first.
+    collect(false);
+    collect(true);
+    Map<String, SourceProperties> ofDefault = Map.of();
+    Map<String, TenantProperties> others = new LinkedHashMap<>();
+    for (var tenant : tenants.entrySet()) {
+      String root =
+          tenant.getKey().isEmpty() ? "highwater" : "highwater.tenants." + tenant.getKey();
+      List<Written> own = tenant.getValue().remove("");
+      Map<String, SourceProperties> sources = new LinkedHashMap<>();
+      tenant
+          .getValue()
+          .forEach(
+              (name, all) ->
+                  sources.put(name, bind(root + ".sources." + name, SourceProperties.class, all)));
+      if (tenant.getKey().isEmpty()) {
+        ofDefault = sources;
+      } else {
+        var limit = own == null ? null : bind(root, TenantLimit.class, own).rateLimit();
+        others.put(tenant.getKey(), new TenantProperties(limit, sources));
+      }
+    }
+    return new SourcesProperties(ofDefault, others);
   }
 
-  /** The name is not quoted, because it may hold a secret. */
-  private void refuseAlteredNames() {
-    for (var source : UnlistedSourcesPropertySource.unhiddenSources(environment)) {
-      if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> listed) {
-        for (String name : listed.getPropertyNames()) {
-          String map = MapKeyEscaper.mapThatAlters(name);
-          if (map != null) {
-            throw new SourceConfigurationException(
-                map,
-                "has a name with a space or another character that it cannot have"
-                    + SettingOrigin.inParentheses(OriginLookup.getOrigin(listed, name)));
+  /** A tenant's settings without its sources. */
+  record TenantLimit(
+      @Setting(title = "Rate limit", help = "For all its sources together.")
+          @Nullable RateLimitProperties rateLimit) {}
+
+  private void collect(boolean ofVariables) {
+    for (EnumerablePropertySource<?> source : propertySources) {
+      if (source instanceof SystemEnvironmentPropertySource == ofVariables) {
+        for (String name : source.getPropertyNames()) {
+          boolean hasWords = ofVariables && !name.contains(".");
+          Matcher key =
+              KEY.matcher(hasWords ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name);
+          if (key.matches()) {
+            collect(source, name, key, hasWords);
           }
         }
       }
     }
   }
 
-  private Map<String, SourceProperties> sources(
-      ConfigurationPropertyName map, PropertySlice slice) {
-    List<PropertySlice.Entry> entries = slice.entries(map);
-    if (entries.isEmpty()) {
-      return bindEmptyMap(map, slice, SourceProperties.class);
+  private void collect(PropertySource<?> from, String name, Matcher parts, boolean hasWords) {
+    String tenant = nameIn(parts.group(1));
+    String source = nameIn(parts.group(2));
+    String rest = parts.group(3);
+    if (rest.isEmpty() || (tenant + source).isEmpty()) {
+      if (source.isEmpty() && "".equals(from.getProperty(name))) {
+        return; // An empty map.
+      }
+      throw new SourceConfigurationException(
+          name.substring(0, parts.start(3)), "must be a map of names and their settings");
     }
-    Map<String, SourceProperties> sources = new LinkedHashMap<>();
-    for (PropertySlice.Entry entry : entries) {
-      var source = bind(entry.name(), entry.slice(), Bindable.of(SourceProperties.class));
-      if (source != null) {
-        new EmptyPasswordCheck(entry.name(), entry.slice()).check(source);
-        sources.put(entry.key(), source);
+    SettingKey key =
+        source.isEmpty()
+            ? SourceSettingsReader.keyOf(TenantLimit.class, rest)
+            : keys.computeIfAbsent(
+                rest, _ -> SourceSettingsReader.keyOf(SourceProperties.class, rest));
+    if (hasWords) {
+      // The check of names refuses any other variable, unless a placeholder refers to it.
+      if (key.setting() == null && !key.text().startsWith("sinks[")) {
+        return;
+      }
+      key = new SettingKey(key.text(), key.setting(), false);
+    }
+    var sources =
+        tenants.computeIfAbsent(
+            hasWords ? meant(tenants, tenant) : tenant, _ -> new LinkedHashMap<>());
+    sources
+        .computeIfAbsent(hasWords ? meant(sources, source) : source, _ -> new ArrayList<>())
+        .add(new Written(from, name, key));
+  }
+
+  private static String nameIn(@Nullable String part) {
+    Matcher name = SettingKey.PART.matcher(part == null ? "" : part);
+    return name.find() ? SettingKey.nameIn(name) : "";
+  }
+
+  /** The name that a variable spells without dashes. */
+  private static String meant(Map<String, ?> known, String word) {
+    return known.containsKey(word)
+        ? word
+        : known.keySet().stream().filter(one -> uniform(one).equals(word)).findFirst().orElse(word);
+  }
+
+  private <T extends Record> T bind(String root, Class<T> type, List<Written> all) {
+    var reader = new SourceSettingsReader<>(root, type);
+    Map<Written, String> values = new LinkedHashMap<>();
+    for (Written written : inEffect(root, all)) {
+      String key = root + "." + written.key().text();
+      Object value = written.source().getProperty(written.name());
+      try {
+        values.put(written, String.valueOf(placeholders.resolve(key, value, written.isVariable())));
+      } catch (PlaceholderException e) {
+        throw new SourceConfigurationException(e.key(), e.problem());
       }
     }
-    return sources;
+    values.forEach((written, value) -> reader.add(written.key(), value));
+    T bound = reader.bind();
+    boolean isBasic = bound instanceof SourceProperties source && "basic".equals(source.type());
+    values.forEach(
+        (written, value) ->
+            EmptyPasswordCheck.check(root + "." + written.key().text(), written, value, isBasic));
+    return bound;
   }
 
-  private Map<String, TenantProperties> tenants(PropertySlice slice) {
-    List<PropertySlice.Entry> entries = slice.entries(TENANTS);
-    if (entries.isEmpty()) {
-      return bindEmptyMap(TENANTS, slice, TenantProperties.class);
-    }
-    Map<String, TenantProperties> tenants = new LinkedHashMap<>();
-    for (PropertySlice.Entry entry : entries) {
-      ConfigurationPropertyName map = entry.name().append("sources");
-      var own = bind(entry.name(), entry.slice().without(map), Bindable.of(TenantProperties.class));
-      Map<String, SourceProperties> sources = sources(map, entry.slice());
-      if (own != null || !sources.isEmpty()) {
-        tenants.put(
-            entry.key(), new TenantProperties(own == null ? null : own.rateLimit(), sources));
+  /** Each value, and each list as a whole, comes from the first property source that has it. */
+  private List<Written> inEffect(String root, List<Written> all) {
+    all.sort(Comparator.comparingInt(one -> propertySources.indexOf(one.source())));
+    Map<String, Written> winners = new HashMap<>();
+    List<Written> kept = new ArrayList<>();
+    for (Written written : all) {
+      String key = written.key().text();
+      String whole = key.contains("[") ? key.substring(0, key.indexOf('[')) : key;
+      Written winner = winners.computeIfAbsent(whole, _ -> written);
+      if (winner.source().equals(written.source())) {
+        kept.add(written);
+      } else if (whole.equals("sinks")
+          && kept.stream().noneMatch(one -> inAnySink(one).equals(inAnySink(written)))) {
+        throw new SourceConfigurationException(
+            root + ".sinks",
+            "is written in two places, and a list is taken from one of them as a whole: here "
+                + winner.describe()
+                + " hides "
+                + written.describe()
+                + "; write the whole list in one place");
       }
     }
-    return tenants;
+    return kept;
   }
 
-  /** Binds a map that has no entries, to report a scalar written in its place. */
-  private <T> Map<String, T> bindEmptyMap(
-      ConfigurationPropertyName map, PropertySlice slice, Class<T> type) {
-    Map<String, T> bound = bind(map, slice, Bindable.mapOf(String.class, type));
-    return bound == null ? Map.of() : bound;
-  }
-
-  private <T> @Nullable T bind(
-      ConfigurationPropertyName name, PropertySlice slice, Bindable<T> target) {
-    return binding.bind(new Binder(slice.sources(), placeholders), name, target);
+  private static String inAnySink(Written written) {
+    return written.key().text().replaceAll("\\[\\d+]", "");
   }
 }

@@ -82,8 +82,7 @@ final class TokenFormatParser {
         .orElseThrow(
             () ->
                 new SourceConfigurationException(
-                    key,
-                    "\"" + name + "\" is not known; use one of " + String.join(", ", ALGORITHMS)));
+                    key, "is not known; use one of " + String.join(", ", ALGORITHMS)));
   }
 
   private static void requireUnset(String key, @Nullable Object value) {

@@ -183,8 +183,10 @@ final class SourceRegistryLoader {
             && sinks.contains(sink.name())
             && SinkBacklogReader.countPending(handle, List.of(id)) > 0) {
           throw new SourceConfigurationException(
-              "the source " + source,
-              "is in the configuration, and deliveries of the sink "
+              "highwater.sources",
+              "has the source "
+                  + source
+                  + ", and deliveries of the sink "
                   + sink.name()
                   + " of a deleted source of that name still wait to become dead letters; start"
                   + " once without it, or give the sink another name");

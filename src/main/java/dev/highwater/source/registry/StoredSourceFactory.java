@@ -88,7 +88,7 @@ final class StoredSourceFactory {
         (key, problem) -> flaws.add(SourceDocumentParser.withoutRoot(key) + ": " + problem),
         () -> {
           Source source = parse(ref, document, tenantLimit);
-          return new PreparedSource(source, prepare(source, document, sinks::prepareStored), flaws);
+          return new PreparedSource(source, prepare(source, sinks::prepareStored), flaws);
         });
   }
 
@@ -96,7 +96,7 @@ final class StoredSourceFactory {
   PreparedSource createToSave(SourceRef ref, byte[] json) throws InvalidDocumentException {
     SourceDocument document = SourceDocument.parse(json);
     Source source = parse(ref, document, configured.limitOf(ref.tenant()));
-    return new PreparedSource(source, prepare(source, document, sinks::prepare));
+    return new PreparedSource(source, prepare(source, sinks::prepare));
   }
 
   private Source parse(SourceRef ref, SourceDocument document, @Nullable RateLimit tenantLimit)
@@ -104,17 +104,16 @@ final class StoredSourceFactory {
     try {
       return documents.create(ref, document.flat(), tenantLimit);
     } catch (SourceConfigurationException e) {
-      throw new InvalidDocumentException(e.key(), e.problem(), document.flat());
+      throw new InvalidDocumentException(e.key(), e.problem());
     }
   }
 
-  private static Prepared prepare(
-      Source source, SourceDocument document, Function<Source, Prepared> sinksOf)
+  private static Prepared prepare(Source source, Function<Source, Prepared> sinksOf)
       throws InvalidDocumentException {
     try {
       return sinksOf.apply(source);
     } catch (IllegalArgumentException e) {
-      throw new InvalidDocumentException("sinks", String.valueOf(e.getMessage()), document.flat());
+      throw new InvalidDocumentException("sinks", String.valueOf(e.getMessage()));
     }
   }
 }

@@ -16,7 +16,7 @@ record SampleProperties(
     @Nullable Mode mode,
     @Nullable String secret,
     @Nullable @Name("from") String origin,
-    @Nullable Map<String, Location> places,
+    @Nullable Map<String, Location> targets,
     @Nullable Map<String, String> labels,
     @Nullable Map<String, Object> anything) {
 

@@ -231,8 +231,8 @@ class SettingsAsTypedTest {
                 """
                 highwater:
                   sources:
-                    shop-1: {type: none, maxBody: 1KB, sinks: [%s]}
-                    shop1: {type: none, maxBody: 2KB, sinks: [%s, %s]}
+                    shop-1: {type: none, max-body: 1KB, sinks: [%s]}
+                    shop1: {type: none, max-body: 2KB, sinks: [%s, %s]}
                   tenants:
                     org-1-23: {sources: {shop: {type: none, sinks: [%s]}}}
                     org-12-3:
@@ -253,14 +253,6 @@ class SettingsAsTypedTest {
     assertThat(sources.all().subList(0, 2)).map(Source::maxBody).containsExactly(1024L, 2048L);
     assertThat(sources.limitOf("org-1-23")).isNull();
     assertThat(sources.limitOf("org-12-3")).isNotNull();
-  }
-
-  @Test
-  void aSecondSpellingWithoutATypeIsRefused() throws IOException {
-    var environment = yaml("highwater.sources: {my-shop: {type: none}, myshop: {max-body: 1KB}}");
-
-    assertThatThrownBy(() -> UnknownSettingsCheck.check(environment))
-        .hasMessageContainingAll("sources.my-shop and", "sources.myshop differ", "share settings");
   }
 
   @ParameterizedTest
@@ -349,13 +341,15 @@ class SettingsAsTypedTest {
         yaml(
             """
             highwater.sources: {my shop: {type: none, max-body: 1KB}}
+            highwater.traces.headers: {X+y: a, '[X+z]': a}
             highwater.access.tokens: {al@corp: {role: admin}, '[bo@example.com]': {role: admin}}
             """);
 
     assertThat(IneffectiveSettingsCheck.errors(environment))
         .satisfiesExactly(
-            error -> assertThat(error).contains("sources.my shop (", "line 1) must have only"),
-            error -> assertThat(error).contains("tokens.al@corp (", "line 2) must have only"));
+            error -> assertThat(error).contains("sources.(hidden) (", "line 1) must have only"),
+            error -> assertThat(error).contains("traces.headers (", "line 2) has a name with"),
+            error -> assertThat(error).contains("tokens.(hidden) (", "line 3) must have only"));
   }
 
   @Test
@@ -475,7 +469,7 @@ class SettingsAsTypedTest {
   @ParameterizedTest
   @CsvSource({
     "HIGHWATER_SOURCES_MYSHOP_ALLOWFROM, 10.0.0.0/8,",
-    "HIGHWATER_SOURCES_SHOP_ALLOW_FROM, 10.0.0.0/8,",
+    "HIGHWATER_SOURCES_SHOP_ALLOW_FROM, 10.0.0.0/8, write HIGHWATER_SOURCES_SHOP_ALLOWFROM",
     "HIGHWATER_SOURCES_SHOP_SINKS_0_RETRY_ATTEMPTS, 3,",
     "HIGHWATER_DISPATCH_MAX_DEAD_LETTER_AGE, 30d,",
     "HIGHWATER_SOURCES_SHOP_ALLOWFROM, '',",

@@ -88,7 +88,7 @@ class SettingsExamplesTest {
     assertThat(faultsIn(page))
         .satisfiesExactly(
             fault -> assertThat(fault).startsWith("6: ").contains("highwater.shutdown.grace"),
-            fault -> assertThat(fault).startsWith("11: ").contains("strpe"));
+            fault -> assertThat(fault).startsWith("11: ").contains("shop.type: is not known"));
   }
 
   private List<String> faultsIn(String page) throws IOException {

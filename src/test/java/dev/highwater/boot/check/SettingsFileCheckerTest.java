@@ -68,13 +68,13 @@ class SettingsFileCheckerTest {
           port:         | prot:          | server.prot
           data-dir      | data-dri       | did you mean highwater.data-dir
           timeout       | timeuot        | sinks[0].timeuot is not a setting
-          stream: hooks | retry: {x: 1}  | sinks[1].retry.x
+          stream: hooks | retry: {x: 1}  | sinks[1].retry.(hidden)
           timeout: 10s  | timeuot: ${T}  | sinks[0].timeuot is not a setting
-          timeout: 10s  | basic.x: ${X}  | sinks[0].basic.x is not a known setting
-          timeout: 10s  | retry.x: ${X}  | sinks[0].retry.x: is not a known setting
-          type: redis   | type: rdis     | shop.sinks[1] has the unknown type "rdis"
+          timeout: 10s  | basic.x: ${X}  | sinks[0].basic.(hidden) is not a known setting
+          timeout: 10s  | retry.x: ${X}  | sinks[0].retry.(hidden): is not a known setting
+          type: redis   | type: rdis     | shop.sinks[1] has an unknown type; supported
           10s           | ten            | sinks[0].timeout is not a duration
-          type: stripe  | type: strpe    | "strpe" is not known
+          type: stripe  | type: strpe    | shop.type: is not known
           https:        | htps:          | sinks[0].url
           https://${APP_HOST} | htps://${APP_HOST}:${APP_PORT} | sinks[0].url
           timeout: 10s  | timeout: [     | is not YAML

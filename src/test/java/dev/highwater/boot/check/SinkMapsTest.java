@@ -35,7 +35,6 @@ class SinkMapsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{X-Key: 'a=b:c'}",
         "['X-Key: a=b:c']",
         "['X-Key=a=b:c']",
         "[X-Key: 'a=b:c']",
@@ -43,8 +42,14 @@ class SinkMapsTest {
         "[{key: X-Key, value: 'a=b:c'}]",
         "[{Name: X-Key, Value: 'a=b:c'}]"
       })
-  void ordinarySpellingsAreUnderstood(String map) throws IOException {
-    var settings = load("headers: " + map + ", " + OAUTH.formatted(map));
+  void aListIsReadOnlyInAStoredSource(String list) throws IOException {
+    assertThatThrownBy(() -> load("headers: " + list))
+        .hasMessageContaining("headers: must be a map");
+    assertThatThrownBy(() -> load(OAUTH.formatted(list)))
+        .hasMessageContaining("parameters: must be a map");
+
+    var settings =
+        SettingFlaws.tolerating(() -> load("headers: " + list + ", " + OAUTH.formatted(list)));
 
     assertThat(bind(settings).headers()).isEqualTo(Map.of("X-Key", "a=b:c"));
     assertThat(requireNonNull(bind(settings).oauth2()).parameters())
@@ -66,19 +71,19 @@ class SinkMapsTest {
       quoteCharacter = '"',
       textBlock =
           """
-      ['X-A: 1', 'X-Key canary']            | headers[1] | {1=X-Key canary, X-A=1}
-      ['canary==']                          | headers[0] | {0=canary==}
-      ['X Key: canary']                     | headers[0] | {0=X Key: canary}
-      [{name: canary}]                      | headers[0] | {0.name=canary}
-      ['X-A: 1', 'x-a: canary']             | headers[1] | {1=x-a: canary, X-A=1}
-      ['Host: canary']                      | headers[0] | {0=Host: canary}
-      ['Authorization: canary'], bearer-token: t | headers[0] | {0=Authorization: canary}
-      {X-A: [canary]}                       | headers    | {X-A.0=canary}
+      ['X-A: 1', 'X-Key canary']            | {1=X-Key canary, X-A=1}
+      ['canary==']                          | {0=canary==}
+      ['X Key: canary']                     | {0=X Key: canary}
+      [{name: canary}]                      | {0.name=canary}
+      ['X-A: 1', 'x-a: canary']             | {1=x-a: canary, X-A=1}
+      ['Host: canary']                      | {0=Host: canary}
+      ['Authorization: canary'], bearer-token: t | {0=Authorization: canary}
+      {X-A: [canary]}                       | {X-A.0=canary}
       """)
-  void aMistakeIsRefusedWithoutItsValueUnlessItIsStored(String headers, String key, String sent)
+  void aMistakeIsRefusedWithoutItsValueUnlessItIsStored(String headers, String sent)
       throws IOException {
     assertThatThrownBy(() -> load("headers: " + headers))
-        .hasMessageStartingWith("highwater.sources.a.sinks[0]." + key + ":")
+        .hasMessageStartingWith("highwater.sources.a.sinks[0].headers:")
         .hasMessageNotContaining("canary");
 
     var stored = SettingFlaws.tolerating(() -> load("headers: " + headers));
@@ -86,10 +91,10 @@ class SinkMapsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{X canary: v}", "{'Authorization=Bearer canary': v}", "[X canary: v]"})
-  void aNameThatWouldLoseCharactersIsRefusedByItsLine(String headers) {
-    assertThatThrownBy(() -> load("headers: " + headers))
-        .hasMessageContainingAll("a.sinks[0].headers: has a name with a space", "line 1)")
+  @ValueSource(strings = {"{X canary: v}", "{'Authorization=Bearer canary': v}"})
+  void aNameThatIsNoHeaderIsRefused(String headers) {
+    assertThatThrownBy(() -> bind(load("headers: " + headers)))
+        .hasMessageEndingWith("(hidden) is not a header name")
         .hasMessageNotContaining("canary");
   }
 

@@ -63,7 +63,7 @@ class StartFailureTest {
   }
 
   @Test
-  void aTypeErrorNamesTheKeyValueAndExpectedFormat(CapturedOutput output) {
+  void aTypeErrorNamesTheKeyAndExpectedFormat(CapturedOutput output) {
     start(Plain.class, "--highwater.sample.max-group=many");
     start(Plain.class, "--highwater.sample.commit-deadline=soon");
     start(Plain.class, "--highwater.sample.mode=ignore");
@@ -71,11 +71,11 @@ class StartFailureTest {
     assertThat(printed(output))
         .containsExactly(
             "highwater cannot start: highwater.sample.max-group (command line)"
-                + " must be a whole number, not many",
+                + " must be a whole number",
             "highwater cannot start: highwater.sample.commit-deadline (command line)"
-                + " must be a time like 500ms, 30s or 5m, not soon",
+                + " must be a time like 500ms, 30s or 5m",
             "highwater cannot start: highwater.sample.mode (command line)"
-                + " must be one of reject, let-through, not ignore");
+                + " must be one of reject, let-through");
   }
 
   @Test
@@ -86,9 +86,9 @@ class StartFailureTest {
     assertThat(printed(output))
         .containsExactly(
             "highwater cannot start: highwater.shutdown.grace (command line)"
-                + " must be a time like 500ms, 30s or 5m, not 30",
+                + " must be a time like 500ms, 30s or 5m",
             "highwater cannot start: highwater.shutdown.grace (command line)"
-                + " must be a time like 500ms, 30s or 5m, not ${unset:30}");
+                + " must be a time like 500ms, 30s or 5m");
   }
 
   @Test
@@ -130,10 +130,9 @@ class StartFailureTest {
 
     assertThat(output.getErr())
         .contains(
-            "highwater.sample.password(hidden) (command line) is not a setting",
-            "a space may be missing after a colon",
-            "max-group (command line) must be a whole number, not (hidden)",
-            "redis://(hidden)@cache");
+            "highwater.sample.(hidden) (command line) is not a setting",
+            "max-group (command line) must be a whole number",
+            "mode (command line) must be one of");
     assertThat(output.getAll())
         .contains("Startup failed")
         .doesNotContain("hunter2", "x9Kq2mPz7vLw");

@@ -35,11 +35,11 @@ class UnknownSettingsCheckTest {
         "highwater.sample.MAX_GROUP",
         "highwater.sample.commit-deadline",
         "highwater.sample.from",
-        "highwater.sample.places.at-home.type",
-        "highwater.sample.places.at-home.secrets",
-        "highwater.sample.places.at-home.secrets[3]",
-        "highwater.sample.places.at-home.ways[0].name",
-        "highwater.sample.places.at-home.ways[0].detour.anything.at.all",
+        "highwater.sample.targets.at-home.type",
+        "highwater.sample.targets.at-home.secrets",
+        "highwater.sample.targets.at-home.secrets[3]",
+        "highwater.sample.targets.at-home.ways[0].name",
+        "highwater.sample.targets.at-home.ways[0].detour.anything.at.all",
         "highwater.sample.labels.app.kubernetes.io",
         "highwater.sample.anything.one[0].two",
         "spring.application.name",
@@ -54,9 +54,9 @@ class UnknownSettingsCheckTest {
     "highwater.sample.max-gruop, highwater.sample.max-group",
     "highwater.sample.max-groups, highwater.sample.max-group",
     "highwater.smaple.max-group, highwater.sample",
-    "highwater.sample.places.home.tpye, highwater.sample.places.home.type",
-    "highwater.sample.places.home.ways[1].nmae, highwater.sample.places.home.ways[1].name",
-    "highwater.sample.places.home.ways.name, highwater.sample.places.home.ways[0].name",
+    "highwater.sample.targets.home.tpye, highwater.sample.targets.home.type",
+    "highwater.sample.targets.home.ways[1].nmae, highwater.sample.targets.home.ways[1].name",
+    "highwater.sample.targets.home.ways.name, highwater.sample.targets.home.ways[0].name",
   })
   void aMisspeltNameIsRejectedWithASuggestion(String written, String meant) {
     assertThat(unknownOnCommandLine(written))
@@ -66,9 +66,9 @@ class UnknownSettingsCheckTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "highwater.flux-capacitor",
-        "highwater.sample.places.home.ways.first.name",
-        "highwater.sample.origin"
+        "highwater.max-body",
+        "highwater.sample.targets.home.ways.type.name",
+        "highwater.sample.tolerance"
       })
   void anUnrelatedNameIsRejectedWithoutASuggestion(String name) {
     assertThat(unknownOnCommandLine(name))
@@ -96,7 +96,7 @@ class UnknownSettingsCheckTest {
 
   @Test
   void theFileAndLineAreNamed() throws Exception {
-    var yaml = "highwater:\n  sample:\n    places:\n      home: {tipe: x}\n";
+    var yaml = "highwater:\n  sample:\n    targets:\n      home: {tipe: x}\n";
     var environment = new StandardEnvironment();
     var resource =
         new ByteArrayResource(yaml.getBytes(UTF_8), "mine") {
@@ -111,8 +111,8 @@ class UnknownSettingsCheckTest {
 
     assertThat(UnknownSettingsCheck.unknown(environment, KNOWN))
         .containsExactly(
-            "highwater.sample.places.home.tipe (highwater.yml, line 4) is not a setting,"
-                + " did you mean highwater.sample.places.home.type?");
+            "highwater.sample.targets.home.tipe (highwater.yml, line 4) is not a setting,"
+                + " did you mean highwater.sample.targets.home.type?");
   }
 
   @Test
@@ -164,9 +164,9 @@ class UnknownSettingsCheckTest {
         "HIGHWATER_SAMPLE_MAX_GROUP",
         "highwater_sample_maxgroup",
         "HIGHWATER_SAMPLE_COMMITDEADLINE",
-        "HIGHWATER_SAMPLE_PLACES_HOME_TYPE",
-        "HIGHWATER_SAMPLE_PLACES_HOME_SECRETS_0",
-        "HIGHWATER_SAMPLE_PLACES_HOME_WAYS_0_NAME",
+        "HIGHWATER_SAMPLE_TARGETS_HOME_TYPE",
+        "HIGHWATER_SAMPLE_TARGETS_HOME_SECRETS_0",
+        "HIGHWATER_SAMPLE_TARGETS_HOME_WAYS_0_NAME",
         "HIGHWATER_SAMPLE_LABELS_A_B_C",
         "HIGHWATERMARK",
         "PATH",
@@ -179,8 +179,8 @@ class UnknownSettingsCheckTest {
   @CsvSource({
     "HIGHWATER_SAMPLE_MAXGRUOP, HIGHWATER_SAMPLE_MAXGROUP",
     "HIGHWATER_SAMPLE_MAX_GRUOP, HIGHWATER_SAMPLE_MAXGROUP",
-    "HIGHWATER_SAMPLE_PLACES_HOME_TPYE, HIGHWATER_SAMPLE_PLACES_HOME_TYPE",
-    "HIGHWATER_SAMPLE_PLACES_HOME_WAYS_0_NMAE, HIGHWATER_SAMPLE_PLACES_HOME_WAYS_0_NAME",
+    "HIGHWATER_SAMPLE_TARGETS_HOME_TPYE, HIGHWATER_SAMPLE_TARGETS_HOME_TYPE",
+    "HIGHWATER_SAMPLE_TARGETS_HOME_WAYS_0_NMAE, HIGHWATER_SAMPLE_TARGETS_HOME_WAYS_0_NAME",
   })
   void aMisspeltVariableIsRejectedWithASuggestion(String written, String meant) {
     assertThat(unknownInEnvironment(Map.of(written, "1"), Map.of()))
@@ -246,7 +246,7 @@ class UnknownSettingsCheckTest {
     assertThat(
             unknownInEnvironment(
                 variables,
-                Map.of("highwater.sample.places.x.secrets[0]", "${HIGHWATER_STRIPE_SECRET}")))
+                Map.of("highwater.sample.targets.x.secrets[0]", "${HIGHWATER_STRIPE_SECRET}")))
         .isEmpty();
   }
 

@@ -24,7 +24,7 @@ class ArchivePropertiesTest {
     assertThat(settings(" ", size, age).location()).isNull();
     assertThatIllegalArgumentException()
         .isThrownBy(() -> settings("archive", size, age))
-        .withMessageStartingWith("highwater.archive.to: archive is neither an absolute path");
+        .withMessageStartingWith("highwater.archive.to: is neither an absolute path");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> settings("", DataSize.ofMegabytes(65), age))
         .withMessageStartingWith("highwater.archive.segment-size must be 64KB to 64MB");

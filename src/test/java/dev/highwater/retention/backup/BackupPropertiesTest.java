@@ -39,7 +39,7 @@ class BackupPropertiesTest {
   void invalidValueNamesItsKey() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> to("backups", "PT15M", 8))
-        .withMessageStartingWith("highwater.backup.to: backups is neither");
+        .withMessageStartingWith("highwater.backup.to: is neither");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> to("", "PT1S", 8))
         .withMessage("highwater.backup.every must be 10s to 7d, not PT1S");

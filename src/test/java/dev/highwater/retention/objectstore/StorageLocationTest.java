@@ -28,6 +28,6 @@ class StorageLocationTest {
   void rejectsInvalidLocations(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> StorageLocation.of(text))
-        .withMessageStartingWith(text + " is ");
+        .withMessageStartingWith("is ");
   }
 }

@@ -219,7 +219,7 @@ class ExpressionTest {
       textBlock =
           """
       body.a = 1 | is invalid at line 1, column 8
-      body.a == opened | column 11: undeclared reference to 'opened'; the variables are
+      body.a == opened | column 11: undeclared reference to (hidden); the variables are
       "yes" | must give true or false, not string
       (body.a > 1 ? "a" : null) == null | wrap one in dyn()
       event.kind == "a" | event has only id, type

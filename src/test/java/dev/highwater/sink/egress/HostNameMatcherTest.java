@@ -71,7 +71,7 @@ class HostNameMatcherTest {
   void rejectsInvalidPattern(String name) {
     assertThatThrownBy(() -> new HostNameMatcher(List.of(name)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("\"" + name + "\" is not a host name such as orders.example or *.example");
+        .hasMessage("is not a host name such as orders.example or *.example");
   }
 
   @Test

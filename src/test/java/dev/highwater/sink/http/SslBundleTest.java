@@ -123,7 +123,7 @@ class SslBundleTest {
   void aBundleThatDoesNotExistIsNamed() {
     assertThatThrownBy(() -> sink(registry, "sink.test", "partner"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("ssl-bundle \"partner\" does not exist");
+        .hasMessageStartingWith("ssl-bundle does not exist");
   }
 
   @Test
@@ -131,10 +131,10 @@ class SslBundleTest {
     registry.registerBundle("partner", bundle(FIRST, AUTHORITY));
     assertThatThrownBy(() -> sink(STORED, registry, "sink.test", "partner"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("ssl-bundle \"partner\" is not allowed for stored sources");
+        .hasMessageStartingWith("ssl-bundle is not allowed for stored sources");
     assertThatThrownBy(() -> sink(STORED, registry, "sink.test", "no-such"))
         .as("the error does not reveal whether the bundle exists")
-        .hasMessageStartingWith("ssl-bundle \"no-such\" is not allowed for stored sources");
+        .hasMessageStartingWith("ssl-bundle is not allowed for stored sources");
   }
 
   @Test

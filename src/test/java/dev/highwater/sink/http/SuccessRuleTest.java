@@ -283,7 +283,7 @@ class SuccessRuleTest {
           success: {statuses: [2xx]}                          | success.statuses[0] is not a whole number
           success: {statuses: [409]}, permanent-statuses: 409 | both have 409
           success: {status: 200}                              | success.status is not a known setting
-          success: 200                                        | valid settings: statuses, when
+          success: 200                                        | statuses, when
           success: [200, 302]                                 | write success: {statuses: [200]}
           success: {statuses: []}                             | success.statuses must not be empty
           success: {when: 'response.status == "200"'}         | the status is a number

@@ -51,7 +51,7 @@ class ConfiguredSourcesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "type                  | githab          | \"githab\" is not known; use one of",
+        "type                  | githab          | is not known; use one of",
         "type                  | ''              | is missing; use one of",
         "secrets[0]            | ''              | is empty",
         "secrets[0]            | '   '           | is empty",
@@ -68,8 +68,8 @@ class ConfiguredSourcesTest {
         "dedupe.window         | 9999d           | must be at most 365d",
         "dedupe.window         | 10us            | at least 1ms",
         "dedupe.header         | 'a b'           | is not the name of a header",
-        "dedupe.body           | a..b            | \"a..b\" is wrong",
-        "dedupe.join[0].heade  | a               | is not a known key",
+        "dedupe.body           | a..b            | is wrong",
+        "dedupe.join[0].heade  | a               | is not a known setting",
         "methods[0]            | HEAD             | use GET, POST, PUT, PATCH or DELETE",
         "max-body              | 0               | must be 1B to 64MB",
         "max-body              | -1              | must be 1B to 64MB",
@@ -94,9 +94,9 @@ class ConfiguredSourcesTest {
         "allow-from[0]         | 10.1.0.0/8      | has host bits set",
         "rate-limit.hooks-per-second | 0         | must be 1 to 1000000, not 0",
         "rate-limit.bytes-per-second | 10B       | must be 1KB to 1TB",
-        "rate-limit.per-second | 5               | is not a known key",
-        "client-rate-limit.hooks-per-second | x  | must be",
-        "expires               | 5s              | is not a known key",
+        "rate-limit.hook-per-second | 5               | is not a known setting",
+        "client-rate-limit.hooks-per-second | x  | is not a whole number",
+        "expires               | 5s              | is not a known setting",
       })
   void reportsTheKeyOfAnInvalidValue(String key, String value, String problem) {
     source(key, value);
@@ -225,7 +225,7 @@ class ConfiguredSourcesTest {
         "basic.username",
         "basic.password",
         "oauth2.client-secret",
-        "oauth2.clientSecret"
+        "oauth2.client-secret"
       })
   void secretSinkSettingsMayBeFilesAndMustNotBeEmpty(String key) throws IOException {
     Path file = Files.writeString(directory.resolve("secret"), "former\n");
@@ -314,7 +314,7 @@ class ConfiguredSourcesTest {
   void namesOfSinksAreUnique() {
     source("sinks[1].name", "out");
     source("sinks[1].type", "http");
-    refused("highwater.sources.a.sinks[1].name", "\"out\" is the name of another sink here");
+    refused("highwater.sources.a.sinks[1].name", "is the name of another sink here");
   }
 
   @Test

@@ -53,11 +53,11 @@ class CustomSchemeParserTest {
         "scheme.signature.header     | 'a b'          | is not the name of a header",
         "scheme.signature.query      | sig            | must have one of header, headers, query",
         "scheme.signature.headers[0] | X-B            | must have one of header, headers, query",
-        "scheme.signature.body       | a..b           | \"a..b\" is wrong",
+        "scheme.signature.body       | a..b           | is wrong",
         "scheme.signature.label      | v1             | must be one character",
         "scheme.signature.separator  | ;;             | must be one character",
-        "scheme.signature.prefx      | a              | is not a known key",
-        "scheme.algorithm            | md5            | \"md5\" is not known; use one of hmac-sha1",
+        "scheme.signature.prefx      | a              | is not a known setting",
+        "scheme.algorithm            | md5            | is not known; use one of hmac-sha1",
         "scheme.algorithm            | ''             | is missing; use one of hmac-sha1",
         "scheme.algorithm            | sha256         | needs {secret}",
         "scheme.algorithm            | token          | a token signs nothing",
@@ -68,7 +68,7 @@ class CustomSchemeParserTest {
         "scheme.signed               | constant       | covers no part of the request",
         "scheme.signed               | a{method}      | covers no part of the request",
         "scheme.signed               | {body          | has no '}' after it",
-        "scheme.signed               | {bodi}         | {bodi} is not known",
+        "scheme.signed               | {bodi}         | a name in braces is not known",
         "scheme.signed               | {secret}{body} | for the algorithm sha256 only",
         "scheme.signed               | {timestamp}    | the signed template uses {timestamp}",
         "scheme.timestamp.header     | X-Time         | an unsigned timestamp can be forged",
@@ -77,7 +77,7 @@ class CustomSchemeParserTest {
         "scheme.timestamp.position   | none           | use one of first, last",
         "scheme.timestamp.unit       | s              | must have one of header, label, position"
             + " and body",
-        "scheme.timestamp.tolerance  | soon           | \"soon\" is wrong",
+        "scheme.timestamp.tolerance  | soon           | is not a duration",
         "scheme.event-key.hash       | url            | use body",
         "scheme.event-key.join[0].header | 'a b'      | is not the name of a header",
         "scheme.each-of              | items          | needs signature.body",
@@ -128,7 +128,7 @@ class CustomSchemeParserTest {
     source("scheme.signed", "{timestamp}{body}");
     source("scheme.timestamp.header", "X-Time");
     source("scheme.timestamp.unit", "m");
-    assertThatThrownBy(this::a).hasMessageContaining("\"m\" is wrong; use s, ms or rfc3339");
+    assertThatThrownBy(this::a).hasMessageContaining("is wrong; use s, ms or rfc3339");
     source("scheme.timestamp.unit", "ms");
     source("scheme.timestamp.tolerance", "25h");
     assertThatThrownBy(this::a).hasMessageContaining("must be 1s to 24h");

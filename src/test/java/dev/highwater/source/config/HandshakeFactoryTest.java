@@ -54,7 +54,7 @@ class HandshakeFactoryTest {
         "meta   |      | ''              | verify-token: is empty",
         "meta   |      | ${NOT_SET_HERE} | the environment variable NOT_SET_HERE is not set",
         "meta   |      | file:/no/file   | does not exist",
-        "meta   | nope | canary          | handshake: \"nope\" is not known; use on or off",
+        "meta   | nope | canary          | handshake: is not known; use on or off",
         "slack  |      | canary          | verify-token: the type slack uses no verify token",
         "github | off  |                 | handshake: the type github has no handshake; remove it",
         "github |      | canary          | verify-token: the type github uses no verify token",

@@ -24,7 +24,7 @@ class SenderSettingsTest {
       type: jwt, jwt: {KEYS, issuer: i, audience: a, claims: {sub: ""}} | jwt.claims.sub: has an empty value
       type: jwt, secrets: [s] | jwt.algorithm: is missing
       type: jwt, jwt: {algorithm: HS256} | secrets: the type jwt needs
-      type: jwt, secrets: [s], jwt: {algorithm: none} | jwt.algorithm: "none" is not known
+      type: jwt, secrets: [s], jwt: {algorithm: none} | jwt.algorithm: is not known
       type: jwt, secrets: [s], jwt: {algorithm: RS256} | secrets[0]: must be a public key for RS256
       type: jwt, secrets: [s], jwt: {algorithm: HS256, KEYS} | secrets: are not used
       type: jwt, jwt: {algorithm: HS256, KEYS} | jwt.algorithm: HS256 needs secrets
@@ -48,7 +48,7 @@ class SenderSettingsTest {
       type: app-store | app-store.bundle-id: is missing
       type: app-store, secrets: [s] | secrets: are not used
       type: app-store, app-store: {bundle-id: b} | app-store.app-apple-id: is missing
-      type: app-store, app-store: {bundle-id: b, environments: Xcode} | app-store.environments: "Xcode" is not known
+      type: app-store, app-store: {bundle-id: b, environments: Xcode} | app-store.environments: is not known
       type: app-store, app-store: {bundle-id: b, app-apple-id: 1, root-certificate: root.pem} | app-store.root-certificate: must be the text
       type: google-pubsub, jwt: {KEYS, audience: a} | jwt.email: is missing
       type: azure-event-grid | secrets: the type azure-event-grid needs
@@ -59,7 +59,7 @@ class SenderSettingsTest {
       SIGNED, secrets: [s], http-signature: {algorithm: ed25519} | secrets[0]: must be a public key
       SIGNED, secrets: ["-----BEGIN PUBLIC KEY-----"], http-signature: {algorithm: hmac-sha256} | secrets[0]: must be a shared secret
       SIGNED, http-signature: {algorithm: hmac-sha256, KEYS} | http-signature.jwks-url: is for public keys
-      SIGNED, http-signature: {algorithm: ed25519, KEYS, components: ["@url"]} | http-signature.components: "@url" is not known
+      SIGNED, http-signature: {algorithm: ed25519, KEYS, components: ["@url"]} | http-signature.components: is not known
       type: slack, secrets: [s], challenge: {method: GET} | challenge: the type slack has its own
       type: none, challenge: {echo: {body: c}} | challenge.when: is missing
       type: none, challenge: {method: GET, echo: {body: c}} | challenge.method: must be POST

@@ -213,7 +213,7 @@ class SourcesBindingTest {
         "type: none\nresponse: {code: 200}\n" + SINKS, "highwater.sources.a.response.code", "");
     assertThatThrownBy(() -> load("highwater: {tenants: {t: {sorces: {a: {type: none}}}}}"))
         .isInstanceOf(SourceConfigurationException.class)
-        .hasMessageStartingWith("highwater.tenants.t.sorces.a.type: is not a known key");
+        .hasMessageStartingWith("highwater.tenants.t.sorces.(hidden): is not a known setting");
   }
 
   @Test
@@ -249,7 +249,7 @@ class SourcesBindingTest {
   void anUnknownKeyBesideAListIsStillUnknown() {
     assertRejected(
         "type: none\nsinks: [{name: out, type: http}]\ndedupe: {join: [{heder: a}]}\n",
-        "highwater.sources.a.dedupe.join[0].heder: is not a known key");
+        "highwater.sources.a.dedupe.join[0].heder: is not a known setting");
   }
 
   @Test
@@ -271,17 +271,15 @@ class SourcesBindingTest {
 
   @Test
   void aTypeErrorNamesTheKeyAndExpectedFormat() {
+    assertRejected("type: stripe\ntolerance: soon\n" + SINKS, ".tolerance", "is not a duration");
+    assertRejected("type: stripe\ntolerance: 300\n" + SINKS, ".tolerance", "with a unit");
+    assertRejected("type: none\nmax-body: huge\n" + SINKS, ".max-body", "8MB");
     assertRejected(
-        "type: stripe\ntolerance: soon\n" + SINKS, ".tolerance", "\"soon\" is wrong", "5m");
+        "type: none\nresponse: {status: fine}\n" + SINKS, ".response.status", "whole number");
     assertRejected(
-        "type: stripe\ntolerance: 300\n" + SINKS, ".tolerance", "\"300\" is wrong", "5m");
-    assertRejected("type: none\nmax-body: huge\n" + SINKS, ".max-body", "\"huge\"", "8MB");
+        "type: none\ndedupe: sometimes\n" + SINKS, ".dedupe", "none, or a section", "header");
     assertRejected(
-        "type: none\nresponse: {status: fine}\n" + SINKS, ".response.status", "\"fine\"");
-    assertRejected(
-        "type: none\ndedupe: sometimes\n" + SINKS, ".dedupe", "\"sometimes\"", "{header:");
-    assertRejected(
-        "type: none\nresponse: 200\n" + SINKS, ".response", "map with", "status", "body");
+        "type: none\nresponse: 200\n" + SINKS, ".response", "section with", "status", "body");
     assertRejected("type: none\nrate-limit: 100\n" + SINKS, ".rate-limit", "hooks-per-second");
     assertRejected("type: none\nsinks: http\n", ".sinks", "list");
     assertRejected("none", "highwater.sources.a", "map");

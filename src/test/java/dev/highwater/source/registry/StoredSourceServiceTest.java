@@ -248,12 +248,12 @@ class StoredSourceServiceTest {
   @Test
   void validatesLikeConfiguration() throws Exception {
     try (var rig = RegistryRig.fresh(home)) {
-      assertInvalid(rig, "{'type': 'nope'}", "type", "\"nope\" is not known; use one of");
+      assertInvalid(rig, "{'type': 'nope'}", "type", "is not known; use one of");
       assertInvalid(rig, "{}", "type", "is missing");
       assertInvalid(
-          rig, "{'type': 'none', 'mathods': 'POST'}", "mathods", "is not a known key here");
+          rig, "{'type': 'none', 'mathods': 'POST'}", "mathods", "is not a known setting");
       assertInvalid(
-          rig, "{'type': 'none', 'max-body': 'large'}", "max-body", "must be a size such as");
+          rig, "{'type': 'none', 'max-body': 'large'}", "max-body", "is not a size such as");
       assertInvalid(
           rig,
           "{'type': 'github', 'secrets': ['']}",
@@ -266,13 +266,14 @@ class StoredSourceServiceTest {
           "has only log sinks, and a log sink delivers nowhere; add a sink of another type, such as http");
       assertInvalid(rig, "{'type': 'none', 'max-body': ''}", "max-body", "is empty");
       assertInvalid(rig, "{'type': 'none', 'expect-every': ''}", "expect-every", "is empty");
-      assertInvalid(rig, "{'type': 'none', 'expects': ''}", "expects", "is not a known key");
+      assertInvalid(
+          rig, "{'type': 'none', 'expect-evry': ''}", "expect-evry", "is not a known setting");
       assertInvalid(
           rig,
           "{'type': 'none', 'sinks': [{'name': 'a', 'type': 'http', 'url': 'https://example.com',"
               + " 'headers': ['X-A: 1', 'X-Key abc']}]}",
-          "sinks[0].headers[1]",
-          "must be \"name: value\"");
+          "sinks[0].headers",
+          "must be a map");
       assertInvalid(
           rig,
           "{'type': 'none', 'sinks': [{'name': 'a', 'type': 'pigeon'}]}",
@@ -537,7 +538,7 @@ class StoredSourceServiceTest {
     try (var next = rig.restart()) {
       assertThat(next.directory.isBroken(SHOP)).isTrue();
       SourceView view = requireNonNull(next.sources.read(SHOP));
-      assertThat(view.problem()).contains("of-tomorrow");
+      assertThat(view.problem()).startsWith("type: is not known");
       assertThat(view.toString()).doesNotContain("canary");
       assertThat(next.sources.replace(SHOP, sourceWithSinks("a"), revision, false))
           .isInstanceOf(Done.class);
@@ -574,7 +575,7 @@ class StoredSourceServiceTest {
           .containsExactlyInAnyOrder(
               "jwt.issuer",
               "sinks[0].retry.factor",
-              "sinks[0].headers[0]",
+              "sinks[0].headers",
               "sinks[0].oauth2.parameters.resource");
     }
   }

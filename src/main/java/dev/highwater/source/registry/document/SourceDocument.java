@@ -15,6 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -57,15 +59,8 @@ public record SourceDocument(Map<String, Object> tree) {
     private final transient Invalid invalid;
 
     public InvalidDocumentException(String key, String problem) {
-      this(key, problem, Map.of(key, ""));
-    }
-
-    /** Masks what the key and the problem quote of the flat document, if it may be a secret. */
-    public InvalidDocumentException(String key, String problem, Map<String, ?> document) {
-      var secrets = SettingsErrorMasker.of(document);
-      this(
-          new Invalid(
-              secrets.mask(key), secrets.mask(problem) + secrets.hintFor(key + " " + problem)));
+      var keys = Stream.of(key.split(", ", -1)).map(SettingsErrorMasker::maskName);
+      this(new Invalid(keys.collect(Collectors.joining(", ")), problem));
     }
 
     private InvalidDocumentException(Invalid invalid) {
@@ -200,7 +195,6 @@ public record SourceDocument(Map<String, Object> tree) {
         if (token == JsonToken.START_ARRAY) {
           throw new InvalidDocumentException(child, "is a nested list, which no setting accepts");
         }
-        // The binder scans all values once for each object in a list.
         int limit = token == JsonToken.START_OBJECT ? MAX_OBJECTS_PER_LIST : MAX_LIST_SIZE;
         if (array.size() == limit) {
           throw new InvalidDocumentException(key, "has more than " + limit + " entries");

@@ -64,13 +64,13 @@ public final class TenantRateLimitOverrides implements TenantLimitResolver {
     }
     RateLimit limit;
     try {
-      var settings =
-          new HashMap<>(SourceDocument.parse(SourceDocument.withoutNulls(document)).flat());
-      // The API shows a rate without a limit as 0, and must take back what it shows.
-      settings
-          .entrySet()
-          .removeIf(
-              rate -> rate.getKey().matches("(?i).*per-?second") && "0".equals(rate.getValue()));
+      var settings = new HashMap<String, Object>();
+      // The API must take back what it shows: hooksPerSecond, and 0 for a rate without a limit.
+      SourceDocument.parse(SourceDocument.withoutNulls(document))
+          .flat()
+          .forEach((key, value) -> settings.put(key.replace("PerSecond", "-per-second"), value));
+      settings.remove("hooks-per-second", "0");
+      settings.remove("bytes-per-second", "0");
       limit = documents.rateLimit(settings);
     } catch (InvalidDocumentException e) {
       return new Invalid(e.invalid().key(), e.invalid().problem());

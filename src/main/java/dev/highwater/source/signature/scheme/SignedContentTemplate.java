@@ -120,7 +120,9 @@ public record SignedContentTemplate(List<Part> parts) {
       case "timestamp" -> new Part.Timestamp();
       case "form" -> new Part.SortedForm();
       case "secret" -> new Part.Secret();
-      default -> throw new IllegalArgumentException("{" + name + "} is not known");
+      default ->
+          throw new IllegalArgumentException(
+              "a name in braces is not known; see docs/reference/custom-schemes.md");
     };
   }
 

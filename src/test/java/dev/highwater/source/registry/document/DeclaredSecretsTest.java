@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
-import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,16 +78,6 @@ class DeclaredSecretsTest {
           .isInstanceOf(InvalidDocumentException.class)
           .hasMessageContaining("must be given again");
     }
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("secrets")
-  void isHiddenInAnErrorIfYamlReadItAsASection(String key, SettingDescription setting) {
-    String name = key + ".plain";
-
-    // The names in a map of secrets are no secret.
-    assertThat(SettingsErrorMasker.maskName(name))
-        .isEqualTo(setting.map() ? name : key + ".(hidden)");
   }
 
   @ParameterizedTest

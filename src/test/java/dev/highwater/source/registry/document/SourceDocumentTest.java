@@ -65,16 +65,16 @@ class SourceDocumentTest {
 
   @Test
   void rejectsDuplicateKeysInAnySpelling() {
-    assertThat(invalid("{'a': {'b': 1, 'b': 2}}"))
-        .isEqualTo(new Invalid("a.b", "is a duplicate key"));
+    assertThat(invalid("{'jwt': {'body': 1, 'body': 2}}"))
+        .isEqualTo(new Invalid("jwt.body", "is a duplicate key"));
     assertThat(invalid("{'max-body': 1, 'max_Body': 2}").key()).isEqualTo("max_Body");
-    assertThat(invalid("{'a': [{'b': 1, 'b': 'canary'}]}").key()).isEqualTo("a[0].b");
+    assertThat(invalid("{'sinks': [{'url': 1, 'url': 'canary'}]}").key()).isEqualTo("sinks[0].url");
   }
 
   @Test
   void nullAndBracketsAreRefusedWithTheirKey() {
-    assertThat(invalid("{'a': {'b': null}}").key()).isEqualTo("a.b");
-    assertThat(invalid("{'a': {'secrets[0]': 'canary'}}").key()).isEqualTo("a");
+    assertThat(invalid("{'jwt': {'canary': null}}").key()).isEqualTo("jwt.(hidden)");
+    assertThat(invalid("{'jwt': {'secrets[0]': 'canary'}}").key()).isEqualTo("jwt");
     assertThat(invalid("{'" + "x".repeat(201) + "': 1}").problem()).contains("longer than 200");
   }
 

@@ -1,9 +1,9 @@
-package dev.highwater.config;
+package dev.highwater.ingest;
 
 import java.util.regex.Pattern;
 
-/** Tells generated text, such as a token, from the words and numbers that people type. */
-public final class SecretShape {
+/** Tells generated text, such as a token, from the names that people give to sources. */
+final class SecretShape {
   private static final int MIN_LENGTH = 8;
   private static final int MAX_SWITCHES = 3;
 
@@ -26,7 +26,7 @@ public final class SecretShape {
   private SecretShape() {}
 
   /** A guess. It misses short secrets and those made of words. */
-  public static boolean looksGenerated(String text) {
+  static boolean looksGenerated(String text) {
     if (text.length() < MIN_LENGTH) {
       return false;
     }
