@@ -123,16 +123,14 @@ final class FullStore {
     if (build.isBaseline()) {
       return;
     }
-    // Starting a JVM takes the same time for any store.
-    double start = api.command("export", "--limit", "1").millis();
     double[] command = new double[route.length];
     for (int round = 0; round < command.length; round++) {
       OperatorCalls.Output output = api.command("export");
       expect(stored, output.lines());
-      command[round] = output.millis() - start;
+      command[round] = output.millis();
     }
     figures.against(
-        EXPORT, build, "ms by the command, less its start of %.0f".formatted(start), command,
+        EXPORT, build, "ms by the command, from its first output", command,
         new ComparisonReport.Figure("the route", route), Target.atMost(1.1));
   }
 

@@ -14,7 +14,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Calls a node's documented routes and commands. Any failure throws. */
 record OperatorCalls(Node node) {
 
-  /** @param idleMillis from the last byte to the end */
+  /**
+   * @param millis from the first byte to the end
+   * @param idleMillis from the last byte to the end
+   */
   record Output(long bytes, long lines, double millis, double idleMillis) {}
 
   JsonNode get(String path) throws IOException {
@@ -30,8 +33,7 @@ record OperatorCalls(Node node) {
   }
 
   Output download(String path) throws IOException {
-    long begin = System.nanoTime();
-    return count(open(path).getInputStream(), begin);
+    return count(open(path).getInputStream());
   }
 
   /** Runs in the node's directory, where the command finds the token. */
@@ -39,14 +41,13 @@ record OperatorCalls(Node node) {
     List<String> command = new ArrayList<>(List.of(Child.java(), "-jar", node.build().jar()));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--url", node.server().operatorUrl()));
-    long begin = System.nanoTime();
     Process process =
         Child.endWithThisProcess(
             new ProcessBuilder(command)
                 .directory(node.child().home().toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
-    Output output = count(process.getInputStream(), begin);
+    Output output = count(process.getInputStream());
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException("the command " + arguments[0] + " failed");
     }
@@ -63,14 +64,16 @@ record OperatorCalls(Node node) {
     return call;
   }
 
-  private static Output count(InputStream stream, long begin) throws IOException {
+  private static Output count(InputStream stream) throws IOException {
     byte[] buffer = new byte[1 << 16];
     long bytes = 0;
     long lines = 0;
+    long begin = System.nanoTime();
     long last = begin;
     try (stream) {
       for (int read = stream.read(buffer); read >= 0; read = stream.read(buffer)) {
         last = System.nanoTime();
+        begin = bytes == 0 ? last : begin;
         bytes += read;
         for (int i = 0; i < read; i++) {
           if (buffer[i] == '\n') {
