@@ -25,12 +25,15 @@ final class HookByStatusScan {
   private final LongStream.Builder found = LongStream.builder();
   private final long from;
   private final long below;
+  private final long maxRows;
   private long rows;
 
   private HookByStatusScan(StoreHandle handle, long from, long below) {
     this.handle = handle;
     this.from = from;
     this.below = below;
+    // A job reads many short ranges, and must not read the whole index for each.
+    this.maxRows = Math.min(MAX_ROWS, below - from);
   }
 
   /**
@@ -78,8 +81,8 @@ final class HookByStatusScan {
   }
 
   private boolean add(RowScan scan) throws StoreException {
-    rows += scan.forEach(MAX_ROWS + 1 - rows, row -> add(seqOf(row.key())));
-    return rows <= MAX_ROWS;
+    rows += scan.forEach(maxRows + 1 - rows, row -> add(seqOf(row.key())));
+    return rows <= maxRows;
   }
 
   /** Scans backward to avoid the tombstones that retention leaves at the start. */
@@ -90,13 +93,13 @@ final class HookByStatusScan {
         handle.rows(RowKind.DELIVERED).from(HookKeyCodec.delivered(storedAt, 0)).backward();
     long read =
         scan.forEach(
-            MAX_ROWS + 1,
+            maxRows + 1,
             row -> {
               if (query.matchesAllSources() || mayMatch(query, row.value())) {
                 add(HookKeyCodec.deliveredOf(row.key()).seq());
               }
             });
-    return read <= MAX_ROWS;
+    return read <= maxRows;
   }
 
   /** A corrupt index row counts as a match, so the hook itself is checked. */
