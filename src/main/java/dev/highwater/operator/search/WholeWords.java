@@ -101,12 +101,27 @@ final class WholeWords {
     for (int level = 0;
         level < ESCAPE_LEVELS && (plain.indexOf('\\') >= 0 || plain.indexOf('%') >= 0);
         level++) {
-      plain = ESCAPE.matcher(plain).replaceAll(one -> Matcher.quoteReplacement(unescaped(one)));
+      plain = withoutEscapes(plain);
     }
     // The JDK takes quadratic time for this one letter.
     return HtmlUtils.htmlUnescape(plain.replace("&apos;", "'"))
         .replace('İ', 'i')
         .toLowerCase(Locale.ROOT);
+  }
+
+  /** {@link Matcher#replaceAll} would try the pattern at every character, which is slow. */
+  private static String withoutEscapes(String text) {
+    Matcher escape = ESCAPE.matcher(text);
+    var plain = new StringBuilder();
+    int copied = 0;
+    for (int at = 0; at < text.length(); at = Math.max(at + 1, copied)) {
+      char c = text.charAt(at);
+      if ((c == '\\' || c == '%') && escape.region(at, text.length()).lookingAt()) {
+        plain.append(text, copied, at).append(unescaped(escape));
+        copied = escape.end();
+      }
+    }
+    return plain.append(text, copied, text.length()).toString();
   }
 
   private static String unescaped(MatchResult escape) {
