@@ -85,6 +85,21 @@ class DeadLetterServiceTest {
   }
 
   @Test
+  void discardsOnlyTheNamedHooksAndCountsThoseThatHadADeadLetter() throws StoreException {
+    rig.failsPermanently("main");
+    rig.accept("a", "b", "c");
+    rig.settle();
+    List<HookId> ids = rig.attempts.stream().map(ReplayRig.RecordedAttempt::id).toList();
+    rig.letters.discard(ids.subList(0, 1), "main");
+
+    assertThat(rig.letters.discard(ids.subList(0, 2), "main"))
+        .isEqualTo(new DeadLetterActionResult.Done(1, false));
+    assertThat(rig.letters.list(DeadLetterQuery.of(SOURCE, "main"), null, 10).letters())
+        .extracting(DeadLetter::id)
+        .containsExactly(ids.getLast());
+  }
+
+  @Test
   void discardsOnlyUpToTheGivenTime() throws StoreException {
     rig.failsPermanently("main");
     rig.accept("a");

@@ -89,8 +89,9 @@ final class ClusterDeadLetterService implements DeadLetterService {
   }
 
   @Override
-  public DeadLetterActionResult discard(HookId id, @Nullable String sink) throws StoreException {
-    int discarded = transaction(tx -> record(tx, DeadLetterQueries.discard(tx, id, sink)));
+  public DeadLetterActionResult discard(List<HookId> ids, @Nullable String sink)
+      throws StoreException {
+    int discarded = transaction(tx -> record(tx, DeadLetterQueries.discard(tx, ids, sink)));
     return discarded == 0
         ? new DeadLetterActionResult.NoSuchDeadLetter()
         : new DeadLetterActionResult.Done(discarded, false);

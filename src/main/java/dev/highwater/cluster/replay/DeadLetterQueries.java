@@ -108,14 +108,14 @@ final class DeadLetterQueries {
   }
 
   /** Discards a hook's dead letters for the sink of that name, or for all if null. */
-  static List<UndeliveredRemoval> discard(Transaction tx, HookId id, @Nullable String sink)
+  static List<UndeliveredRemoval> discard(Transaction tx, List<HookId> ids, @Nullable String sink)
       throws SQLException {
     // IS TRUE keeps the planner on the primary key, however small it believes a partial index is.
     return tx.query(
         DISCARD
-            + "WHERE hook_id = ? AND (state = {DEAD}) IS TRUE AND sink LIKE ? RETURNING hook_id, sink",
+            + "WHERE hook_id = ANY (?) AND (state = {DEAD}) IS TRUE AND sink LIKE ? RETURNING hook_id, sink",
         row -> removal(Reason.DISCARDED, row),
-        id,
+        ids.toArray(HookId[]::new),
         "%/" + orAny(sink));
   }
 

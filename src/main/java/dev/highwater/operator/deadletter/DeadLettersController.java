@@ -219,7 +219,7 @@ final class DeadLettersController {
   DiscardResult discard(
       @PathVariable HookId id, @RequestParam(required = false) @Nullable String sink)
       throws StoreException {
-    return discard(letters.discard(id, sink));
+    return discard(letters.discard(List.of(id), sink));
   }
 
   /** Discards a batch of a sink's oldest dead letters. */

@@ -132,6 +132,7 @@ record FailureGroupService(
                 rest.end(),
                 hook -> ids.size() < DeadLetterService.MAX_PAGE_SIZE && ids.add(hook.id()));
     return progressOf(
+        ids.size(),
         apply(query.progress() == HookProgress.DEAD, action, source, ids, sink),
         next < rest.end() ? new Rest(next, rest.end()) : null);
   }
@@ -142,17 +143,11 @@ record FailureGroupService(
     if (action == Action.RETRY) {
       return retrier.retry(source, ids, sink);
     }
-    if (!isDead) {
-      return letters.giveUp(ids, sink);
-    }
-    List<DeadLetterActionResult> results = new ArrayList<>();
-    for (HookId id : ids) {
-      results.add(letters.discard(id, sink));
-    }
-    return results;
+    return isDead ? List.of(letters.discard(ids, sink)) : letters.giveUp(ids, sink);
   }
 
-  private static Progress progressOf(List<DeadLetterActionResult> results, @Nullable Rest next) {
+  private static Progress progressOf(
+      int asked, List<DeadLetterActionResult> results, @Nullable Rest next) {
     int changed = 0;
     Set<String> notes = new LinkedHashSet<>();
     for (DeadLetterActionResult result : results) {
@@ -160,7 +155,7 @@ record FailureGroupService(
         DeadLetterErrorMapper.throwIfTransient(declined.notes(), declined.message());
       }
       switch (result) {
-        case DeadLetterActionResult.Done _ -> changed++;
+        case DeadLetterActionResult.Done done -> changed += done.deliveries();
         case DeadLetterActionResult.NoSuchSource _,
             DeadLetterActionResult.NoSuchSink _,
             DeadLetterActionResult.Refused _ ->
@@ -172,7 +167,7 @@ record FailureGroupService(
           .filter(note -> note.outcome() != RequestOutcome.NOT_PENDING)
           .forEach(note -> notes.add(note.message()));
     }
-    return new Progress(changed, results.size() - changed, List.copyOf(notes), next);
+    return new Progress(changed, asked - changed, List.copyOf(notes), next);
   }
 
   /** Returns a group of one for each delivery whose hook can be read. */

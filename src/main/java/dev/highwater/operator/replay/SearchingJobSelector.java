@@ -120,7 +120,7 @@ public record SearchingJobSelector(
     } else {
       from = scan.oldestFirst(from, end, step);
     }
-    if (!step.giveUp()) {
+    if (!step.endDeliveries()) {
       // The cursor stays, so that the next step asks again.
       return new Step(
           new ReplayJob.Cursor(0, cursor.at(), cursor.seq(), 0, step.moved, 0), false, "");
@@ -151,8 +151,8 @@ public record SearchingJobSelector(
     private final boolean wholeBatch;
     private final int limit;
 
-    /** By sink. They go together, because a cluster waits for their owners. */
-    private final Map<String, List<HookId>> toGiveUp = new HashMap<>();
+    /** By sink. They go together, because each call waits for the disk or for their owners. */
+    private final Map<String, List<HookId>> toEnd = new HashMap<>();
 
     private int taken;
     private long passed;
@@ -178,11 +178,7 @@ public record SearchingJobSelector(
       List<AtSink> deliveries = criteria.toEnd(hook);
       for (AtSink one : deliveries) {
         taken++;
-        if (action == Action.GIVE_UP) {
-          toGiveUp.computeIfAbsent(one.sink(), _ -> new ArrayList<>()).add(hook.id());
-        } else if (!count(letters.discard(hook.id(), one.sink()))) {
-          return false;
-        }
+        toEnd.computeIfAbsent(one.sink(), _ -> new ArrayList<>()).add(hook.id());
       }
       passed += deliveries.isEmpty() ? 0 : 1;
       return true;
@@ -208,25 +204,31 @@ public record SearchingJobSelector(
     }
 
     /** Returns false if some requests must be repeated. */
-    boolean giveUp() throws StoreException {
+    boolean endDeliveries() throws StoreException {
       boolean isSettled = true;
-      for (var sink : toGiveUp.entrySet()) {
-        for (DeadLetterActionResult result : letters.giveUp(sink.getValue(), sink.getKey())) {
-          isSettled &= count(result);
+      for (var sink : toEnd.entrySet()) {
+        List<HookId> ids = sink.getValue();
+        if (action == Action.DISCARD) {
+          isSettled &= count(letters.discard(ids, sink.getKey()), ids.size());
+        } else {
+          for (DeadLetterActionResult result : letters.giveUp(ids, sink.getKey())) {
+            isSettled &= count(result, 1);
+          }
         }
       }
       return isSettled;
     }
 
     /** Returns false if the request must be repeated. */
-    private boolean count(DeadLetterActionResult result) {
+    private boolean count(DeadLetterActionResult result, int asked) {
       if (result instanceof DeadLetterActionResult.Done done) {
         moved += done.deliveries();
+        skipped += asked - done.deliveries();
       } else if (result instanceof DeadLetterActionResult.Refused
           || result.notes().stream().anyMatch(note -> note.outcome().isTransient())) {
         return false;
       } else {
-        skipped++;
+        skipped += asked;
       }
       return true;
     }

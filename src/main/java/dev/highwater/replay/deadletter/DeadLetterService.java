@@ -34,11 +34,13 @@ public interface DeadLetterService {
       throws StoreException;
 
   /**
-   * Discards a hook's dead letters. Retention deletes the hook once nothing else needs it.
+   * Discards the hooks' dead letters in one write. Retention deletes a hook once nothing else needs
+   * it.
    *
+   * @param ids at most {@value #MAX_PAGE_SIZE}
    * @param sink a sink name, or null for all
    */
-  DeadLetterActionResult discard(HookId id, @Nullable String sink) throws StoreException;
+  DeadLetterActionResult discard(List<HookId> ids, @Nullable String sink) throws StoreException;
 
   /**
    * Discards up to {@value #MAX_DISCARD_BATCH} of a sink's oldest dead letters, created at or

@@ -91,18 +91,21 @@ public final class LocalDeadLetterService implements DeadLetterService {
   }
 
   @Override
-  public DeadLetterActionResult discard(HookId id, @Nullable String sink) throws StoreException {
+  public DeadLetterActionResult discard(List<HookId> ids, @Nullable String sink)
+      throws StoreException {
     List<RedeliverOrDiscardWriteCommand.Target> targets = new ArrayList<>();
     Map<Integer, SinkName> names = new HashMap<>();
-    for (DeadLetterReader.Found found : lettersOf(id)) {
-      DeadLetter letter = found.letter();
-      names.put(found.sinkId(), new SinkName(letter.source(), letter.sink()));
-      if (sink == null || sink.equals(letter.sink())) {
-        targets.add(
-            new RedeliverOrDiscardWriteCommand.Target(
-                new RedeliveryBatch.Candidate(letter.seq(), found.sinkId(), letter.bytes(), null),
-                id,
-                letter.source()));
+    for (HookId id : ids) {
+      for (DeadLetterReader.Found found : lettersOf(id)) {
+        DeadLetter letter = found.letter();
+        names.put(found.sinkId(), new SinkName(letter.source(), letter.sink()));
+        if (sink == null || sink.equals(letter.sink())) {
+          targets.add(
+              new RedeliverOrDiscardWriteCommand.Target(
+                  new RedeliveryBatch.Candidate(letter.seq(), found.sinkId(), letter.bytes(), null),
+                  id,
+                  letter.source()));
+        }
       }
     }
     return discard(targets, false, Reason.DISCARDED, names);
