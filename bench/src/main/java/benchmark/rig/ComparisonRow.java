@@ -40,7 +40,8 @@ enum ComparisonRow {
   EXPORT,
   SMALL_REPLAY,
   COMMAND_EXIT,
-  MANY_SOURCES;
+  MANY_SOURCES,
+  IDLE_SCRAPE;
 
   /** Parses {@code all} or a comma-separated list. */
   static Set<ComparisonRow> parse(String names) {

@@ -77,6 +77,7 @@ final class Comparisons {
     measure(Set.of(ComparisonRow.SMALL_SERVER), () -> SmallServer.measure(bed));
     measure(FullStore.ROWS, () -> FullStore.measure(bed));
     measure(Set.of(ComparisonRow.MANY_SOURCES), () -> ManySources.measure(bed));
+    measure(Set.of(ComparisonRow.IDLE_SCRAPE), () -> ManySources.measureIdleScrape(bed));
     System.out.println("\n" + bed.report().table());
     progress("wrote " + bed.report().file() + (failed ? "; logs are in " + bed.home() : ""));
     if (!failed) {
