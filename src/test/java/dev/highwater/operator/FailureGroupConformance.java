@@ -114,6 +114,9 @@ public abstract class FailureGroupConformance extends OperatorConformance {
     assertThat(groups(b, "dead"))
         .map(group -> group.path("eventType").asString() + " " + group.path("mixed"))
         .containsExactlyInAnyOrder(" true", "paid false");
+    for (JsonNode group : groups(b, "dead")) {
+      assertThat(actToTheEnd(group, "give-up")).isOne();
+    }
   }
 
   @Test
@@ -261,7 +264,7 @@ public abstract class FailureGroupConformance extends OperatorConformance {
     assertThat(b.get(failures + "?state=late").problem(400, "invalid_request")).contains("dead");
     b.post(failures + "/nonsense/retry", null).problem(404, "not_found");
     b.post(unknown + "?cursor=x", null).problem(400, "invalid_request");
-    assertThat(b.post(unknown + "?cursor=9-9-1", null).is(200).json().path("deliveries").asInt())
+    assertThat(b.post(unknown + "?cursor=9-9", null).is(200).json().path("deliveries").asInt())
         .isZero();
   }
 

@@ -116,7 +116,7 @@ final class DeadLettersController {
     long deadline = System.nanoTime() + MAX_TIME_FOR_EVENTS.toNanos();
     return hooks.read(
         shown.stream().map(DeadLetter::seq).toList(),
-        Map.of(),
+        null,
         () -> System.nanoTime() - deadline > 0);
   }
 

@@ -56,11 +56,11 @@ public record FailedHookReader(
   /**
    * Leaves out hooks that are gone or corrupt.
    *
-   * @param responses those whose messages are wanted, by seq
+   * @param responses by seq, if the hooks are to be grouped; otherwise null
    * @param isLate once true, the rest is left out too. Decompressing a page can take a minute
    */
   Map<Long, FailedHook> read(
-      List<Long> seqs, Map<Long, ResponseExcerpt> responses, BooleanSupplier isLate)
+      List<Long> seqs, @Nullable Map<Long, ResponseExcerpt> responses, BooleanSupplier isLate)
       throws StoreException {
     Map<Long, FailedHook> found = new HashMap<>();
     for (List<Long> batch :
@@ -75,7 +75,7 @@ public record FailedHookReader(
         }
         HookHead head = heads.get(seq);
         if (head != null) {
-          found.put(seq, ReadBudget.briefly(() -> describe(head, responses.get(seq))));
+          found.put(seq, ReadBudget.briefly(() -> describe(head, responses)));
         }
       }
     }
@@ -103,17 +103,22 @@ public record FailedHookReader(
                 .equals(id));
   }
 
-  private FailedHook describe(HookHead start, @Nullable ResponseExcerpt response)
+  private FailedHook describe(HookHead start, @Nullable Map<Long, ResponseExcerpt> responses)
       throws StoreException {
     HookHead head = hooks.withEventFields(start, sources.eventRuleOf(start.content()));
-    if (response != null
-        && response.isText()
-        && !head.isWhole()
-        && sources.hasSecretFields(head.content())) {
-      HookWithDeliveries whole = hooks.find(head.content().id());
-      return whole == null ? describeLoaded(head, null) : describeLoaded(whole.head(), response);
+    ResponseExcerpt response = responses == null ? null : responses.get(head.seq());
+    if (head.isWhole() || responses == null) {
+      return describeLoaded(head, response);
     }
-    return describeLoaded(head, response);
+    if (response == null || !response.isText() || !sources.hasSecretFields(head.content())) {
+      FailedHook shown = describeLoaded(head, response);
+      // A search for the group reads the whole body, which may show that its types do not differ.
+      if (!shown.isMixed()) {
+        return shown;
+      }
+    }
+    HookWithDeliveries whole = hooks.find(head.content().id());
+    return whole == null ? describeLoaded(head, null) : describeLoaded(whole.head(), response);
   }
 
   private FailedHook describeLoaded(HookHead head, @Nullable ResponseExcerpt response) {

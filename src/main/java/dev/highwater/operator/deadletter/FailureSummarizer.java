@@ -75,7 +75,7 @@ record FailureSummarizer(FailedDeliveryReader deliveries, FailedHookReader hooks
     List<Failure> sample =
         IntStream.range(0, size).mapToObj(i -> failures.get(i * failures.size() / size)).toList();
     Map<Long, FailedHook> found =
-        hooks.read(sample.stream().map(Failure::seq).toList(), Map.of(), () -> false);
+        hooks.read(sample.stream().map(Failure::seq).toList(), null, () -> false);
     Map<Cause, Integer> causes = new HashMap<>();
     for (Failure failure : sample) {
       FailedHook hook = found.get(failure.seq());
