@@ -15,7 +15,10 @@ public enum FeatureLevel {
   /** Release 1.2.0, the previous one. */
   COMPUTED_KEYS(3),
 
-  /** The source types that hand over their secret, renewal at pull sinks, and closed usual URLs. */
+  /**
+   * The source types that hand over their secret, renewal at pull sinks, closed usual URLs, and
+   * jobs with a selection.
+   */
   SAFE_DEFAULTS(4);
 
   /** The level of this release. */

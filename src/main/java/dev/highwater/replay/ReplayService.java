@@ -127,13 +127,7 @@ public abstract class ReplayService {
     return new ReplayPage(page, more ? page.getLast().job().id() : null);
   }
 
-  /** Creates and starts a job, or returns the existing one with the same idempotency key. */
-  public ReplayOperationResult create(ReplayRequest request) throws StoreException {
-    ReplayOperationResult drafted = draft(request);
-    return drafted instanceof ReplayOperationResult.Done(var draft) ? add(draft.job()) : drafted;
-  }
-
-  /** Like {@link #create}, but stores nothing: the job can be previewed before it is added. */
+  /** Makes a job to preview and then {@link #add}, or returns the one that has its key. */
   public ReplayOperationResult draft(ReplayRequest request) throws StoreException {
     ReplayStatus existing = findByKey(request.source(), request.key());
     if (existing != null) {

@@ -178,7 +178,7 @@ public abstract class SelectionConformance extends OperatorConformance {
     a.delete("/api/v1/dead-letters/" + sent.getFirst()).is(200);
 
     assertThat(finish("'selection':{" + own + "}").path("delivered").asInt()).isOne();
-    assertThat(finish("'selection':{" + own + ",'progress':'discarded'}").path("delivered").asInt())
+    assertThat(finish("'selection':{" + own + ",'state':'discarded'}").path("delivered").asInt())
         .isOne();
     assertThat(attempted(source).subList(2, 4)).isEqualTo(sent.reversed());
   }

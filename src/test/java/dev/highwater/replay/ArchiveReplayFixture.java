@@ -66,7 +66,7 @@ abstract class ArchiveReplayFixture {
             from,
             Long.MAX_VALUE,
             10);
-    HookId job = ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
+    HookId job = ((ReplayOperationResult.Done) rig.create(request)).replay().job().id();
     rig.runToTheEnd();
     return view(job).job();
   }
@@ -90,7 +90,7 @@ abstract class ArchiveReplayFixture {
 
   HookId created(List<String> sinks, Map<String, String> filter, int perSecond)
       throws StoreException {
-    ReplayOperationResult outcome = rig.replays.create(request(sinks, filter, perSecond));
+    ReplayOperationResult outcome = rig.create(request(sinks, filter, perSecond));
     return ((ReplayOperationResult.Done) outcome).replay().job().id();
   }
 

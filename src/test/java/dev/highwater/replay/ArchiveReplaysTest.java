@@ -104,7 +104,7 @@ class ArchiveReplaysTest extends ArchiveReplayFixture {
             startsTomorrow ? tomorrow : 0,
             Long.MAX_VALUE,
             10);
-    assertThat(rig.replays.create(request)).isInstanceOf(ReplayOperationResult.Done.class);
+    assertThat(rig.create(request)).isInstanceOf(ReplayOperationResult.Done.class);
     rig.runToTheEnd();
 
     assertThat(rig.attempts).extracting(ReplayRig.RecordedAttempt::body).containsExactly("ahead");
@@ -517,7 +517,7 @@ class ArchiveReplaysTest extends ArchiveReplayFixture {
   void creationReportsAnUnreadableArchive() throws Exception {
     Files.delete(directory.resolve("archive"));
 
-    assertThat(rig.replays.create(request(List.of(), Map.of(), 10)))
+    assertThat(rig.create(request(List.of(), Map.of(), 10)))
         .isInstanceOfSatisfying(
             ReplayOperationResult.NoArchive.class,
             declined -> assertThat(declined.message()).contains("archive does not exist"));

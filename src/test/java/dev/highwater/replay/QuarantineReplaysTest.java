@@ -191,6 +191,6 @@ class QuarantineReplaysTest {
 
   private HookId created(ReplayJob.Kind kind, int rate) throws StoreException {
     var request = new ReplayRequest("", kind, ReplayRig.SOURCE, List.of(), 0, Long.MAX_VALUE, rate);
-    return ((ReplayOperationResult.Done) rig.replays.create(request)).replay().job().id();
+    return ((ReplayOperationResult.Done) rig.create(request)).replay().job().id();
   }
 }

@@ -61,7 +61,7 @@ class RedeliveryObligationsTest {
     var request =
         new ReplayRequest(
             "", ReplayJob.Kind.STORED, ReplayRig.SOURCE, List.of("main"), 0, Long.MAX_VALUE, 1);
-    var created = (ReplayOperationResult.Done) rig.replays.create(request);
+    var created = (ReplayOperationResult.Done) rig.create(request);
     ReplayJob job = created.replay().job();
     var step = new ReplayCandidates<>(List.of(found()), 0, 0, 2, 1, true);
     assertCountedWhenApplied(

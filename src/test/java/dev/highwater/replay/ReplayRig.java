@@ -250,6 +250,14 @@ final class ReplayRig implements AutoCloseable {
     return new ReplayRig(path.restart(), outcomes, forged, attempts);
   }
 
+  /** Starts a job without a preview. */
+  ReplayOperationResult create(ReplayRequest request) throws StoreException {
+    ReplayOperationResult drafted = replays.draft(request);
+    return drafted instanceof ReplayOperationResult.Done(var draft)
+        ? replays.add(draft.job())
+        : drafted;
+  }
+
   /** Stores hooks for the sink "main". */
   void accept(String... bodies) {
     for (String body : bodies) {

@@ -232,7 +232,7 @@ class ReplayServiceTest {
     rig.delivers("main");
 
     HookId job = created(deadLetters("outage-1", 100));
-    assertThat(rig.replays.create(deadLetters("outage-1", 5)))
+    assertThat(rig.create(deadLetters("outage-1", 5)))
         .isInstanceOfSatisfying(
             ReplayOperationResult.AlreadyExists.class,
             known -> assertThat(known.replay().job().id()).isEqualTo(job));
@@ -520,13 +520,12 @@ class ReplayServiceTest {
     assertThat(rig.replays.pause(HookId.of(1, 1, 1)))
         .isInstanceOf(ReplayOperationResult.NoSuchReplay.class);
     assertThat(
-            rig.replays.create(
+            rig.create(
                 new ReplayRequest(
                     "", ReplayJob.Kind.STORED, SourceRef.of("x"), List.of(), 0, 9, 1)))
         .isEqualTo(new ReplayOperationResult.NoSuchSource(SourceRef.of("x")));
     assertThat(
-            rig.replays.create(
-                new ReplayRequest("", ReplayJob.Kind.STORED, SOURCE, List.of("x"), 0, 9, 1)))
+            rig.create(new ReplayRequest("", ReplayJob.Kind.STORED, SOURCE, List.of("x"), 0, 9, 1)))
         .isEqualTo(new ReplayOperationResult.NoSuchSink(SOURCE, "x"));
   }
 
@@ -603,7 +602,7 @@ class ReplayServiceTest {
   }
 
   private HookId created(ReplayRequest request) throws StoreException {
-    ReplayOperationResult outcome = rig.replays.create(request);
+    ReplayOperationResult outcome = rig.create(request);
     assertThat(outcome).isInstanceOf(ReplayOperationResult.Done.class);
     return ((ReplayOperationResult.Done) outcome).replay().job().id();
   }

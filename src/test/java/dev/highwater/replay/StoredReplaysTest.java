@@ -251,7 +251,7 @@ class StoredReplaysTest {
     for (ReplayJob.Kind kind : ReplayJob.Kind.values()) {
       var request =
           new ReplayRequest("", kind, SOURCE, List.of(), since.toEpochMilli(), Long.MAX_VALUE, 10);
-      assertThat(rig.replays.create(request))
+      assertThat(rig.create(request))
           .isEqualTo(new ReplayOperationResult.StartsInFuture(since, now));
     }
   }
@@ -293,7 +293,7 @@ class StoredReplaysTest {
 
   private List<String> replayed(ReplayJob.Kind kind, long from, long to) throws StoreException {
     rig.attempts.clear();
-    rig.replays.create(new ReplayRequest("", kind, SOURCE, List.of(), from, to, 100));
+    rig.create(new ReplayRequest("", kind, SOURCE, List.of(), from, to, 100));
     rig.runToTheEnd();
     return rig.attempts.stream().map(ReplayRig.RecordedAttempt::body).toList();
   }
@@ -308,7 +308,7 @@ class StoredReplaysTest {
       var request =
           new ReplayRequest(
               "", kind, SOURCE, List.of(), rig.path.clock.millis() + 5_000, Long.MAX_VALUE, 10);
-      var made = (ReplayOperationResult.Done) rig.replays.create(request);
+      var made = (ReplayOperationResult.Done) rig.create(request);
       rig.runToTheEnd();
       assertThat(view(made.replay().job().id()).job().state()).as("%s", kind).isEqualTo(State.DONE);
     }
@@ -334,7 +334,7 @@ class StoredReplaysTest {
 
   private HookId created(List<String> sinks, Set<PriorOutcome> was, Map<String, String> filter)
       throws StoreException {
-    return ((ReplayOperationResult.Done) rig.replays.create(request(sinks, was, filter)))
+    return ((ReplayOperationResult.Done) rig.create(request(sinks, was, filter)))
         .replay()
         .job()
         .id();

@@ -2,36 +2,22 @@ package dev.highwater.cluster.replay;
 
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.replay.DeliveryRequeuer.Candidate;
-import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
-import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.replay.job.ReplayCandidates;
-import dev.highwater.store.ReadBudget;
-import dev.highwater.store.codec.UnreadableValueException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds a job's next dead letters in the database, without locks. Thread-safe. */
 final class ClusterReplayScanner {
 
-  private static final Logger log = LoggerFactory.getLogger(ClusterReplayScanner.class);
-
-  private final HookTable hooks;
-
   private record Letter(HookId hook, long diedAt, long seq) {}
 
-  ClusterReplayScanner(HookTable hooks) {
-    this.hooks = hooks;
-  }
+  private ClusterReplayScanner() {}
 
-  ReplayCandidates<Candidate> deadLetters(Transaction tx, ReplayJob job, int limit)
+  static ReplayCandidates<Candidate> deadLetters(Transaction tx, ReplayJob job, int limit)
       throws SQLException {
     List<Candidate> found = new ArrayList<>();
     long at = Math.max(job.cursor().at(), job.from());
@@ -64,17 +50,5 @@ final class ClusterReplayScanner {
       seq = 0;
     }
     return new ReplayCandidates<>(found, job.sinks().size(), 0, 0, found.size(), true);
-  }
-
-  /** Returns null if the hook is gone or corrupt. */
-  Hook.@Nullable Content contentOf(Transaction tx, HookId id) throws SQLException {
-    try {
-      Optional<Hook.Content> content = hooks.content(tx, id);
-      content.ifPresent(ReadBudget::requireToParse);
-      return content.orElse(null);
-    } catch (UnreadableValueException e) {
-      log.error("Replay skipped corrupt hook {}", id, e);
-      return null;
-    }
   }
 }

@@ -44,7 +44,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,7 +61,6 @@ final class ClusterReplayStorage implements ReplayStorage {
   private final RedeliveryWatcher watcher;
   private final ErasureFilter erasures;
   private final ClusterQuarantineService quarantine;
-  private final ClusterReplayScanner scanner;
   private final RemoteSinkBacklogs remote;
   private final Dispatcher dispatcher;
   private final ProbeBroadcaster probes;
@@ -87,7 +85,6 @@ final class ClusterReplayStorage implements ReplayStorage {
     this.watcher = watcher;
     this.erasures = erasures;
     this.quarantine = quarantine;
-    this.scanner = new ClusterReplayScanner(hooks);
     this.remote = remote;
     this.dispatcher = dispatcher;
     this.probes = probes;
@@ -168,7 +165,8 @@ final class ClusterReplayStorage implements ReplayStorage {
             ? ReadBudget.PROCESS
                 .inBackground(() -> selector.next(scanned, source, pass.sinks(), limit))
                 .map(pick -> Candidate.of(job.source(), pick))
-            : database.transaction(tx -> scanner.deadLetters(tx, scanned, Math.max(1, limit)));
+            : database.transaction(
+                tx -> ClusterReplayScanner.deadLetters(tx, scanned, Math.max(1, limit)));
     if (limit == 0 && !found.candidates().isEmpty()) {
       return NEEDS_ROOM;
     }
@@ -217,12 +215,12 @@ final class ClusterReplayStorage implements ReplayStorage {
         : 0;
   }
 
-  /** The sink ids of the items are positions in the job's list of sinks. */
   @Override
   public Hook.@Nullable Content envelope(HookId id) throws StoreException {
-    return database.transaction(tx -> Optional.ofNullable(scanner.contentOf(tx, id))).orElse(null);
+    return selector.contentOf(id);
   }
 
+  /** The sink ids of the items are positions in the job's list of sinks. */
   @Override
   public int requeueArchived(ReplayJob job, ArchiveReplayScanner.Result found)
       throws StoreException {

@@ -13,10 +13,9 @@ import dev.highwater.operator.search.AggregateDeliveryStatus;
 import dev.highwater.operator.search.DeliverySummary.AtSink;
 import dev.highwater.operator.search.HookProgress;
 import dev.highwater.operator.search.HookQuery;
-import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookSummary;
-import dev.highwater.operator.search.HookWithDeliveries;
 import dev.highwater.queue.ClockHistory;
+import dev.highwater.replay.job.JobSelector;
 import dev.highwater.replay.job.JobSelector.Origin;
 import dev.highwater.replay.job.JobSelector.Pick;
 import dev.highwater.replay.job.ScannedEnvelope;
@@ -25,28 +24,21 @@ import dev.highwater.rules.HookFilter;
 import dev.highwater.rules.expression.ExpressionInput;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
-import dev.highwater.source.SourceDirectory;
-import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
-import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides which hooks and deliveries a job touches, for its preview and for its steps alike. Made
  * for one scan, and confined to its thread.
  */
 final class JobCriteria {
-  private static final Logger log = LoggerFactory.getLogger(JobCriteria.class);
-
   private final ReplayJob job;
   private final ReplayJob.@Nullable Search search;
-  private final HookSearch hooks;
+  private final JobSelector selector;
   private final ClockHistory history;
   private final HookQuery query;
   private final @Nullable String onlySink;
@@ -55,20 +47,15 @@ final class JobCriteria {
   private final ScannedEnvelope envelope = new ScannedEnvelope();
   private int skipped;
 
-  JobCriteria(
-      ReplayJob job,
-      HookSearch hooks,
-      SelectionParser parser,
-      SourceDirectory sources,
-      ClockHistory history) {
+  JobCriteria(ReplayJob job, SearchingJobSelector selector) {
     this.job = job;
     this.search = job.choice().search();
     this.onlySink = search == null ? null : StoredSearch.of(search).selection().sink();
-    this.hooks = hooks;
-    this.history = history;
-    this.query = queryOf(job, parser);
+    this.selector = selector;
+    this.history = selector.queue().clockHistory();
+    this.query = queryOf(job, selector.parser());
     this.filter = FilterSettings.extractFrom(job.choice().filter()).filter();
-    this.events = new OtherEventCounter(hooks, sources, query);
+    this.events = new OtherEventCounter(selector.hooks(), selector.sources(), query);
   }
 
   private static HookQuery queryOf(ReplayJob job, SelectionParser parser) {
@@ -230,32 +217,14 @@ final class JobCriteria {
   }
 
   private @Nullable ExpressionInput inputOf(HookSummary hook, Source source) throws StoreException {
-    Hook.Content content = contentOf(hook.id());
+    Hook.Content content = selector.contentOf(hook.id());
     if (content == null) {
       return null;
     }
     HookId lacking = envelope.lackingFor(content);
     if (lacking != null) {
-      envelope.set(lacking, contentOf(lacking));
+      envelope.set(lacking, selector.contentOf(lacking));
     }
     return new ExpressionInput(source, content).with(envelope);
-  }
-
-  /** Null if the hook is gone or corrupt. */
-  private Hook.@Nullable Content contentOf(HookId id) throws StoreException {
-    try {
-      HookWithDeliveries found = hooks.find(id);
-      if (found == null) {
-        return null;
-      }
-      ReadBudget.requireToParse(found.hook().content());
-      return found.hook().content();
-    } catch (StoreException e) {
-      if (!(e.getCause() instanceof UnreadableValueException)) {
-        throw e;
-      }
-      log.error("Replay skipped corrupt hook {}", id);
-      return null;
-    }
   }
 }

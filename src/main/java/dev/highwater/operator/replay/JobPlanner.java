@@ -164,15 +164,10 @@ record JobPlanner(SelectionParser parser) {
    * Only the deliveries for which a hook was selected are sent, and not those to its other sinks.
    */
   private static @Nullable PriorOutcome outcomeOf(HookQuery query) {
-    return Arrays.stream(HookProgress.values())
-        .filter(
-            one ->
-                query.progress() == null
-                    ? one != HookProgress.DISCARDED && one.state() == query.state()
-                    : one == query.progress())
-        .findFirst()
-        .map(JobCriteria::outcomeOf)
-        .orElse(null);
+    if (query.progress() == null) {
+      return query.state() == null ? null : PriorOutcome.WAITING;
+    }
+    return JobCriteria.outcomeOf(query.progress());
   }
 
   private static ReplayJob.HookSelection choiceOf(

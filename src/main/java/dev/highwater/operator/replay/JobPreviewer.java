@@ -111,7 +111,7 @@ record JobPreviewer(SearchingJobSelector selector, QuarantineOperations quaranti
 
     Count(ReplayJob job) {
       this.job = job;
-      this.criteria = selector.criteriaOf(job);
+      this.criteria = new JobCriteria(job, selector);
       ReplayJob.Search search = job.choice().search();
       this.leavesBatches =
           search != null

@@ -49,17 +49,7 @@ record PreviewToken(long request, long to, long asOf, long firstSeq, long lastSe
   }
 
   String text() {
-    return request
-        + "-"
-        + Math.max(0, to)
-        + "-"
-        + asOf
-        + "-"
-        + firstSeq
-        + "-"
-        + lastSeq
-        + "-"
-        + total;
+    return "%d-%d-%d-%d-%d-%d".formatted(request, Math.max(0, to), asOf, firstSeq, lastSeq, total);
   }
 
   /** Returns the new job without what arrived or failed after the preview. */

@@ -1,5 +1,6 @@
 package dev.highwater.operator.replay;
 
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Action;
@@ -10,6 +11,7 @@ import dev.highwater.operator.search.HookPage;
 import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookSummary;
+import dev.highwater.operator.search.HookWithDeliveries;
 import dev.highwater.operator.search.SelectionScan;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
@@ -21,7 +23,9 @@ import dev.highwater.retention.ErasureService;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
+import dev.highwater.store.ReadBudget;
 import dev.highwater.store.StoreException;
+import dev.highwater.store.codec.UnreadableValueException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,14 +53,28 @@ public record SearchingJobSelector(
   /** All jobs share a thread. */
   private static final Duration MAX_STEP = Duration.ofMillis(200);
 
-  JobCriteria criteriaOf(ReplayJob job) {
-    return new JobCriteria(job, hooks, parser, sources, queue.clockHistory());
+  @Override
+  public Hook.@Nullable Content contentOf(HookId id) throws StoreException {
+    try {
+      HookWithDeliveries found = hooks.find(id);
+      if (found == null) {
+        return null;
+      }
+      ReadBudget.requireToParse(found.hook().content());
+      return found.hook().content();
+    } catch (StoreException e) {
+      if (!(e.getCause() instanceof UnreadableValueException)) {
+        throw e;
+      }
+      log.error("Replay skipped corrupt hook {}", id);
+      return null;
+    }
   }
 
   @Override
   public ReplayCandidates<Pick> next(
       ReplayJob job, Source source, List<SinkDefinition> sinks, int limit) throws StoreException {
-    JobCriteria criteria = criteriaOf(job);
+    var criteria = new JobCriteria(job, this);
     boolean hasSearch = job.choice().search() != null;
     List<Pick> found = new ArrayList<>();
     var visitor =
@@ -67,8 +86,7 @@ public record SearchingJobSelector(
             if (!found.isEmpty() && found.size() + sinks.size() > limit) {
               return false;
             }
-            // The total of a search is that of its preview, and otherwise all of the source's
-            // hooks.
+            // A job's total is what its preview found or, without a search, the source's hooks.
             passed += found.addAll(criteria.toSend(hook, source, sinks)) || !hasSearch ? 1 : 0;
             return true;
           }
@@ -87,7 +105,7 @@ public record SearchingJobSelector(
 
   @Override
   public UnaryOperator<ReplayJob> atNextSource(ReplayJob job) throws StoreException {
-    HookQuery query = criteriaOf(job).query();
+    HookQuery query = new JobCriteria(job, this).query();
     String only = StoredSearch.of(Objects.requireNonNull(job.choice().search())).selection().sink();
     long deadline = System.nanoTime() + MAX_STEP.toNanos();
     for (Source source : parser.sourcesOf(query, only)) {
@@ -162,7 +180,7 @@ public record SearchingJobSelector(
 
     EndingStep(ReplayJob job, boolean wholeBatch, int limit) {
       this.action = job.action();
-      this.criteria = criteriaOf(job);
+      this.criteria = new JobCriteria(job, SearchingJobSelector.this);
       this.wholeBatch = wholeBatch;
       this.limit = Math.min(limit, DeadLetterService.MAX_PAGE_SIZE);
     }

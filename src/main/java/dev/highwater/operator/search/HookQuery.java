@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The criteria of a hook search. A null criterion matches everything.
  *
- * @param state follows from {@code progress}, if only that is given
+ * @param state it and {@code progress} follow from each other, where only one is given
  * @param since the earliest store timestamp, inclusive
  * @param until the latest store timestamp, inclusive
  * @param eventId the exact id
@@ -64,6 +64,9 @@ public record HookQuery(
 
   public HookQuery {
     state = state == null && progress != null ? progress.state() : state;
+    if (progress == null && state != null && state != AggregateDeliveryStatus.PENDING) {
+      progress = HookProgress.valueOf(state.name());
+    }
     eventId = eventId == null ? null : EventIds.normalize(eventId);
     if (since < 0 || until < since) {
       throw new IllegalArgumentException("since must be 0 or more, and until not before it");

@@ -1,5 +1,6 @@
 package dev.highwater.replay.job;
 
+import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.source.SinkDefinition;
@@ -7,6 +8,7 @@ import dev.highwater.source.Source;
 import dev.highwater.store.StoreException;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a job's stored hooks through the search, which works the same in both WAL modes. Each call
@@ -45,6 +47,9 @@ public interface JobSelector {
 
   /** Returns the change that moves a replay on to the next source of its search, or ends it. */
   UnaryOperator<ReplayJob> atNextSource(ReplayJob job) throws StoreException;
+
+  /** Reads a hook or an envelope to filter it. Null if it is gone or corrupt. */
+  Hook.@Nullable Content contentOf(HookId id) throws StoreException;
 
   /** Gives up, discards or erases about that many. Repeating it after a crash does no harm. */
   Step apply(ReplayJob job, int limit) throws StoreException;

@@ -183,7 +183,7 @@ public record LocalReplayStorage(
 
   @Override
   public Hook.@Nullable Content envelope(HookId id) throws StoreException {
-    return search.contentOf(id);
+    return selector.contentOf(id);
   }
 
   @Override

@@ -1,8 +1,6 @@
 package dev.highwater.replay.job;
 
 import dev.highwater.hook.Delivery;
-import dev.highwater.hook.Hook;
-import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
@@ -12,8 +10,6 @@ import dev.highwater.replay.RedeliveryBatch;
 import dev.highwater.replay.RedeliveryBatch.Candidate;
 import dev.highwater.replay.job.ReplayCandidates.Partition;
 import dev.highwater.rules.HookFilter;
-import dev.highwater.store.HookReader;
-import dev.highwater.store.ReadBudget;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Cursor;
 import dev.highwater.store.StorageEngine.Direction;
@@ -25,7 +21,6 @@ import dev.highwater.store.codec.UnreadableValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the next dead letters for a replay in bounded scans, and measures its range. Runs on any
@@ -88,21 +83,6 @@ public final class StoredHookReplayScanner {
     return new ReplayCandidates<>(found, sink, 0, 0, found.size(), true);
   }
 
-  /** Null if the hook is gone or corrupt. */
-  Hook.@Nullable Content contentOf(HookId id) throws StoreException {
-    try (StoreHandle handle = store.acquire()) {
-      return contentOf(handle, id);
-    }
-  }
-
-  private static Hook.@Nullable Content contentOf(StoreHandle handle, HookId id)
-      throws StoreException {
-    byte[] seq = handle.get(RowKind.BY_ID, HookKeyCodec.byId(id));
-    HookHead head = seq == null ? null : HookReader.headIfSound(handle, HookKeyCodec.numberOf(seq));
-    HookHead whole = head == null ? null : withBody(handle, head);
-    return whole == null ? null : whole.content();
-  }
-
   Partition<Candidate> partition(ReplayJob job, List<Candidate> candidates) throws StoreException {
     if (!ReplayThrottle.retriesWaiting(job)) {
       return new Partition<>(0, List.of(), candidates);
@@ -123,20 +103,6 @@ public final class StoredHookReplayScanner {
       }
     }
     return new Partition<>(retried, pending, others);
-  }
-
-  /** Null if the hook is corrupt or was just deleted. */
-  private static @Nullable HookHead withBody(StoreHandle handle, HookHead head)
-      throws StoreException {
-    try {
-      HookHead hook = HookReader.whole(handle, head);
-      if (hook != null) {
-        ReadBudget.requireToParse(hook.content());
-      }
-      return hook;
-    } catch (UnreadableValueException e) {
-      return null;
-    }
   }
 
   /** Counts the sinks' dead letters in the time range. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.Highwater;
+import dev.highwater.operator.TestApiClient;
 import dev.highwater.operator.security.AccessRules.Kind;
 import dev.highwater.operator.security.AccessRules.Rule;
 import jakarta.servlet.ServletContext;
@@ -228,6 +229,26 @@ class OperatorAccessTest {
   }
 
   @Test
+  void onlyAnAdminSeesOrControlsAnErasure() {
+    var api = TestApiClient.forOperatorPort(port);
+    String[] admin = {"Authorization", "Bearer " + tokenOf(Role.ADMIN)};
+    String[] operator = {"Authorization", "Bearer " + tokenOf(Role.OPERATOR)};
+    String jobs = "/api/v1/replays";
+    String request =
+        "{\"action\":\"erase\",\"matching\":\"ann\",\"selection\":{\"tenant\":\"acme\"}}";
+    api.call("POST", jobs + "/preview", request, operator).is(FORBIDDEN);
+    api.call("POST", jobs, request, operator).is(FORBIDDEN);
+
+    String id = api.call("POST", jobs, request, admin).is(201).json().path("id").asString();
+
+    assertThat(api.call("GET", jobs, null, admin).body()).contains(id);
+    assertThat(api.call("GET", jobs, null, operator).body()).doesNotContain(id);
+    api.call("GET", jobs + "/" + id, null, operator).is(404);
+    api.call("PATCH", jobs + "/" + id, "{\"state\":\"cancelled\"}", operator).is(404);
+    api.call("DELETE", jobs + "/" + id, null, operator).is(404);
+  }
+
+  @Test
   void everyApiRouteHasItsOwnAccessRule() {
     assertThat(calls())
         .filteredOn(Call::ours)
@@ -244,8 +265,8 @@ class OperatorAccessTest {
   void changesRequireOperatorAndConfigurationRequiresAdmin() {
     assertThat(calls())
         .filteredOn(call -> call.ours() && !call.method().equals("GET"))
-        // A preview changes nothing, and is guarded like the body that it reads.
-        .filteredOn(call -> !call.pattern().equals("/api/v1/hooks/{id}/preview"))
+        // A preview changes nothing, and is guarded like what it reads.
+        .filteredOn(call -> !call.pattern().endsWith("/preview"))
         .allSatisfy(
             call -> {
               Role needed = ruleFor(call).role();

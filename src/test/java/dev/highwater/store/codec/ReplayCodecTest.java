@@ -45,6 +45,37 @@ class ReplayCodecTest {
           "why");
 
   @Test
+  void aJobWithASearchHasItsOwnFormatAndItsTextOnlyUntilItEnds() {
+    var search = new ReplayJob.Search(ReplayJob.Action.ERASE, "{}", "ann@example.com", 7, false);
+    var choice = new ReplayJob.HookSelection(JOB.choice().was(), JOB.choice().filter(), search);
+    var job =
+        new ReplayJob(
+            ID,
+            "",
+            JOB.kind(),
+            JOB.source(),
+            List.of(),
+            choice,
+            1,
+            2,
+            3,
+            4,
+            5,
+            6,
+            JOB.cursor(),
+            JOB.state(),
+            "");
+
+    assertThat(ReplayJobCodec.encode(job)).startsWith(2);
+    assertThat(ReplayJobCodec.decode(ID, ReplayJobCodec.encode(job))).isEqualTo(job);
+    for (var end : List.of(ReplayJob.State.DONE, ReplayJob.State.CANCELLED)) {
+      byte[] value = ReplayJobCodec.encode(job.withState(end, ""));
+      assertThat(value).startsWith(1).asString().doesNotContain("ann@");
+      assertThat(ReplayJobCodec.decode(ID, value).action()).isEqualTo(ReplayJob.Action.ERASE);
+    }
+  }
+
+  @Test
   void aJobKeepsEveryField() {
     byte[] value = ReplayJobCodec.encode(JOB);
     assertThat(HEX.formatHex(value))
