@@ -115,9 +115,7 @@ final class DeadLettersController {
   private Map<Long, FailedHook> eventsOf(List<DeadLetter> shown) throws StoreException {
     long deadline = System.nanoTime() + MAX_TIME_FOR_EVENTS.toNanos();
     return hooks.read(
-        shown.stream().map(DeadLetter::seq).toList(),
-        null,
-        () -> System.nanoTime() - deadline > 0);
+        shown.stream().map(DeadLetter::seq).toList(), null, () -> System.nanoTime() - deadline > 0);
   }
 
   /**

@@ -13,7 +13,6 @@ import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.replay.ReplayViews.CreateRequest;
 import dev.highwater.operator.replay.ReplayViews.RequestedKind;
 import dev.highwater.operator.search.AggregateDeliveryStatus;
-import dev.highwater.operator.search.HookProgress;
 import dev.highwater.operator.search.HookQuery;
 import dev.highwater.replay.ReplayRequest;
 import dev.highwater.source.Source;
