@@ -2,6 +2,7 @@ package dev.highwater.cli;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A route with its encoded query parameters. Immutable. */
@@ -13,6 +14,14 @@ record ApiQuery(String target) {
     }
     String encoded = URLEncoder.encode(value.toString(), StandardCharsets.UTF_8);
     return new ApiQuery(target + (target.contains("?") ? "&" : "?") + name + "=" + encoded);
+  }
+
+  ApiQuery with(Map<String, String> parameters) {
+    ApiQuery query = this;
+    for (var parameter : parameters.entrySet()) {
+      query = query.with(parameter.getKey(), parameter.getValue());
+    }
+    return query;
   }
 
   ApiQuery with(@Nullable SourceName name) {

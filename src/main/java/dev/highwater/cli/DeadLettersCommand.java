@@ -4,7 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /** Prints dead letters, grouped by sink and cause. */
@@ -22,8 +26,17 @@ final class DeadLettersCommand implements Runnable {
       description = "The source or sink, as " + SourceOrSink.FORMS + ". Default: all.")
   private @Nullable SourceOrSink scope;
 
+  @Option(names = "--groups", description = "List one sink's groups, with their ids for --group.")
+  private boolean groups;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Override
   public void run() {
+    if (groups) {
+      printGroups();
+      return;
+    }
     var all = new ApiQuery("/api/v1/dead-letters/causes");
     JsonNode causes =
         node.get(scope == null ? all : all.with(scope.source()).with("sink", scope.sink()));
@@ -40,6 +53,28 @@ final class DeadLettersCommand implements Runnable {
     if (!causes.path("complete").asBoolean()) {
       out.note(
           "Counted only " + causes.path("scanned").asLong() + " dead letters; there are more.");
+    }
+  }
+
+  private void printGroups() {
+    if (scope == null || scope.sink() == null) {
+      throw new ParameterException(
+          spec.commandLine(), "--groups needs a sink, as TENANT/SOURCE/SINK.");
+    }
+    JsonNode list =
+        node.get("/api/v1/sinks/%s/%s/failures?state=dead".formatted(scope.source(), scope.sink()));
+    list.path("items").forEach(out::json);
+    TextTable.print(
+        out,
+        List.of("GROUP", "COUNT", "ERROR", "TYPE", "MESSAGE"),
+        list.path("items"),
+        "id",
+        "count",
+        "error",
+        "eventType",
+        "message");
+    if (!list.path("complete").asBoolean(true)) {
+      out.note("These groups do not cover all dead letters.");
     }
   }
 

@@ -1,47 +1,66 @@
 package dev.highwater.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Erases the hooks of one event, or one hook. */
-@Command(name = "erase", description = "Permanently erase the hooks of one event, or one hook.")
+/** Erases one hook or one event at once, and any other selection by a job after a question. */
+@Command(
+    name = "erase",
+    description = "Permanently erase selected hooks, those of one event, or one hook.",
+    footer = "%nExample: erase shop --matching ann@example.com")
 final class EraseCommand implements Callable<Integer> {
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       arity = "0..1",
       paramLabel = "SOURCE",
       description = "The source, as SOURCE or TENANT/SOURCE.")
-  private @Nullable SourceName source;
+  private @Nullable String source;
 
-  @Option(names = "--event-id", paramLabel = "ID", description = "The provider's event id.")
-  private @Nullable String eventId;
+  @Mixin private SelectionOptions filter;
+
+  @Option(
+      names = "--matching",
+      paramLabel = "TEXT",
+      description = "A whole address, number or word in the body.")
+  private @Nullable String matching;
 
   @Option(
       names = "--hook-id",
       paramLabel = "ID",
-      description = "One hook's id, instead of a source and an event id.")
+      description = "One hook's id, instead of a selection.")
   private @Nullable UUID hookId;
 
   @Option(
       names = "--whole-batch",
-      description = "Also erase the other events of a batch that holds this one.")
+      description = "Also erase the other events of a batch that matches.")
   private boolean wholeBatch;
+
+  @Mixin private JobOptions job;
+
+  @Option(
+      names = "--yes",
+      description = "Do not ask. One event or hook is erased without a question.")
+  private boolean yes;
+
+  EraseCommand(Clock clock) {
+    this.filter = new SelectionOptions(clock);
+    this.job = new JobOptions(node, out, filter);
+  }
 
   private record Total(
       long hooks,
@@ -65,17 +84,50 @@ final class EraseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (hookId != null && source == null && eventId == null) {
+    if (source != null) {
+      filter.setSource(source);
+    }
+    Map<String, String> selection = filter.selection();
+    if (hookId != null && selection.isEmpty() && matching == null) {
       return eraseHook(hookId);
     }
-    if (hookId == null && source != null && eventId != null) {
-      return eraseEvent(eventId);
+    boolean isWhole =
+        matching == null && Set.of("tenant", "source").containsAll(selection.keySet());
+    if (hookId != null || isWhole || !selection.containsKey("tenant")) {
+      throw filter.mistake(
+          "Give a SOURCE or --tenant with --matching, --event-id or another selection; or only --hook-id.");
     }
-    throw new ParameterException(
-        spec.commandLine(), "Give a SOURCE and --event-id, or only --hook-id.");
+    boolean isEvent =
+        matching == null && selection.keySet().equals(Set.of("tenant", "source", "event-id"));
+    return isEvent && !job.isDryRun() ? eraseEvent(selection) : eraseByJob(selection);
+  }
+
+  private int eraseByJob(Map<String, String> selection) {
+    Map<String, Object> request =
+        new HashMap<>(Map.of("action", "erase", "selection", selection, "wholeBatch", wholeBatch));
+    if (matching != null) {
+      request.put("matching", matching);
+    }
+    JsonNode result = job.run(request, false, new JobOptions.Question("Erase %s hooks?", yes));
+    out.json(result);
+    if (!JobFollower.isDone(result)) {
+      return job.isDryRun() ? 0 : 1;
+    }
+    long batches = result.path("batches").asLong();
+    long unsearched = result.path("unsearched").asLong();
+    out.println(
+        "Hooks erased: %d, left as batches: %d, not searched: %d."
+            .formatted(result.path("due").asLong(), batches, unsearched));
+    return result.path("due").asLong() > 0 && batches + unsearched == 0 ? 0 : 1;
   }
 
   private int eraseHook(UUID id) {
+    if (job.isDryRun()) {
+      JsonNode hook = node.get("/api/v1/hooks/" + id);
+      out.json(hook);
+      SearchCommand.print(out, List.of(hook));
+      return 0;
+    }
     JsonNode result = node.delete(new ApiQuery("/api/v1/hooks/" + id));
     Total total = Total.NOTHING.plus(result);
     out.json(result);
@@ -88,12 +140,9 @@ final class EraseCommand implements Callable<Integer> {
     return total.hooks() > 0 || forgotVersion ? 0 : 1;
   }
 
-  private int eraseEvent(String id) {
+  private int eraseEvent(Map<String, String> selection) {
     ApiQuery query =
-        new ApiQuery("/api/v1/hooks")
-            .with(source)
-            .with("event-id", id)
-            .with("whole-batch", wholeBatch ? true : null);
+        new ApiQuery("/api/v1/hooks").with(selection).with("whole-batch", wholeBatch ? true : null);
     JsonNode page = node.delete(query);
     Total total = Total.NOTHING.plus(page);
     try {
@@ -111,8 +160,9 @@ final class EraseCommand implements Callable<Integer> {
       out.note(
           "They may have more hooks of this event, so repeat this when they are back and have uploaded them.");
     }
-    if (total.hooks() == 0 && HookFilterOptions.looksLikeSeveralIds(id)) {
-      out.note(HookFilterOptions.ONE_EVENT_ID);
+    if (total.hooks() == 0
+        && SelectionOptions.looksLikeSeveralIds(selection.getOrDefault("event-id", ""))) {
+      out.note(SelectionOptions.ONE_EVENT_ID);
     }
     for (long seq : total.damagedSeqs()) {
       out.note(

@@ -2,6 +2,7 @@ package dev.highwater.cli;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
+import java.net.http.HttpHeaders;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -65,7 +66,7 @@ final class ExportCommand implements Callable<Integer> {
    */
   private boolean copy(ApiQuery query) {
     long before = written;
-    try (var response = node.openStream(query.target(), MAX_SILENCE)) {
+    try (var response = node.openStream(query.target(), MAX_SILENCE, this::noteRetention)) {
       var lines = new ChunkedLine.Splitter(response, this::flush);
       for (var line = lines.next(); line != null; line = lines.next()) {
         // Parsing every line would take as long as the node takes to write it.
@@ -87,6 +88,15 @@ final class ExportCommand implements Callable<Integer> {
       return false;
     } finally {
       flush();
+    }
+  }
+
+  private void noteRetention(HttpHeaders headers) {
+    if (written == 0) {
+      SelectionOptions.noteRetention(
+          headers.firstValue("Highwater-Kept-Since").orElse(""),
+          headers.firstValue("Highwater-Archive").orElse(""),
+          out);
     }
   }
 

@@ -48,7 +48,7 @@ final class HookArgument {
       throw notFound;
     }
     if (hooks.size() > 1) {
-      TextTable.print(out, SearchCommand.COLUMNS, hooks.stream().map(SearchCommand::row).toList());
+      SearchCommand.print(out, hooks);
       throw new ApiClientException(hooks.size() + " hooks have this event id. Give one hook's id.");
     }
     action.accept("/api/v1/hooks/" + hooks.getFirst().path("id").asString());

@@ -24,6 +24,9 @@ final class ListLimit {
       description = "The most results, up to " + MAX_LIMIT + ". Default: ${DEFAULT-VALUE}.")
   private int limit = 50;
 
+  /** A search may be repeated with another reading of its text. */
+  private boolean hasRead;
+
   /** Returns the first items of a paged list. A scan may return many empty pages before them. */
   List<JsonNode> read(OperatorApiClient node, ApiQuery query, CommandOutput out) {
     if (limit < 1 || limit > MAX_LIMIT) {
@@ -32,9 +35,10 @@ final class ListLimit {
     List<JsonNode> items = new ArrayList<>();
     String cursor = null;
     boolean partial = false;
+    JsonNode page;
     do {
       int size = Math.min(MAX_PAGE_SIZE, limit - items.size());
-      JsonNode page = node.get(query.with("limit", size).with("cursor", cursor));
+      page = node.get(query.with("limit", size).with("cursor", cursor));
       page.path("items").forEach(items::add);
       partial |= page.path("partial").asBoolean(false);
       for (JsonNode corrupt : page.path("damaged")) {
@@ -47,7 +51,10 @@ final class ListLimit {
     }
     if (cursor != null) {
       out.note("Stopped at --limit " + limit + "; there may be more.");
+    } else if (!hasRead) {
+      SelectionOptions.noteRetention(page, out);
     }
+    hasRead = true;
     return items;
   }
 }

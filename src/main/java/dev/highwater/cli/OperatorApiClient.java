@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -40,7 +41,7 @@ final class OperatorApiClient {
   /** An export may search for a while before it sends its headers. */
   private static final Duration STREAM_START_TIMEOUT = Duration.ofMinutes(3);
 
-  /** For a call that lists a whole archive before it responds. */
+  /** For a call that searches the store or lists a whole archive before it responds. */
   private static final Duration SLOW_TIMEOUT = Duration.ofMinutes(30);
 
   private static final String MAY_HAVE_WORKED =
@@ -113,10 +114,6 @@ final class OperatorApiClient {
     return call("POST", path, JSON.writeValueAsString(body));
   }
 
-  JsonNode postAndWaitLong(String path) {
-    return call("POST", path, null, SLOW_TIMEOUT);
-  }
-
   JsonNode postAndWaitLong(String path, Object body) {
     return call("POST", path, JSON.writeValueAsString(body), SLOW_TIMEOUT);
   }
@@ -166,10 +163,15 @@ final class OperatorApiClient {
    * Opens a response stream that lasts until either side closes it, or it is silent for that long.
    */
   InputStream openStream(String path, Duration maxSilence) {
+    return openStream(path, maxSilence, _ -> {});
+  }
+
+  InputStream openStream(String path, Duration maxSilence, Consumer<HttpHeaders> headers) {
     HttpResponse<InputStream> response = send(request(path).build(), STREAM_START_TIMEOUT);
     if (response.statusCode() >= 300) {
       throw errorFor(response.statusCode(), readAll(response).text());
     }
+    headers.accept(response.headers());
     return new IdleTimeoutStream(response.body(), maxSilence);
   }
 

@@ -67,7 +67,7 @@ final class RetryCommand implements Callable<Integer> {
     }
     if (hooks.size() > 1 && !all) {
       hooks.forEach(out::json);
-      TextTable.print(out, SearchCommand.COLUMNS, hooks.stream().map(SearchCommand::row).toList());
+      SearchCommand.print(out, hooks);
       out.note(
           hooks.size()
               + " hooks have this event id, so nothing was retried. Give one hook's id, or add"

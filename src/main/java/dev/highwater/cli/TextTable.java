@@ -2,10 +2,23 @@ package dev.highwater.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Prints rows in aligned columns. */
 final class TextTable {
   private TextTable() {}
+
+  /** Prints one field of the items in each column. */
+  static void print(CommandOutput out, List<String> columns, JsonNode items, String... fields) {
+    print(
+        out,
+        columns,
+        items
+            .valueStream()
+            .map(item -> Stream.of(fields).map(field -> item.path(field).asString("-")).toList())
+            .toList());
+  }
 
   static void print(CommandOutput out, List<String> columns, List<List<String>> rows) {
     List<List<String>> all = new ArrayList<>(rows);

@@ -107,7 +107,7 @@ class CliRunnerTest extends FakeNodeFixture {
   @ParameterizedTest
   @CsvSource({
     "search --source strpie, no source default/strpie",
-    "search --replay --source strpie, no source default/strpie",
+    "search --give-up --source strpie, no source default/strpie",
     "export --source strpie, no source default/strpie",
     "rejections strpie, no source default/strpie",
     "dead-letters strpie, no source default/strpie",
@@ -122,7 +122,7 @@ class CliRunnerTest extends FakeNodeFixture {
     responses.put("GET /api/v1/rejections", "{\"items\":[]}");
     responses.put("GET /api/v1/dead-letters/causes", "{\"items\":[],\"complete\":true}");
     responses.put("GET /api/v1/hooks/export", "");
-    responses.put("POST /api/v1/hooks/redeliver", "{\"hooks\":0,\"deliveries\":0,\"skipped\":0}");
+    responses.put("POST /api/v1/replays/preview", "{\"preview\":\"p\",\"hooks\":0}");
 
     assertThat(run(command.split(" ", -1))).isZero();
     assertThat(err.toString()).contains(hint);
@@ -399,21 +399,6 @@ class CliRunnerTest extends FakeNodeFixture {
   }
 
   @Test
-  void searchCallsASupersededHookSkippedExceptInJson() {
-    responses.put(
-        "GET /api/v1/hooks",
-        """
-        {"items":[{"id":"1","receivedAt":"2026-01-31T11:00:00Z","tenant":"default","source":"shop",
-          "state":"delivered","progress":"superseded"}]}\
-        """);
-
-    assertThat(run("search")).isZero();
-    assertThat(out.toString()).contains("skipped", "superseded").doesNotContain("delivered");
-    assertThat(run("search", "--json")).isZero();
-    assertThat(out.toString()).contains("\"state\":\"delivered\"");
-  }
-
-  @Test
   void printsTheNodesErrorDetail() {
     assertThat(run("replay", "nothing")).isEqualTo(1);
     assertThat(err.toString().strip()).isEqualTo("There is no such thing.");
@@ -454,6 +439,7 @@ class CliRunnerTest extends FakeNodeFixture {
         "rejections",
         "dead-letters",
         "replay",
+        "discard",
         "reload",
         "notifications",
         "retry",
@@ -524,7 +510,7 @@ class CliRunnerTest extends FakeNodeFixture {
   @CsvSource({
     "listen --ev, --event-type",
     "problems '', mute unmute",
-    "search --state '', pending delivered dead",
+    "search --state '', pending delivered dead discarded superseded filtered",
     "export --progress re, retrying"
   })
   void bashCompletesOptionsAndValues(String typed, String offered, @TempDir Path directory)
@@ -670,7 +656,7 @@ class CliRunnerTest extends FakeNodeFixture {
     "replay shop --since 2026-01-02T10:00 --until 2026-01-02T10:00, the range is empty",
     "search --limit 0, must be 1 to",
     "search x --replay --limit 1, narrow the search",
-    "search --sink x, needs --replay",
+    "search --rate 5, need --replay",
     "search x --give-up --limit 1, narrow the search",
     "search x --give-up --replay, Use either",
     "erase --hook-id evt_1, expected a hook id"
@@ -702,7 +688,7 @@ class CliRunnerTest extends FakeNodeFixture {
     "replay, SOURCE, replay",
     "search --since blah, --since, search",
     "search --limit 0, --limit, search",
-    "search --sinc 1h, Did you mean --since, search",
+    "search --untl 1h, Did you mean --until, search",
     "erase, --event-id, erase",
     "status now, now, status",
     "pull, SINK, pull"

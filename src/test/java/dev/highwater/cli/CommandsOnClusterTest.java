@@ -381,8 +381,8 @@ class CommandsOnClusterTest {
     assertThat(outputOf("attempts " + id)).contains("app  attempt 1", "delivered");
     assertThat(outputOf("attempts e&1+")).contains("app  attempt 1", "delivered");
     assertThat(outputOf(search + " pa*")).contains(id).doesNotContain(other);
-    assertThat(outputOf(search + " pa* --replay")).contains("deliveries queued: 0");
-    assertThat(outputOf(search + " Grüße --replay")).contains("deliveries queued: 1");
+    assertThat(outputOf(search + " pa* --replay")).contains("Hooks selected: 0.");
+    assertThat(outputOf(search + " Grüße --replay")).contains("1 queued");
     assertThat(outputOf("dead-letters " + source)).contains("No dead letters.");
 
     b.post(source, "{}", "Authorization", "Bearer wrong").is(401);
@@ -409,10 +409,9 @@ class CommandsOnClusterTest {
     String search = "search --event-type bounce --state delivered --source " + source;
 
     await().until(() -> outputOf(search), text -> text.contains("bounce"));
-    assertThat(outputOf(search + " --replay")).contains("queued too. Other events: 2.");
+    assertThat(outputOf(search + " --replay")).contains("1 of them are batches");
     await().until(() -> outputOf(search), text -> text.contains("bounce"));
-    assertThat(outputOf(search + " --replay --json"))
-        .contains("[{\"reason\":\"whole-batch\",\"deliveries\":1,", "\"otherEvents\":2}]");
+    assertThat(outputOf(search + " --replay --json")).contains("\"reason\":\"whole-batch\"");
   }
 
   @Test
@@ -424,9 +423,7 @@ class CommandsOnClusterTest {
     a.send(source, "two");
     String search = "search --source " + source;
 
-    assertThat(outputOf(search + " --replay"))
-        .contains("skipped: 2", "Sink app: the delivery is already queued", "Deliveries: 2.");
-    assertThat(outputOf(search + " --state skipped")).doesNotContain(id);
+    assertThat(outputOf(search + " --state superseded")).doesNotContain(id);
     assertThat(run(b.operatorPort(), "redeliver " + id)).isOne();
     assertThat(err.toString()).contains("already queued");
     for (String command : List.of("give-up " + id, "attempts " + id, search + " --give-up")) {
@@ -437,7 +434,7 @@ class CommandsOnClusterTest {
     assertThat(outputOf("attempts " + id + " --sink " + source + "/app")).contains("No attempts");
     assertThat(outputOf("give-up " + id + " --sink app")).contains("Deliveries given up: 1.");
     assertThat(outputOf("search --give-up --json --sink " + source + "/app"))
-        .startsWith("{\"hooks\":1,\"deliveries\":1,\"skipped\":1,");
+        .contains("\"hooks\":1,\"deliveries\":1,\"notes\":[]", "\"skipped\":");
     assertThat(outputOf("redeliver --json " + id)).startsWith("{\"deliveries\":1,");
 
     a.api().post(sink + "resume", null).is(200);
@@ -459,6 +456,80 @@ class CommandsOnClusterTest {
   }
 
   @Test
+  void replayingFailedHooksLeavesOutTheSinkThatHasThem() {
+    String sink = "{\"name\":\"%s\",\"type\":\"http\",\"url\":\"%s\"}";
+    String sinks =
+        sink.formatted("good", cluster.consumer().url(name + "-good"))
+            + ","
+            + sink.formatted("bad", cluster.consumer().url(name));
+    a.api().post(SOURCES + name, "{\"type\":\"none\",\"sinks\":[" + sinks + "]}").is(201);
+    cluster.consumer().respondWith(name, 410);
+    String id = a.send(source, "one");
+    String search = "search --source " + source;
+    await().until(() -> outputOf(search + " --state dead"), text -> text.contains(id));
+    await()
+        .until(
+            () -> outputOf(search + " --sink good --state delivered"), text -> text.contains(id));
+    cluster.consumer().respondWith(name, 204);
+    String group =
+        JsonMapper.shared()
+            .readTree(outputOf("dead-letters --json --groups " + source + "/bad"))
+            .path("id")
+            .asString();
+    assertThat(outputOf(search + " --sink bad --group " + group)).contains(id);
+
+    assertThat(outputOf(search + " --state dead --replay")).contains("] 1 queued");
+
+    awaitState(id, "delivered");
+    a.api().call("DELETE", SOURCES + name, null, "If-Match", a.api().get(SOURCES + name).tag());
+  }
+
+  @Test
+  void deliveredHooksOfOneTypeAreReplayedToOneSink() {
+    createSource("\"type\":\"none\",\"event-type\":{\"header\":\"Kind\"}");
+    String paid = a.send(source, "one", "Kind", "paid");
+    String due = a.send(source, "two", "Kind", "due");
+    awaitState(paid, "delivered");
+    awaitState(due, "delivered");
+    String replay = "replay " + source + "/app --event-type paid --state delivered --since 1d";
+
+    assertThat(outputOf(replay + " --dry-run")).contains("selected: 1,", paid).doesNotContain(due);
+    assertThat(outputOf(replay)).contains("1 delivered");
+
+    assertThat(cluster.consumer().deliveriesOf(paid)).hasSize(2);
+    assertThat(cluster.consumer().deliveriesOf(due)).hasSize(1);
+  }
+
+  @Test
+  void erasingAnAddressShowsItsHooksAndSparesALongerAddress() {
+    createSource("\"type\":\"none\"");
+    String ann = a.send(source, "{\"to\":\"ann@example.com\"}");
+    String joann = a.send(source, "{\"to\":\"joann@example.com\"}");
+    awaitState(ann, "delivered");
+    awaitState(joann, "delivered");
+    String erase = "erase " + source + " --matching ann@example.com --yes";
+
+    assertThat(outputOf(erase)).contains(ann, "Hooks erased: 1,").doesNotContain(joann);
+
+    assertThat(outputOf("search --source " + source)).contains(joann).doesNotContain(ann);
+    assertThat(run(b.operatorPort(), erase)).isOne();
+  }
+
+  @Test
+  void aQuarantineIsPreviewedAndDeleted() {
+    createSource("\"type\":\"bearer\",\"secrets\":[\"t0ken\"],\"on-failure\":\"quarantine\"");
+    a.post(source, "one", "Authorization", "Bearer wrong");
+    a.post(source, "two", "Authorization", "Bearer wrong");
+    String release = "replay " + source + " --kind quarantine --dry-run";
+    await().until(() -> outputOf(release), text -> text.contains("Requests selected: 2."));
+
+    assertThat(outputOf("discard " + source + " --kind quarantine --yes"))
+        .contains("no_match", "2 discarded");
+
+    assertThat(outputOf(release)).contains("selected: 0.");
+  }
+
+  @Test
   void oneDateSelectsThatDayAndNoEmptyRangeIsSilent() {
     createSource("\"type\":\"none\"");
     String id = a.send(source, "today");
@@ -471,13 +542,13 @@ class CommandsOnClusterTest {
     assertThat(outputOf(search + range)).contains(id);
     assertThat(outputOf("replay " + source + " --kind stored" + range)).contains("1 delivered");
     assertThat(run(b.operatorPort(), "replay " + source + " --since 1h --until 2h")).isOne();
-    assertThat(run(b.operatorPort(), "replay " + source + " --until 20261302")).isOne();
+    assertThat(run(b.operatorPort(), "replay " + source + " --until 20261302")).isEqualTo(2);
     assertThat(run(b.operatorPort(), "replay " + source + " --kind stored --was unsent")).isOne();
     outputOf(search + " --since 2999-01-01");
     assertThat(err.toString())
         .contains(
             "until must not be before since",
-            "20261302 is not a time",
+            "Invalid value for --until",
             "filtered, waiting",
             "--since is in the future: it is 299",
             "the node's time is " + day.substring(0, 2));
@@ -538,15 +609,15 @@ class CommandsOnClusterTest {
     String replay = "replay " + source;
 
     assertThat(run(a.operatorPort(), replay)).isZero();
-    String discard = "/api/v1/dead-letters?tenant=cli&source=" + name + "&sink=old";
-    assertThat(err.toString()).contains("removed sink old has 1 dead letter,", "DELETE " + discard);
+    String discard = "discard " + source + "/old";
+    assertThat(err.toString()).contains("removed sink old has 1 dead letter,", discard);
     err.getBuffer().setLength(0);
     assertThat(run(a.operatorPort(), replay + " --sink new")).isZero();
     assertThat(err.toString()).doesNotContain("removed sink");
     assertThat(run(a.operatorPort(), replay + " --until 2020-01-01")).isZero();
     assertThat(err.toString()).doesNotContain("removed sink");
 
-    a.api().delete(discard).is(200);
+    assertThat(outputOf(discard + " --yes")).contains("1 discarded");
     assertThat(run(a.operatorPort(), replay)).isZero();
     assertThat(err.toString()).doesNotContain("removed sink");
     a.api().call("DELETE", SOURCES + name, null, "If-Match", a.api().get(SOURCES + name).tag());

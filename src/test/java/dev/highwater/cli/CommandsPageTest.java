@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.highwater.docs.GeneratedTables;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,15 +51,24 @@ class CommandsPageTest {
         words.add(option.longestName() + " " + option.paramLabel());
       }
     }
+    if (command.options().stream().anyMatch(CommandsPageTest::selects)) {
+      words.add("[SELECTION]");
+    }
     return String.join(" ", words);
   }
 
   private static List<String> optionsOf(CommandSpec command) {
     return command.options().stream()
-        .filter(option -> !option.hidden() && !isRequired(option))
+        .filter(option -> !option.hidden() && !isRequired(option) && !selects(option))
         .map(OptionSpec::longestName)
         .filter(name -> !COMMON.contains(name))
         .toList();
+  }
+
+  /** The page lists the options of a selection once. */
+  private static boolean selects(OptionSpec option) {
+    return option.userObject() instanceof Field field
+        && field.getDeclaringClass() == SelectionOptions.class;
   }
 
   /** An option of a group is required only if its group is chosen. */

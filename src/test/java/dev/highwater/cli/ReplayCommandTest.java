@@ -1,14 +1,19 @@
 package dev.highwater.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The command replay. */
+/** The commands that start jobs. */
 class ReplayCommandTest extends FakeNodeFixture {
   @ParameterizedTest
   @CsvSource({"--since, ''", "--until, ' '", "--sink, ','", "--was, ','"})
@@ -21,8 +26,8 @@ class ReplayCommandTest extends FakeNodeFixture {
   @ParameterizedTest
   @ValueSource(strings = {"14.30", "-30", "1", "1.5", "20261302"})
   void aReplayIsNotStartedFromANumberThatIsNoTime(String time) {
-    assertThat(run("replay", "shop", "--since=" + time)).isEqualTo(1);
-    assertThat(err.toString()).contains(time + " is not a time");
+    assertThat(run("replay", "shop", "--since=" + time)).isEqualTo(2);
+    assertThat(err.toString()).contains("Invalid value for --since");
     assertThat(requests).isEmpty();
   }
 
@@ -39,8 +44,8 @@ class ReplayCommandTest extends FakeNodeFixture {
 
   @Test
   void aSignedAgeWithAnUnknownUnitIsExplainedByTheCommand() {
-    assertThat(run("replay", "shop", "--since=-1xy")).isEqualTo(1);
-    assertThat(err.toString()).contains("-1xy is not a time", "expected an age");
+    assertThat(run("replay", "shop", "--since=-1xy")).isEqualTo(2);
+    assertThat(err.toString()).contains("expected an age");
   }
 
   @Test
@@ -68,7 +73,7 @@ class ReplayCommandTest extends FakeNodeFixture {
     assertThat(run("replay", "shop", "--kind", "archived")).isZero();
 
     assertThat(out.toString()).contains("at most 9 remaining", "dead-lettered, 0 remaining");
-    assertThat(err.toString()).contains("The replay is waiting for the archive: no route.");
+    assertThat(err.toString()).contains("The job is waiting for the archive: no route.");
   }
 
   @Test
@@ -91,9 +96,10 @@ class ReplayCommandTest extends FakeNodeFixture {
   @Test
   void replayCanSelectPendingDeliveries() {
     responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\"}");
+    responses.put("GET /api/v1/hooks", "{\"items\":[]}");
 
     assertThat(run("replay", "shop", "--kind", "stored", "--was", "waiting")).isZero();
-    assertThat(requests.getFirst()).contains("\"was\":[\"waiting\"]");
+    assertThat(requests.getLast()).contains("\"was\":[\"waiting\"]");
   }
 
   @Test
@@ -120,5 +126,169 @@ class ReplayCommandTest extends FakeNodeFixture {
 
     assertThat(run("replay", "shop")).isOne();
     assertThat(err.toString()).contains("No node is reachable").doesNotContain("take effect");
+  }
+
+  private void oneHookIsSelected() {
+    responses.put("POST /api/v1/replays/preview", "{\"preview\":\"p\",\"hooks\":1}");
+    responses.put(
+        "POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\",\"due\":1,\"delivered\":1}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"search ann --replay", "search ann --give-up"})
+  void aSearchsActionPrintsItsTotalsWhetherOrNotItFindsHooks(String command) {
+    for (int found : new int[] {1, 0}) {
+      oneHookIsSelected();
+      responses.put("POST /api/v1/replays/preview", "{\"preview\":\"p\",\"hooks\":" + found + "}");
+      out.getBuffer().setLength(0);
+      requests.clear();
+
+      assertThat(run((command + " --json").split(" "))).as("%s", err).isZero();
+
+      assertThat(out.toString())
+          .hasLineCount(1)
+          .contains(
+              "\"hooks\":" + found, "\"deliveries\":" + found, "\"skipped\":0", "\"notes\":[]");
+      assertThat(requests).hasSize(1 + found);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replay --tenant acme ann", "discard --tenant acme ann --yes"})
+  void aTenantCanTakeThePlaceOfTheSource(String command) {
+    oneHookIsSelected();
+
+    assertThat(run(command.split(" "))).as("%s", err).isZero();
+
+    assertThat(requests.getLast()).contains("\"selection\":{\"tenant\":\"acme\",\"q\":\"ann\"}");
+  }
+
+  @Test
+  void aNodeWithoutPreviewsIsCalledOlder() {
+    errorStatus = 405;
+
+    assertThat(run("search", "ann", "--replay")).isOne();
+
+    assertThat(err.toString()).contains("needs release 2.0", "Nothing was changed.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"search --replay", "search --give-up", "replay", "discard --yes", "erase --yes"})
+  void everyActionTakesTheSelectionOfASearchAndActsOnItsPreview(String action) {
+    String options =
+        " --source acme/shop --sink out --event-type a.* --event-id e --state dead --header h"
+            + " --group g --since 2h --until 1h";
+    oneHookIsSelected();
+    responses.put("GET /api/v1/hooks", "{\"items\":[{}]}");
+    run(("search --json --limit 1" + options).split(" "));
+    String listed = queries.getFirst().replace("&limit=1", "");
+
+    assertThat(run((action + options).split(" "))).as("%s", err).isZero();
+
+    JsonNode body = JsonMapper.shared().readTree(requests.getLast().split(" ", 3)[2]);
+    assertThat(body.path("preview").asString()).isEqualTo("p");
+    assertThat(body.path("selection").properties())
+        .extracting(field -> field.getKey() + "=" + field.getValue().asString())
+        .hasSize(10)
+        .containsExactlyInAnyOrder(listed.split("&"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "search --replay ann",
+        "search --give-up ann",
+        "replay shop",
+        "replay shop ann",
+        "replay shop --kind quarantine",
+        "replay shop --kind archived",
+        "discard shop --yes",
+        "discard shop --kind quarantine --yes",
+        "erase shop --matching ann --yes",
+        "erase shop --event-id e"
+      })
+  void aDryRunOnlyPreviews(String command) {
+    oneHookIsSelected();
+
+    assertThat(run((command + " --dry-run").split(" "))).as("%s", err).isZero();
+
+    assertThat(out.toString()).containsPattern("selected: (at most )?1\\.");
+    assertThat(requests).singleElement().asString().startsWith("POST /api/v1/replays/preview ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replay shop ann", "replay --source shop ann", "discard shop ann --yes"})
+  void theTextFollowsTheSource(String command) {
+    oneHookIsSelected();
+
+    assertThat(run(command.split(" "))).as("%s", err).isZero();
+
+    assertThat(requests.getLast()).contains("\"source\":\"shop\"", "\"q\":\"ann\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"y, true", "YES, true", "n, false", "'', false", "yesterday, false"})
+  void anErasureNeedsAYes(String answer, boolean erases) {
+    oneHookIsSelected();
+    InputStream keyboard = System.in;
+    System.setIn(new ByteArrayInputStream(answer.getBytes(UTF_8)));
+    try {
+      assertThat(run("erase", "shop", "--matching", "ann")).isEqualTo(erases ? 0 : 1);
+    } finally {
+      System.setIn(keyboard);
+    }
+
+    assertThat(requests).hasSize(erases ? 2 : 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "erase shop --yes",
+        "erase --tenant acme --yes",
+        "erase --matching ann --yes",
+        "erase shop ann --yes",
+        "discard --yes",
+        "replay --since 2h",
+        "discard shop --kind stored --yes",
+        "discard shop --sink , --yes",
+        "discard shop --sink a,b --yes",
+        "replay shop --kind archived --event-type a",
+        "search --dry-run"
+      })
+  void anUnclearSelectionIsRefused(String command) {
+    assertThat(run(command.split(" "))).isEqualTo(2);
+    assertThat(requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "search ann",
+        "export",
+        "replay shop --kind stored",
+        "replay shop --kind stored --dry-run"
+      })
+  void aPeriodThatRetentionHasCutIsNamedWithItsArchive(String command) {
+    String response =
+        "{\"preview\":\"p\",\"items\":[],\"retention\":{\"keptSince\":\"2026-01-28T12:00:00Z\",\"archive\":\"s3://b/h\"}}";
+    oneHookIsSelected();
+    responses.put("GET /api/v1/hooks", response);
+    responses.put("POST /api/v1/replays/preview", response);
+    node.createContext(
+        "/api/v1/hooks/export",
+        exchange -> {
+          exchange.getResponseHeaders().add("Highwater-Kept-Since", "2026-01-28T12:00:00Z");
+          exchange.getResponseHeaders().add("Highwater-Archive", "s3://b/h");
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+
+    assertThat(run(command.split(" "))).as("%s", err).isZero();
+
+    assertThat(err.toString())
+        .containsOnlyOnce("kept since 2026-01-28T12:00:00Z")
+        .contains("s3://b/h");
   }
 }

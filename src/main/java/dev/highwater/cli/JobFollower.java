@@ -1,0 +1,179 @@
+package dev.highwater.cli;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Shows a job's progress until it ends or is paused. Ctrl-C does not cancel the job.
+ *
+ * @param awaitsDeliveries a replay is done once everything is queued; whether to wait until that
+ *     has been delivered
+ */
+record JobFollower(OperatorApiClient node, CommandOutput out, boolean awaitsDeliveries) {
+  private static final int MAX_REMARKS = 100;
+  private static final int POLLS_UNTIL_REMARK = 20;
+  private static final long POLL_INTERVAL_NANOS = 500_000_000;
+
+  /** Returns the job as it was last seen. */
+  JsonNode follow(JsonNode started) {
+    JsonNode job = started;
+    String path = JobOptions.ROUTE + "/" + job.path("id").asString();
+    // A small job ends within milliseconds.
+    long pause = POLL_INTERVAL_NANOS / 16;
+    var bar = new ProgressBar(out);
+    int pollsSinceQueued = 0;
+    Set<String> told = new HashSet<>();
+    while (isUnderway(job)) {
+      if (isDone(job) && ++pollsSinceQueued == POLLS_UNTIL_REMARK) {
+        bar.interrupt();
+        out.note(
+            "Everything is queued. A delivery that fails again follows its retry schedule, which"
+                + " can take days, and one to a paused sink waits for it; `status` shows why.");
+      }
+      // A delivery that was erased, or taken over by another replay, is never counted.
+      List<String> news = new ArrayList<>();
+      if (pollsSinceQueued > 0 && pollsSinceQueued % POLLS_UNTIL_REMARK == 0) {
+        List<JsonNode> busy = busySinksOf(job);
+        if (busy.isEmpty()) {
+          job = node.get(path);
+          break;
+        }
+        for (JsonNode sink : busy) {
+          String failure = failureDuring(job, sink);
+          if (failure != null && told.size() < MAX_REMARKS && told.add(failure)) {
+            news.add(failure + latestResponse(sink));
+          }
+        }
+      }
+      String waits = state(job).equals("running") ? job.path("note").asString("") : "";
+      if (!waits.isEmpty() && told.add(waits)) {
+        news.add("The job is " + waits + (waits.endsWith(".") ? "" : "."));
+      }
+      bar.show(shareEnded(job), line(job));
+      for (String one : news) {
+        bar.interrupt();
+        out.note(one);
+      }
+      LockSupport.parkNanos(pause);
+      pause = Math.min(POLL_INTERVAL_NANOS, 2 * pause);
+      job = node.get(path);
+    }
+    bar.end(job.path("share").asDouble(), line(job));
+    String note = job.path("note").asString("");
+    if (!note.isEmpty()) {
+      out.println("The job is " + state(job) + ": " + note);
+    }
+    return job;
+  }
+
+  static boolean isDone(JsonNode job) {
+    return state(job).equals("done");
+  }
+
+  private boolean isUnderway(JsonNode job) {
+    return state(job).equals("running") || (isDone(job) && pending(job) > 0);
+  }
+
+  /** The deliveries that the replay has queued, and that have not ended. */
+  private long pending(JsonNode job) {
+    return !awaitsDeliveries
+        ? 0
+        : job.path("due").asLong() - job.path("delivered").asLong() - job.path("dead").asLong();
+  }
+
+  private double shareEnded(JsonNode job) {
+    double open = (double) Math.max(0, pending(job)) / Math.max(1, job.path("due").asLong());
+    return job.path("share").asDouble() * (1 - open);
+  }
+
+  private static @Nullable String failureDuring(JsonNode job, JsonNode sink) {
+    Instant start = Instant.parse(job.path("createdAt").asString(Instant.EPOCH.toString()));
+    JsonNode failure = sink.path("lastFailure");
+    return failure.isObject() && !Instant.parse(failure.path("at").asString()).isBefore(start)
+        ? "An attempt at %s failed and will be retried: %s"
+            .formatted(sink.path("name").asString(), failure.path("why").asString())
+        : null;
+  }
+
+  /**
+   * The start of the sink's response to the source's newest hook that is retried, if it has one.
+   */
+  private String latestResponse(JsonNode sink) {
+    var name = new SourceName(sink.path("tenant").asString(), sink.path("source").asString());
+    try {
+      var retrying =
+          new ApiQuery("/api/v1/hooks").with(name).with("progress", "retrying").with("limit", 1);
+      for (JsonNode hook : node.get(retrying).path("items")) {
+        var attempts = new ApiQuery("/api/v1/hooks/" + hook.path("id").asString() + "/attempts");
+        JsonNode all = node.get(attempts.with("sink", sink.path("name").asString())).path("items");
+        String body = all.path(all.size() - 1).at("/response/body").asString("").strip();
+        if (!body.isEmpty()) {
+          return ", with the response " + StringUtils.truncate(body.replaceAll("\\s+", " "), 200);
+        }
+      }
+    } catch (ApiClientException _) {
+      // The status is shown all the same.
+    }
+    return "";
+  }
+
+  /** The replay's sinks at which something is pending. One from the quarantine lists none. */
+  private List<JsonNode> busySinksOf(JsonNode job) {
+    // A job for a whole tenant names only the source that it has come to.
+    boolean spansSources = job.has("selection") && !job.path("selection").has("source");
+    List<JsonNode> served = spansSources ? List.of() : job.path("sinks").valueStream().toList();
+    var sinks =
+        new ApiQuery("/api/v1/sinks")
+            .with("tenant", job.path("tenant").asString())
+            .with("source", spansSources ? null : job.path("source").asString());
+    return node.get(sinks.with("limit", "200"))
+        .path("items")
+        .valueStream()
+        .filter(sink -> served.isEmpty() || served.contains(sink.path("name")))
+        .filter(sink -> sink.path("pending").asLong() > 0)
+        .toList();
+  }
+
+  private static String state(JsonNode job) {
+    return job.path("state").asString("");
+  }
+
+  private String line(JsonNode job) {
+    long left = job.path("left").asLong();
+    long superseded = job.path("superseded").asLong();
+    String outcomes =
+        !awaitsDeliveries
+            ? job.path("due").asLong() + " " + verbOf(job) + ", "
+            : (job.path("delivered").asLong() - superseded)
+                + " delivered, "
+                + (superseded == 0 ? "" : superseded + " superseded, ")
+                + job.path("dead").asLong()
+                + " dead-lettered, ";
+    if (left == 0) {
+      return outcomes
+          + (isUnderway(job) && pending(job) > 0 ? pending(job) + " being tried" : "0 remaining");
+    }
+    long perSecond = Math.max(1, job.path("rate").asLong());
+    String time = DurationFormatter.format(Duration.ofSeconds(left / perSecond + 1));
+    // These count the hooks to look at, of which some may be of other sources or times.
+    boolean isBound = List.of("stored", "archived").contains(job.path("kind").asString(""));
+    return outcomes + (isBound ? "at most " : "") + left + " remaining, about " + time;
+  }
+
+  private static String verbOf(JsonNode job) {
+    return switch (job.path("action").asString("")) {
+      case "give-up" -> "given up";
+      case "discard", "delete" -> "discarded";
+      case "erase" -> "erased";
+      default -> "queued";
+    };
+  }
+}
