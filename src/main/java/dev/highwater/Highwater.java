@@ -150,9 +150,13 @@ public class Highwater {
     if (arguments.contains("check")) {
       LoggingSystem.get(Highwater.class.getClassLoader()).setLogLevel(null, LogLevel.OFF);
     } else {
-      // No other command uses Spring, so none has to start Logback.
+      // No other command logs, so none has to start Logback.
       System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
       System.setProperty("slf4j.internal.verbosity", "WARN");
+      // Spring would start Log4j's API in search of a logger when a command reads the settings.
+      System.setProperty(
+          "org.apache.commons.logging.LogFactory",
+          "org.apache.commons.logging.impl.Slf4jLogFactory");
     }
   }
 
