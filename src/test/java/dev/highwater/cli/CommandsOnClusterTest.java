@@ -152,7 +152,7 @@ class CommandsOnClusterTest {
     createSource("\"type\":\"cloudevents\",\"sub-paths\":true,\"secrets\":[\"t0ken\"]");
     listen(
         a.operatorPort(),
-        "--json -H X-Own:1 --forward-to 127.0.0.1:" + startApplication(0) + "/in?dev=1");
+        "--json --exact -H X-Own:1 --forward-to 127.0.0.1:" + startApplication(0) + "/in?dev=1");
     String body = "\0\377\r\n\200 not gzip";
     String value = "caf\303\251 \342\202\254 \351";
     try (var socket = new Socket(LOOPBACK, b.publicPort())) {
