@@ -104,17 +104,21 @@ class DeliveryConfiguration {
   @Bean
   ConfiguredSources sources(
       Environment environment, ProviderClientFactory calls, WatchedFiles files) {
-    return readSources(environment, environment, calls, files);
+    return readSources(ConfiguredSources.none(), environment, environment, calls, files);
   }
 
   /**
    * Reads the sources in {@code settings}, for a node whose ports were opened with {@code startup}.
    */
   static ConfiguredSources readSources(
-      Environment settings, Environment startup, ProviderClientFactory calls, WatchedFiles files) {
+      ConfiguredSources running,
+      Environment settings,
+      Environment startup,
+      ProviderClientFactory calls,
+      WatchedFiles files) {
     boolean demo = startup.acceptsProfiles(Profiles.of("demo"));
     SourcesProperties properties = SourcesProperties.bind(settings);
-    ConfiguredSources sources = ConfiguredSources.of(properties, demo, calls, files);
+    ConfiguredSources sources = running.next(properties, demo, calls, files);
     PortTlsSettings.requireClientCertificates(properties, startup);
     return sources;
   }

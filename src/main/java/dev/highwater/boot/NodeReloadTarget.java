@@ -21,6 +21,7 @@ import org.springframework.core.env.Environment;
 record NodeReloadTarget(
     Environment startup,
     ProviderClientFactory calls,
+    ConfiguredSources running,
     ConfiguredSourceReloader sources,
     EgressRules egress,
     Dispatcher dispatcher,
@@ -35,7 +36,8 @@ record NodeReloadTarget(
     EgressRules.Policies before = egress.current();
     EgressRules.Policies policies = egress.read(settings);
     boolean configuredChanged = !policies.configured().equals(before.configured());
-    ConfiguredSources next = DeliveryConfiguration.readSources(settings, startup, calls, files);
+    ConfiguredSources next =
+        DeliveryConfiguration.readSources(running, settings, startup, calls, files);
     Prepared sourceChange =
         EgressRules.preview(
             policies,

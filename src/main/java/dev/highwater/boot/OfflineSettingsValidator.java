@@ -22,6 +22,7 @@ import dev.highwater.sink.TlsBundles;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import dev.highwater.source.Source;
 import dev.highwater.source.certificate.HttpsProviderClient;
+import dev.highwater.source.config.ConfiguredSources;
 import dev.highwater.source.config.SourcesProperties;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreProperties;
@@ -163,7 +164,9 @@ public final class OfflineSettingsValidator implements AutoCloseable {
             egress.keyServerPolicy(OutboundProxy.NONE),
             OutboundProxy.NONE);
     List<Source> all =
-        DeliveryConfiguration.readSources(settings, settings, calls, new WatchedFiles()).all();
+        DeliveryConfiguration.readSources(
+                ConfiguredSources.none(), settings, settings, calls, new WatchedFiles())
+            .all();
     boolean hasClaims = bind(binder, ClaimCheckProperties.class).externalUrl() != null;
     var inflated = new BodyMemoryBudget(new HeapShares(ANY_HEAP).of(Use.INFLATED_BODIES));
     List<SinkFactory> factories =

@@ -8,6 +8,7 @@ import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.notification.NotificationService;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.source.ProviderClientFactory;
+import dev.highwater.source.config.ConfiguredSources;
 import dev.highwater.source.registry.ConfiguredSourceReloader;
 import dev.highwater.task.BackgroundTask;
 import dev.highwater.task.TaskStatus;
@@ -35,13 +36,15 @@ class ReloadConfiguration {
       ConfigurableEnvironment environment,
       WatchedFiles files,
       ProviderClientFactory calls,
+      ConfiguredSources running,
       ConfiguredSourceReloader sources,
       EgressRules egress,
       Dispatcher dispatcher,
       NotificationService notifications,
       InstantSource wallClock) {
     var target =
-        new NodeReloadTarget(environment, calls, sources, egress, dispatcher, notifications);
+        new NodeReloadTarget(
+            environment, calls, running, sources, egress, dispatcher, notifications);
     return new ReloadService(
         nodeName(environment), properties, environment, files, target, wallClock);
   }

@@ -7,7 +7,9 @@ import dev.highwater.config.SecretNames;
 import dev.highwater.config.SettingOrigin;
 import dev.highwater.config.UnlistedSourcesPropertySource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,7 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -45,6 +48,7 @@ final class VariableValueCheck {
   /** These cannot be optional, and their own error says so. */
   private static final Pattern NEVER_EMPTY = Pattern.compile(".*\\.secrets\\[\\d+]");
 
+  private static final Pattern SUSPECT = Pattern.compile("\\$\\{|\uFFFD");
   private static final Pattern OPTIONAL = Pattern.compile("(?s).*:}+\\s*");
   private static final Pattern VARIABLE = Pattern.compile("(?<!\\\\)\\$\\{([\\w.-]+)[:}]");
   private static final Pattern QUOTED = Pattern.compile("(?s)\\s*([\"']).*\\1\\s*");
@@ -65,7 +69,8 @@ final class VariableValueCheck {
     var check = new VariableValueCheck(environment);
     List<String> errors = new ArrayList<>();
     for (int rank = 0; rank < check.sources.size(); rank++) {
-      if (check.sources.get(rank) instanceof IterableConfigurationPropertySource names) {
+      if (suspectsIn(check.sources.get(rank))
+          instanceof IterableConfigurationPropertySource names) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property =
               CHECKED.matcher(name.toString()).matches()
@@ -79,6 +84,19 @@ final class VariableValueCheck {
       }
     }
     return errors;
+  }
+
+  /**
+   * Leaves out a file's plain values, because parsing the names of thousands of sources is slow.
+   */
+  private static @Nullable ConfigurationPropertySource suspectsIn(ConfigurationPropertySource all) {
+    if (!(all.getUnderlyingSource() instanceof OriginTrackedMapPropertySource file)) {
+      return all;
+    }
+    Map<String, Object> suspects = new LinkedHashMap<>(file.getSource());
+    suspects.values().removeIf(value -> !SUSPECT.matcher(String.valueOf(value)).find());
+    return ConfigurationPropertySource.from(
+        new OriginTrackedMapPropertySource(file.getName(), suspects, true));
   }
 
   private @Nullable String faultOf(ConfigurationProperty property, int rank) {

@@ -1,5 +1,6 @@
 package dev.highwater.source.config;
 
+import dev.highwater.config.UnreadableSecretException;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.ProviderClientFactory;
@@ -15,9 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +31,35 @@ public final class ConfiguredSources implements SourceDirectory {
 
   private volatile Snapshot snapshot;
 
-  /**
-   * A source and what it was built from.
-   *
-   * @param inputs its settings, tenant limit and resolved secrets; only for comparing
-   */
-  private record Built(Source source, List<Object> inputs) {
+  /** A source and all that it was built from, besides its tenant's limit. */
+  private record Built(Source source, SourceProperties settings, List<Secret> secrets) {
+    /** Reads the secrets again, which also keeps their files watched. */
+    boolean isCurrent(SourceProperties now, @Nullable RateLimit tenantLimit, WatchedFiles files) {
+      return settings.equals(now)
+          && Objects.equals(source.rateLimits().tenant(), tenantLimit)
+          && secrets.stream().allMatch(secret -> secret.isCurrent(files));
+    }
+
     /** Omits the secrets. */
     @Override
     public String toString() {
       return source.ref().toString();
+    }
+  }
+
+  private record Secret(String setting, String configured, String value) {
+    boolean isCurrent(WatchedFiles files) {
+      try {
+        return value.equals(files.resolveSecret(setting, configured));
+      } catch (UnreadableSecretException _) {
+        // Building the source reports it.
+        return false;
+      }
+    }
+
+    @Override
+    public String toString() {
+      return setting;
     }
   }
 
@@ -71,55 +89,52 @@ public final class ConfiguredSources implements SourceDirectory {
       Map<String, Built> sources = byTenantAndName.get(tenant);
       return sources == null ? null : sources.get(name);
     }
-
-    Optional<Built> equivalentOf(Built other) {
-      SourceRef ref = other.source().ref();
-      return Optional.ofNullable(find(ref.tenant(), ref.name()))
-          .filter(own -> own.inputs().equals(other.inputs()));
-    }
-
-    Stream<Built> built() {
-      return all.stream()
-          .map(source -> Objects.requireNonNull(find(source.ref().tenant(), source.ref().name())));
-    }
   }
 
   private ConfiguredSources(Snapshot snapshot) {
     this.snapshot = snapshot;
   }
 
+  public static ConfiguredSources none() {
+    return new ConfiguredSources(new Snapshot(Map.of(), Map.of()));
+  }
+
   /** For sources whose secret files need not be watched. */
   public static ConfiguredSources of(
       SourcesProperties properties, boolean allowLogOnly, ProviderClientFactory calls) {
-    return of(properties, allowLogOnly, calls, new WatchedFiles());
+    return none().next(properties, allowLogOnly, calls, new WatchedFiles());
   }
 
   /**
-   * Validates the configuration and reads its secrets.
+   * Validates a configuration and reads its secrets. A source that is unchanged from this one is
+   * not built again, and so keeps its caches and counters.
    *
    * @param allowLogOnly whether a source may have only {@code log} sinks, which discard hooks
    * @throws SourceConfigurationException at the first error
    */
-  public static ConfiguredSources of(
+  public ConfiguredSources next(
       SourcesProperties properties,
       boolean allowLogOnly,
       ProviderClientFactory calls,
       WatchedFiles files) {
     Builder factory =
         (key, ref, settings, tenantLimit) -> {
-          List<Object> inputs =
-              new ArrayList<>(List.of(settings, Optional.ofNullable(tenantLimit)));
+          Built before = snapshot.find(ref.tenant(), ref.name());
+          if (before != null && before.isCurrent(settings, tenantLimit, files)) {
+            return before;
+          }
+          List<Secret> secrets = new ArrayList<>();
           var reader =
               SecretReader.forConfiguration(
                   (setting, configured) -> {
                     String secret = files.resolveSecret(setting, configured);
-                    inputs.add(secret);
+                    secrets.add(new Secret(setting, configured, secret));
                     return secret;
                   });
           Source source =
               new SourceFactory(allowLogOnly, reader, calls)
                   .create(key, ref, settings, tenantLimit);
-          return new Built(source, List.copyOf(inputs));
+          return new Built(source, settings, List.copyOf(secrets));
         };
     Map<String, Map<String, Built>> sources = new HashMap<>();
     Map<String, RateLimit> limits = new HashMap<>();
@@ -219,27 +234,14 @@ public final class ConfiguredSources implements SourceDirectory {
     ScopedValue.where(PREVIEW, this).run(task);
   }
 
-  /** The sources that are new, or whose settings or secrets differ. */
+  /** The sources that {@link #next} has built anew. */
+  @SuppressWarnings("ReferenceEquality")
   public List<Source> changedSince(ConfiguredSources before) {
-    return snapshot
-        .built()
-        .filter(built -> before.snapshot.equivalentOf(built).isEmpty())
-        .map(Built::source)
-        .toList();
+    return all().stream().filter(source -> before.find(source.ref()) != source).toList();
   }
 
-  /** Adopts other sources. Unchanged ones keep their instance, and so their caches and counters. */
+  /** Adopts the result of {@link #next}. */
   public void replaceWith(ConfiguredSources next) {
-    Map<String, Map<String, Built>> sources = new HashMap<>();
-    next.snapshot
-        .built()
-        .forEach(
-            built -> {
-              SourceRef ref = built.source().ref();
-              sources
-                  .computeIfAbsent(ref.tenant(), _ -> new HashMap<>())
-                  .put(ref.name(), snapshot.equivalentOf(built).orElse(built));
-            });
-    snapshot = new Snapshot(sources, next.snapshot.tenantLimits());
+    snapshot = next.snapshot;
   }
 }

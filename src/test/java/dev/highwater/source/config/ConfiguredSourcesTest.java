@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.OfflineProviderClients;
@@ -450,6 +451,43 @@ class ConfiguredSourcesTest {
 
   private void source(String key, String value) {
     properties.put("highwater.sources.a." + key, value);
+  }
+
+  @Test
+  void aSourceIsBuiltAgainOnlyIfItsSettingsOrItsTenantsLimitChange() {
+    ConfiguredSources running = load();
+
+    properties.put("highwater.tenants.acme.rate-limit.hooks-per-second", "5");
+    assertThat(next(running, new WatchedFiles()).changedSince(running)).isEmpty();
+
+    source("max-body", "1KB");
+    ConfiguredSources smaller = next(running, new WatchedFiles());
+    assertThat(smaller.changedSince(running)).hasSize(1);
+
+    properties.put("highwater.tenants.default.rate-limit.hooks-per-second", "5");
+    assertThat(next(smaller, new WatchedFiles()).changedSince(smaller)).hasSize(1);
+  }
+
+  @Test
+  void theSecretFileOfAnUnchangedSourceIsStillReadAndWatched() throws IOException {
+    Path secret = Files.writeString(directory.resolve("secret"), "the first secret");
+    source("secrets[0]", "file:" + secret);
+    ConfiguredSources running = load();
+    var files = new WatchedFiles();
+    assertThat(next(running, files).changedSince(running)).isEmpty();
+
+    Files.writeString(secret, "another, longer secret");
+    assertThat(files.changes()).containsOnlyKeys(secret);
+    assertThat(next(running, files.next()).changedSince(running)).hasSize(1);
+
+    Files.delete(secret);
+    assertThatThrownBy(() -> next(running, files.next()))
+        .isInstanceOf(SourceConfigurationException.class)
+        .hasMessageContaining("does not exist");
+  }
+
+  private ConfiguredSources next(ConfiguredSources running, WatchedFiles files) {
+    return running.next(bind(), false, OfflineProviderClients.NONE, files);
   }
 
   private RequestVerifier.Verdict verify() {
