@@ -77,7 +77,11 @@ final class SearchCommand implements Callable<Integer> {
     out.json(job.isDryRun() ? result : withTotals(result, job.lastPreview()));
     long skipped = result.path("skipped").asLong();
     if (skipped > 0) {
-      out.println("Skipped: " + skipped + ". `attempts HOOK` shows a hook's state.");
+      out.println(
+          "Skipped: "
+              + skipped
+              + ". Their state has changed, or their sink is no longer configured. For those,"
+              + " configure a sink of that name again, or erase the hooks.");
     }
     if (giveUp && result.path("due").asLong() > 0) {
       out.note("To send them later in order, use `replay SOURCE --kind stored --was dead`.");

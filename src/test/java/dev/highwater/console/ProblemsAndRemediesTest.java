@@ -285,12 +285,11 @@ class ProblemsAndRemediesTest extends ReloadingNodeFixture {
     send("retired");
     apply();
 
-    for (String action : List.of("--give-up", "--replay")) {
-      assertThat(outputOf("search --source retired " + action, "management"))
-          .contains("skipped: 1", "Sink out: the sink is no longer configured")
-          .contains("There is no source default/retired")
-          .doesNotContain("--was dead");
-    }
+    assertThat(outputOf("search --source retired --give-up", "management"))
+        .contains("Skipped: 1.", "sink is no longer configured")
+        .doesNotContain("--was dead");
+    assertThat(outputOf("search --source retired --replay", "management"))
+        .contains("No source matches");
 
     apply(before);
     assertThat(outputOf("search --source retired --give-up", "management")).contains("--was dead");
