@@ -61,7 +61,9 @@ class HostSettingsIT {
               .formatted(sink.url()));
       var ulimit = List.of("sh", "-c", "ulimit -n " + limit + " && exec \"$@\"", "sh");
       String oneClient = "--highwater.intake.max-connections-per-client=" + limit * 2;
-      try (var node = HighwaterProcess.launchBy(ulimit, home, Map.of(), oneClient)) {
+      // A smaller heap would allow fewer connections than the files do.
+      var heap = Map.of("_JAVA_OPTIONS", "-Xmx512m");
+      try (var node = HighwaterProcess.launchBy(ulimit, home, heap, oneClient)) {
         node.awaitReady();
 
         for (int i = 0; i < limit; i++) {
