@@ -14,6 +14,7 @@ import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.LiveMemberCount;
+import dev.highwater.source.SecretObserver;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.TenantLimitResolver;
 import java.time.Duration;

@@ -19,6 +19,7 @@ import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.rules.expression.ExpressionInput;
 import dev.highwater.rules.expression.WorkLimitException;
 import dev.highwater.source.CredentialRemover;
+import dev.highwater.source.SecretObserver;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.signature.RequestVerifier;

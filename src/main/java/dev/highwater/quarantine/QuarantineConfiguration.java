@@ -5,6 +5,7 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.queue.admission.BacklogLimit;
 import dev.highwater.queue.admission.QuarantineQuota;
 import dev.highwater.queue.rows.SinkIds;
+import dev.highwater.source.SecretObserver;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
 import org.springframework.context.annotation.Bean;
@@ -23,7 +24,8 @@ class QuarantineConfiguration {
       QuarantineQuota quota,
       BacklogLimit backlog,
       SourceDirectory sources,
-      SinkIds sinkIds) {
-    return new QuarantineService(store, queue, writer, quota, backlog, sources, sinkIds);
+      SinkIds sinkIds,
+      SecretObserver secrets) {
+    return new QuarantineService(store, queue, writer, quota, backlog, sources, sinkIds, secrets);
   }
 }

@@ -11,6 +11,7 @@ import dev.highwater.queue.admission.QuarantineQuota;
 import dev.highwater.queue.command.StaleReadDetector;
 import dev.highwater.queue.command.WriteCommandResult;
 import dev.highwater.queue.rows.SinkIds;
+import dev.highwater.source.SecretObserver;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
@@ -70,12 +71,13 @@ public final class QuarantineService implements QuarantineOperations {
       QuarantineQuota quota,
       BacklogLimit backlog,
       SourceDirectory sources,
-      SinkIds sinkIds) {
+      SinkIds sinkIds,
+      SecretObserver secrets) {
     this.store = store;
     this.queue = queue;
     this.writer = writer;
     this.quota = quota;
-    this.releases = new ReleasePreparer(sources, sinkIds, backlog, queue);
+    this.releases = new ReleasePreparer(sources, sinkIds, backlog, queue, secrets);
   }
 
   /**

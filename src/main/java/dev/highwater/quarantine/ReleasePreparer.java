@@ -16,6 +16,7 @@ import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.rows.SinkIds;
 import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.CredentialRemover;
+import dev.highwater.source.SecretObserver;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -34,7 +35,11 @@ import org.jspecify.annotations.Nullable;
  * block for seconds to fetch a certificate.
  */
 record ReleasePreparer(
-    SourceDirectory sources, SinkIds sinkIds, BacklogLimit backlog, WriteQueueStatusReader queue) {
+    SourceDirectory sources,
+    SinkIds sinkIds,
+    BacklogLimit backlog,
+    WriteQueueStatusReader queue,
+    SecretObserver secrets) {
   /** Each costs a verification. */
   private static final int MAX_OTHER_TIMES = 8;
 
@@ -69,8 +74,10 @@ record ReleasePreparer(
       case RequestVerifier.Flagged(var flagged, var reason) -> stillFails(reason);
       case RequestVerifier.Unavailable(var after, var _) ->
           refused(new IntakeResult.Refused(IngestErrorCode.PROVIDER_UNAVAILABLE, after));
-      case RequestVerifier.Verified(var verified) ->
-          checkEligibility(entry, source, verified, replay);
+      case RequestVerifier.Verified(var verified) -> {
+        secrets.verified(source, verified);
+        yield checkEligibility(entry, source, verified, replay);
+      }
     };
   }
 

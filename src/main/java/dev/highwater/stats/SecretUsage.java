@@ -4,7 +4,7 @@ import static dev.highwater.store.RowKind.SECRET_USE;
 
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.SourceRef;
-import dev.highwater.ingest.SecretObserver;
+import dev.highwater.source.SecretObserver;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceChangeListener;
 import dev.highwater.source.SourceDirectory;

@@ -80,7 +80,8 @@ public final class QuarantineRig {
               }
             },
             new OneSource(settings),
-            (source, sink) -> SINK);
+            (source, sink) -> SINK,
+            (_, _) -> {});
   }
 
   /** Creates a service over the given sources. */
@@ -93,7 +94,8 @@ public final class QuarantineRig {
         rig.quarantineQuota,
         source -> backlogIsFull.getAsBoolean() ? IngestErrorCode.BACKLOG_FULL : null,
         sources,
-        sinkIds);
+        sinkIds,
+        (_, _) -> {});
   }
 
   /** Uses the same source with a restarted write path. */

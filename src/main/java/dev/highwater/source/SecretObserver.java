@@ -1,6 +1,5 @@
-package dev.highwater.ingest;
+package dev.highwater.source;
 
-import dev.highwater.source.Source;
 import dev.highwater.source.signature.VerifiedRequest;
 
 /** Learns which secret verified a request. Runs on its thread, and must not block or throw. */
