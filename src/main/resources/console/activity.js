@@ -11,8 +11,9 @@ import { timeChart } from './time-chart.js';
 /**
  * @typedef {{ p50Millis: number, p95Millis: number, p99Millis: number }} Latency
  * @typedef {{ at: string, accepted: number, duplicates: number, rejected: number, delivered: number,
- *   failed: number, dead: number, latency?: Latency }} Bucket
+ *   redelivered?: number, failed: number, dead: number, latency?: Latency }} Bucket
  * @typedef {{ step: number, buckets: Bucket[], totals: Bucket, lastAcceptedAt?: string, partial?: boolean }} Stats
+ * @typedef {{ pending: number, deadLetters: number }} Backlog
  * @typedef {{ tenant?: string, source?: string, range: string }} Filter
  */
 
@@ -55,7 +56,7 @@ export function activity(signal) {
 
   /**
    * @param {Filter} filter
-   * @param {number | undefined} waiting the pending deliveries that the filter selects
+   * @param {Backlog | undefined} waiting of the sinks that the filter selects
    */
   async function refresh(filter, waiting) {
     const mine = ++round;
@@ -89,23 +90,27 @@ function duration(millis) {
 
 /**
  * The share delivered counts waiting deliveries against it, or a sink that is down would leave it at 100%.
+ * The history never takes a dead letter back, so those that a replay has delivered are subtracted.
  * It is rounded down, so 100% means all.
  * @param {Bucket} totals
- * @param {number | undefined} waiting
+ * @param {Backlog | undefined} backlog
  */
-function shareDelivered({ delivered, dead }, waiting) {
-  const all = delivered + dead + (waiting ?? 0);
-  if (waiting === undefined) {
+function shareDelivered({ delivered, redelivered = 0, dead }, backlog) {
+  if (backlog === undefined) {
     return ['–', 'The number of pending deliveries is unknown'];
   }
+  const { pending, deadLetters } = backlog;
+  // A dead letter that is being replayed is among the pending ones. Stored ones may be older than the period.
+  const lost = Math.max(dead - redelivered - pending, Math.min(dead, deadLetters));
+  const all = delivered + lost + pending;
   if (all === 0) {
     return ['–', 'No deliveries'];
   }
-  const rest = [waiting > 0 && `${number(waiting)} pending`, dead > 0 && `${number(dead)} dead-lettered`].filter(Boolean);
+  const rest = [pending > 0 && `${number(pending)} pending`, lost > 0 && `${number(lost)} dead-lettered`].filter(Boolean);
   return [`${Math.floor((delivered * 1000) / all) / 10}%`, [`${number(delivered)} of ${number(all)}`, ...rest].join(' · ')];
 }
 
-/** @param {Stats} stats @param {number | undefined} waiting @param {Filter} filter */
+/** @param {Stats} stats @param {Backlog | undefined} waiting @param {Filter} filter */
 function tiles({ totals }, waiting, filter) {
   const { accepted, duplicates, rejected, latency } = totals;
   const requests = accepted + duplicates + rejected;

@@ -1,6 +1,7 @@
 // Speaks to the API of this node, and knows who is asking.
 
 import { ask } from './dialog.js';
+import { afterClick } from './pointer.js';
 import { askToSignIn, endSession, finishSignIn, hasSession, isOffered, observe, renew } from './sign-in.js';
 
 export const base = new URL('../api/v1/', document.baseURI);
@@ -181,12 +182,17 @@ function askWithIssuer(wasThere) {
 }
 
 async function json(method, path, options) {
-  const answer = await request(method, path, options);
-  return answer.status === 204 ? null : answer.json();
+  try {
+    const answer = await request(method, path, options);
+    return answer.status === 204 ? null : await answer.json();
+  } finally {
+    // Every refresh draws what it got from here.
+    await afterClick();
+  }
 }
 
 export const get = (path, query, signal) => json('GET', path, { query, signal });
-export const post = (path, body, query) => json('POST', path, { body, query });
+export const post = (path, body, query, signal) => json('POST', path, { body, query, signal });
 export const put = (path, body, options) => json('PUT', path, { body, ...options });
 export const patch = (path, body) => json('PATCH', path, { body });
 export const remove = (path, query, headers) => json('DELETE', path, { query, headers });

@@ -1,14 +1,14 @@
 // The tab of dead letters under Hooks: for each sink their causes, and below them the list.
 
-import { get, path, post, remove } from './api.js';
-import { ask, field, say, valuesOf } from './dialog.js';
+import { get, path, post } from './api.js';
+import { previewAndStart } from './bulk-action.js';
+import { field, say, valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
 import { failureGroups } from './failure-groups.js';
 import { count, number, shortId, time } from './format.js';
 import { every, look } from './node.js';
 import { refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
 import { hookTabs } from './hook-tabs.js';
-import { askForReplay } from './page-replays.js';
 import { button, card, empty, head, pages, state, table } from './parts.js';
 import { visible } from './visible.js';
 
@@ -45,12 +45,7 @@ export async function deadLetters(view, { query, signal }) {
   const list = pages({
     signal,
     show: (/** @type {Letter[]} */ letters) => letterTable(letters, refresh),
-    none: () =>
-      empty(
-        query.size > 0
-          ? 'No dead letters match.'
-          : 'No dead letters. Every delivery has succeeded or is still pending.',
-      ),
+    none: () => empty(Object.values(filter).some(Boolean) ? 'No dead letters match.' : 'No dead letters.'),
     fetch: (/** @type {string | undefined} */ cursor) =>
       get('dead-letters', { ...scope, since: sinceOf(filter.period), cause: filter.cause, cursor }, signal),
   });
@@ -62,7 +57,7 @@ export async function deadLetters(view, { query, signal }) {
   swap(
     view,
     head('Hooks', 'Dead letters are deliveries that failed permanently or ran out of retries. Replay or discard them here.'),
-    h('div', { class: 'inspector-bar' }, hookTabs({ source: filter.source ?? '', progress: 'dead' }, signal).node),
+    h('div', { class: 'inspector-bar' }, hookTabs({ source: filter.source ?? '', sink: filter.sink ?? '', progress: 'dead' }, signal).node),
     sinks?.node,
     card('By delivery', h('div', {}, searchForm(filter, names), list.node)),
   );
@@ -144,7 +139,6 @@ function sinkCard({ tenant, source, sink, isRemoved }, isOpen, pageSignal, refre
   const removed = new AbortController();
   const signal = AbortSignal.any([pageSignal, removed.signal]);
   const total = h('span', { class: 'soft small' });
-  let letters = '';
   const body = h('div', {});
   const open = () => swap(body, failureGroups({ ...ref, state: 'dead' }, signal, refresh));
   if (isOpen) {
@@ -154,57 +148,26 @@ function sinkCard({ tenant, source, sink, isRemoved }, isOpen, pageSignal, refre
   }
   const replayOptions = slim('operator', `Replay the dead letters of ${name}`);
   const discardOptions = { ...slim('operator', `Discard the dead letters of ${name}`), tone: 'slim danger' };
+  const subject = `The dead letters of ${name}.`;
   const node = card(
     name,
     body,
     total,
-    button('Replay all', () => askForReplay({ kind: 'dead-letters', ...ref }), replayOptions),
-    button('Discard all', () => discardAll(ref, letters, refresh), discardOptions),
+    button('Replay all', () => previewAndStart({ action: 'replay', kind: 'dead-letters', tenant, source, sinks: [sink] }, subject), replayOptions),
+    button('Discard all', () => previewAndStart({ action: 'discard', selection: ref }, subject), discardOptions),
   );
   return {
     node,
     /** @param {number} latest */
     update(latest) {
       // The scan that counts a removed sink's is bounded, and more may have died since.
-      letters = `${isRemoved ? 'at least ' : ''}${count(latest, 'dead letter')}`;
-      total.textContent = letters;
+      total.textContent = `${isRemoved ? 'at least ' : ''}${count(latest, 'dead letter')}`;
     },
     remove() {
       removed.abort();
       node.remove();
     },
   };
-}
-
-/**
- * @param {SinkRef} ref
- * @param {string} letters how many, in words
- * @param {Refresh} refresh
- */
-async function discardAll(ref, letters, refresh) {
-  // What dies while the dialog is open was not confirmed, and only the node's clock can tell.
-  const { time: until } = await get('queue');
-  let gone = 0;
-  let more = true;
-  const sure = await ask({
-    title: `Discard ${letters} of ${nameOf(ref)}?`,
-    text: 'They will not be delivered to this sink. This cannot be undone.',
-    action: 'Discard',
-    danger: true,
-    tells: false,
-    mustAnswer: false,
-    act: async (/** @type {unknown} */ _, /** @type {AbortSignal} */ closed) => {
-      while (more && !closed.aborted) {
-        const step = await remove('dead-letters', { ...ref, until });
-        gone += step.letters;
-        more = step.more;
-      }
-    },
-  });
-  if (sure) {
-    say(`${more ? 'Stopped. ' : ''}${count(gone, 'dead letter')} of ${nameOf(ref)} discarded.`);
-    await refresh();
-  }
 }
 
 /**
@@ -246,13 +209,13 @@ function searchForm(filter, names) {
 }
 
 /** @param {Letter} letter */
-function eventCell({ id, eventType, eventId }) {
+function eventCell({ id, sink, eventType, eventId }) {
   if (!id) {
     return 'corrupt';
   }
   return [
     eventType && h('div', {}, visible(eventType)),
-    h('a', { class: 'mono', href: `#/hooks/${id}`, title: `Hook ${id}` }, eventId ? visible(eventId) : shortId(id)),
+    h('a', { class: 'mono', href: `#/hooks/${id}`, title: `Hook ${id}`, 'data-key': `letter-${id}-${sink}` }, eventId ? visible(eventId) : shortId(id)),
   ];
 }
 

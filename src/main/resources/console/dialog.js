@@ -12,7 +12,7 @@ export function say(text, tone = 'good') {
   const lifetime = tone === 'bad' ? 15_000 : 5000;
   const told = document.querySelector('dialog[open]:not([data-acting]) .told');
   if (told) {
-    const line = document.createTextNode(text);
+    const line = h('span', {}, text);
     told.replaceChildren(line);
     setTimeout(() => line.remove(), lifetime);
     return;
@@ -65,15 +65,24 @@ export function field({ name, label, hint, type = 'text', value = '', options, .
 /** What is written in a form, by the names of its fields. */
 export const valuesOf = (form) => Object.fromEntries(new FormData(form));
 
+/** Keeps a dialog open until it is removed. Browsers let a page refuse only the first Escape. */
+export function insist(dialog) {
+  dialog.addEventListener('cancel', (event) => event.preventDefault());
+  dialog.addEventListener('keydown', (event) => event.key === 'Escape' && event.preventDefault());
+  dialog.addEventListener('close', () => dialog.isConnected && dialog.showModal());
+}
+
 /**
  * Asks once. Answers with the values of the fields, or null where somebody thought better of it.
  * With "act" the dialog stays until that has gone well, and shows why it did not. Where "tells" is
  * true nothing is asked, and there is only one way out.
  *
- * Cancelling cannot take back a call that is under way, so the answer then waits for "act". One that
- * makes many calls must stop when its second argument, a signal, is aborted.
+ * Cancelling cannot take back a call that is under way, so the answer then waits for "act".
+ *
+ * With "prepare" nothing can be confirmed until that has given the "title" and the "content". If it
+ * also gives "tells", or fails, the dialog can only be closed.
  */
-export function ask({ title, text, fields = [], action, danger, act, tells, mustAnswer }) {
+export function ask({ title, text, fields = [], action, danger, act, tells, mustAnswer, prepare = undefined }) {
   return new Promise((resolve) => {
     const wrong = h('p', { class: 'wrong', role: 'alert' });
     const go = h(
@@ -81,25 +90,20 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
       { class: `button first ${danger ? 'danger' : ''}`, type: 'submit' },
       action,
     );
+    const heading = h('h2', { id: 'question', 'aria-live': prepare && 'polite' }, title);
+    const out = h('button', { class: 'button', type: 'button', onclick: cancel }, 'Cancel');
     const form = h(
       'form',
       { novalidate: false, onsubmit: submit },
-      h('h2', { id: 'question' }, title),
+      heading,
       [text]
         .flat()
         .filter(Boolean)
         .map((part) => h('p', {}, part)),
-      fields.map(field),
+      !prepare && fields.map(field),
       wrong,
       h('p', { class: 'told soft', role: 'status' }),
-      h(
-        'div',
-        { class: 'row' },
-        !mustAnswer &&
-          !tells &&
-          h('button', { class: 'button', type: 'button', onclick: cancel }, 'Cancel'),
-        go,
-      ),
+      h('div', { class: 'row' }, !mustAnswer && !tells && out, !prepare && go),
     );
     const dialog = h('dialog', { 'aria-labelledby': 'question' }, form);
     const asker = document.activeElement?.dataset.key;
@@ -134,7 +138,7 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
       dialog.dataset.acting = '';
       wrong.textContent = '';
       try {
-        await act?.(values, closed.signal);
+        await act?.(values);
         close();
         resolve(values);
       } catch (problem) {
@@ -149,15 +153,36 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
       }
     }
 
-    dialog.addEventListener('cancel', (event) => {
-      event.preventDefault();
-      if (!mustAnswer) {
-        cancel();
+    async function fill() {
+      out.textContent = 'Close';
+      try {
+        const found = await prepare(closed.signal);
+        heading.textContent = found.title;
+        wrong.before(...h('div', {}, found.content, !found.tells && fields.map(field)).children);
+        if (!found.tells) {
+          out.textContent = 'Cancel';
+          out.after(go);
+        }
+      } catch (problem) {
+        heading.textContent = `Cannot ${action.toLowerCase()}`;
+        wrong.textContent = problem.message;
       }
-    });
+    }
+
+    if (mustAnswer) {
+      insist(dialog);
+    } else {
+      dialog.addEventListener('cancel', (event) => {
+        event.preventDefault();
+        cancel();
+      });
+    }
     document.body.append(dialog);
     dialog.showModal();
     // Nothing is destroyed by a key that was still being pressed.
     (danger && fields.length === 0 ? form.querySelector('button[type=button]') : null)?.focus();
+    if (prepare) {
+      fill();
+    }
   });
 }

@@ -26,6 +26,17 @@ export async function seenEventTypes(ref, signal) {
   return [...new Set(types)].slice(0, MAX_OFFERED).sort();
 }
 
+/**
+ * Splits at commas, spaces and line breaks, except within a type that is known to have a space.
+ * @param {string} text
+ * @param {string[]} known
+ */
+function typesIn(text, known) {
+  const spaced = known.filter((type) => /[\s;]/.test(type)).sort((one, other) => other.length - one.length);
+  const whole = spaced.map((type) => `${type.replace(/[^\w\s]/g, '\\$&')}(?![^\\s,;])|`).join('');
+  return [...new Set(text.match(new RegExp(`${whole}[^\\s,;]+`, 'g')))];
+}
+
 /** @type {(rule: Draft) => boolean} */
 function listsTypes(rule) {
   const set = rule.children.filter(({ isSet }) => isSet);
@@ -50,9 +61,11 @@ export function eventTypesField(form, sink, offered) {
 
   const names = offered ?? [];
   const input = h('input', { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', placeholder: 'All events', oninput: write });
-  input.value = JSON.parse(when.text.replace('event.type in ', '') || '[]').join(', ');
-  /** @returns {string[]} */
-  const chosen = () => input.value.split(',').map((/** @type {string} */ type) => type.trim()).filter(Boolean);
+  /** @type {string[]} */
+  const saved = JSON.parse(when.text.replace('event.type in ', '') || '[]');
+  input.value = saved.join(', ');
+  const chosen = () => typesIn(input.value, [...names, ...saved]);
+  input.addEventListener('change', () => (input.value = chosen().join(', ')));
   const boxes = names.map((name) =>
     checkbox(visible(name), chosen().includes(name), (isWanted) => {
       input.value = [...chosen().filter((other) => other !== name), ...(isWanted ? [name] : [])].join(', ');
@@ -65,7 +78,7 @@ export function eventTypesField(form, sink, offered) {
     boxes.forEach((box, i) => (box.control.checked = chosen().includes(names[i])));
   }
 
-  const help = 'The sink gets only these, separated by commas. Leave it empty for all.';
+  const help = 'The sink gets only these, separated by commas or spaces. Leave it empty for all.';
   const field = labelled(form, { name: 'when', title: 'Event types', help }, when, input);
   // A pattern would match nothing, and the sink would silently get no hooks.
   form.checks.set(when, () => (/[*"\\]/.test(input.value) ? 'List exact types, without quotes. For a pattern, add a filter rule under More sink options.' : ''));

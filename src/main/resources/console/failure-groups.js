@@ -1,9 +1,10 @@
 // A sink's failing deliveries or dead letters, grouped by cause, with what can be done about a group.
 
-import { get, path, post } from './api.js';
-import { ask, say } from './dialog.js';
+import { get, path } from './api.js';
+import { previewAndStart } from './bulk-action.js';
 import { h, swap } from './dom.js';
-import { count, number, time } from './format.js';
+import { number, time } from './format.js';
+import { sinkName } from './names.js';
 import { every } from './node.js';
 import { button, empty } from './parts.js';
 import { visible } from './visible.js';
@@ -12,47 +13,18 @@ import { visible } from './visible.js';
  * @typedef {{ tenant: string, source: string, sink: string, state: 'failing' | 'dead' }} Scope
  * @typedef {{ id: string, status?: number, error: string, eventType?: string, mixed?: boolean, message?: string,
  *   count: number, since: string, lastAt: string, example: string }} Group
- * @typedef {{ deliveries: number, unchanged: number, notes: string[], next?: string }} Progress
- * @typedef {{ route: string, label: string, done: string, warning?: string, danger?: boolean }} Action
+ * @typedef {{ action: import('./bulk-action.js').Action, label: string, tone: string }} Action
  */
 
 const MIXED = 'batches that may have several event types';
 
-/** @type {Record<Scope['state'], { one: string, many: string, actions: Action[] }>} */
+/** @type {Action} */
+const REPLAY = { action: 'replay', label: 'Replay', tone: 'slim' };
+
+/** @type {Record<Scope['state'], { many: string, actions: Action[] }>} */
 const STATES = {
-  failing: {
-    one: 'failing delivery',
-    many: 'failing deliveries',
-    actions: [
-      { route: 'retry', label: 'Replay', done: 'queued' },
-      {
-        route: 'give-up',
-        label: 'Give up',
-        done: 'given up',
-        warning: 'They become dead letters, which are listed as a problem until you replay or discard them. Hooks that wait behind them go ahead.',
-        danger: true,
-      },
-    ],
-  },
-  dead: {
-    one: 'dead letter',
-    many: 'dead letters',
-    actions: [
-      {
-        route: 'retry',
-        label: 'Replay',
-        done: 'queued',
-        warning: 'They are sent as fast as the sink allows. To choose a rate, use Replay all under Dead letters.',
-      },
-      {
-        route: 'give-up',
-        label: 'Discard',
-        done: 'discarded',
-        warning: 'They will not be delivered to this sink. This cannot be undone.',
-        danger: true,
-      },
-    ],
-  },
+  failing: { many: 'failing deliveries', actions: [REPLAY, { action: 'give-up', label: 'Give up', tone: 'slim danger' }] },
+  dead: { many: 'dead letters', actions: [REPLAY, { action: 'discard', label: 'Discard', tone: 'slim danger' }] },
 };
 
 const POLL_MILLIS = 2000;
@@ -60,15 +32,12 @@ const POLL_MILLIS = 2000;
 /** Each grouping is a scan and an audit entry, and a busy sink's counters always change. */
 const MIN_AGE_MILLIS = 10_000;
 
-/** A busy sink takes only so many retries at a time, and answers 503 until it has room. */
-const MAX_REFUSALS = 30;
-
 /**
  * Returns an element that loads the groups and keeps them current until the signal aborts.
  *
  * @param {Scope} scope
  * @param {AbortSignal} signal
- * @param {() => unknown} [onChange] called after a group was retried or given up
+ * @param {() => unknown} [onChange] called after a job was started for a group
  * @returns {HTMLElement}
  */
 export function failureGroups(scope, signal, onChange) {
@@ -76,12 +45,10 @@ export function failureGroups(scope, signal, onChange) {
   const words = STATES[state];
   const route = path('sinks', tenant, source, sink, 'failures');
   const list = h('div', {}, empty('Grouping…'));
-  const progress = h('p', { class: 'failure-note', role: 'status' });
   /** @type {string | null} */
   let shownFor = null;
   let loadedAt = 0;
   let actedAt = 0;
-  let isActing = false;
 
   async function counters() {
     /** @type {{ items: { name: string, pending: number, deadLetters: number, lastFailure?: object }[] }} */
@@ -94,7 +61,7 @@ export function failureGroups(scope, signal, onChange) {
     try {
       const latest = await counters();
       const isOld = Date.now() - loadedAt > MIN_AGE_MILLIS || Date.now() - actedAt < MIN_AGE_MILLIS;
-      if (force || (latest !== shownFor && isOld && !isActing)) {
+      if (force || (latest !== shownFor && isOld)) {
         const { items, complete } = await get(route, { state }, signal);
         shownFor = latest;
         loadedAt = Date.now();
@@ -127,7 +94,7 @@ export function failureGroups(scope, signal, onChange) {
               scope,
               group,
               complete,
-              words.actions.map((action) => actionButton(group, complete, action)),
+              words.actions.map((action) => actionButton(group, action)),
             ),
           ),
         ),
@@ -142,97 +109,25 @@ export function failureGroups(scope, signal, onChange) {
 
   /**
    * @param {Group} group
-   * @param {boolean} complete
-   * @param {Action} action
+   * @param {Action} offer
    */
-  function actionButton(group, complete, action) {
-    const size = `${complete ? '' : 'at least '}${count(group.count, words.one, words.many)}`;
+  function actionButton(group, { action, label, tone }) {
     const cause = visible([group.error, group.mixed ? MIXED : group.eventType].filter(Boolean).join(', '));
-    const question = {
-      title: `${action.label} ${size}?`,
-      text: [`${cause}${group.message ? `: ${visible(group.message)}` : ''}`, action.warning],
-      action: action.label,
-      danger: action.danger,
-      act: undefined,
-      tells: false,
-      mustAnswer: false,
-    };
-    const options = {
-      role: 'operator',
-      tone: action.danger ? 'slim danger' : 'slim',
-      key: `${action.route}-${tenant}/${source}/${sink}-${group.id}`,
-      label: `${action.label}: ${cause}`,
-    };
-    return button(
-      action.label,
-      async () => {
-        if (isActing) {
-          say('Wait until the other group is done.', 'bad');
-        } else if (!action.warning || (await ask(question))) {
-          await run(group, action);
-        }
-      },
-      options,
-    );
-  }
-
-  /**
-   * Goes on to the group's end even if the user opens another page meanwhile.
-   *
-   * @param {Group} group
-   * @param {Action} action
-   */
-  async function run(group, action) {
-    let changed = 0;
-    const told = () => `${count(changed, 'delivery', 'deliveries')} ${action.done}`;
-    /** @type {Set<string>} */
-    const notes = new Set();
-    isActing = true;
-    try {
-      /** @type {string | undefined} */
-      let cursor;
-      do {
-        const step = await postPatiently(`${route}/${path(group.id, action.route)}`, cursor);
-        changed += step.deliveries;
-        step.notes.forEach((note) => notes.add(note));
-        cursor = step.next;
-        progress.textContent = `${told()} so far. Keep this tab open.`;
-      } while (cursor);
-      say([`${told()}.`, ...notes].join(' '));
-    } catch (problem) {
-      say(`${changed > 0 ? `${told()}, but not the rest. ` : ''}${/** @type {Error} */ (problem).message}`, 'bad');
+    const subject = `${sinkName({ tenant, source, name: sink })}, ${cause}${group.message ? `: ${visible(group.message)}` : ''}`;
+    async function act() {
+      if (await previewAndStart({ action, selection: { tenant, source, sink, group: group.id } }, subject, { stays: true })) {
+        actedAt = Date.now();
+        await refresh(true);
+        await onChange?.();
+      }
     }
-    isActing = false;
-    actedAt = Date.now();
-    progress.textContent = '';
-    if (!signal.aborted) {
-      await refresh(true);
-      await onChange?.();
-    }
+    const options = { role: 'operator', tone, key: `${action}-${tenant}/${source}/${sink}-${group.id}`, label: `${label}: ${cause}` };
+    return button(label, act, options);
   }
 
   void refresh(true);
   every(POLL_MILLIS, signal, refresh);
-  return h('div', { class: 'failure-groups' }, list, progress);
-}
-
-/**
- * @param {string} route
- * @param {string | undefined} cursor
- * @returns {Promise<Progress>}
- */
-async function postPatiently(route, cursor) {
-  for (let refusals = 0; ; refusals++) {
-    try {
-      return await post(route, undefined, { cursor });
-    } catch (problem) {
-      // A first call that fails is reported at once.
-      if (!cursor || /** @type {{ status?: number }} */ (problem).status !== 503 || refusals === MAX_REFUSALS) {
-        throw problem;
-      }
-      await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
-    }
-  }
+  return h('div', { class: 'failure-groups' }, list);
 }
 
 /**
@@ -243,6 +138,7 @@ async function postPatiently(route, cursor) {
  */
 function groupRow({ tenant, source, sink, state }, group, complete, buttons) {
   const key = `${tenant}/${source}/${sink}-${group.id}`;
+  const members = new URLSearchParams({ source: `${tenant}/${source}`, sink, group: group.id });
   const sameError = new URLSearchParams({ source: `${tenant}/${source}`, sink, cause: group.error });
   return h(
     'li',
@@ -265,6 +161,7 @@ function groupRow({ tenant, source, sink, state }, group, complete, buttons) {
         h('span', {}, 'Since ', time(group.since)),
         h('span', {}, 'Latest ', time(group.lastAt)),
         h('a', { href: `#/hooks/${group.example}`, 'data-key': `example-${key}` }, 'View attempts'),
+        h('a', { href: `#/hooks?${members}`, 'data-key': `hooks-${key}` }, 'List hooks'),
         state === 'dead' &&
           h('a', { href: `#/dead-letters?${sameError}`, 'data-key': `cause-${key}` }, 'All with this error'),
       ),

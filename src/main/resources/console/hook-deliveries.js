@@ -127,11 +127,11 @@ export function deliveriesCard(id, signal, refresh) {
   function draw(hook) {
     const { deliveries, discardedSinks } = hook;
     const routed = [...deliveries.map(({ sink }) => sink), ...discardedSinks];
-    const gone = 'The delivery failed. Its dead letter was discarded or has expired, and its attempts with it. A ';
+    const gone = 'The delivery failed. Its dead letter was discarded or has expired, and its attempts with it.';
     const parts = [
       ...deliveries.map((one) => delivery(hook, one)),
       ...discardedSinks.map((sink) =>
-        part(sink, deliveryPill('discarded'), null, note(gone, h('a', { href: '#/replays' }, 'replay'), ' of stored hooks can send it again.')),
+        part(sink, deliveryPill('discarded'), replay(sink, sink, true), note(gone)),
       ),
       ...(skipped ?? [])
         .filter(({ sink }) => !routed.includes(sink))

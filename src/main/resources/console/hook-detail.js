@@ -25,8 +25,8 @@ import { visible } from './visible.js';
 /** @type {Record<string, string>} */
 const SIGNATURES = { verified: 'Verified', 'not-checked': 'Not checked', failed: 'Invalid' };
 
-/** A finished hook changes only if somebody replays it, so it is read less often. */
-const TURNS_WHEN_FINISHED = 5;
+/** A finished hook changes only if somebody replays or erases it, so it is read less often. */
+const TURNS_WHEN_FINISHED = 3;
 
 /**
  * @param {string} title
@@ -56,14 +56,17 @@ function requestCard(hook) {
 }
 
 /**
- * Fills `view` and keeps it current until `signal` aborts.
+ * Fills `view` and keeps it current until `page` aborts or the hook is gone.
  *
  * @param {HTMLElement} view
  * @param {string} id
- * @param {AbortSignal} signal
+ * @param {AbortSignal} page
  * @param {(hook: Hook) => void} onRead
+ * @param {() => void} onGone
  */
-export async function showHook(view, id, signal, onRead) {
+export async function showHook(view, id, page, onRead, onGone) {
+  const gone = new AbortController();
+  const signal = AbortSignal.any([page, gone.signal]);
   const status = h('span', {});
   const deliveries = deliveriesCard(id, signal, refresh);
   let isWaiting = false;
@@ -116,7 +119,13 @@ export async function showHook(view, id, signal, onRead) {
   let turn = 0;
   every(2000, signal, async () => {
     if (isWaiting || ++turn % TURNS_WHEN_FINISHED === 0) {
-      await refresh();
+      await refresh().catch((problem) => {
+        if (problem.status === 404 && !signal.aborted) {
+          gone.abort();
+          swap(view, top('Hook not found', null, h('p', { class: 'soft' }, 'It was erased, or deleted by retention, while it was open.')));
+          onGone();
+        }
+      });
     }
   });
 }

@@ -12,6 +12,7 @@ import { visible } from './visible.js';
 /**
  * @typedef {import('./hook-progress.js').HookRow} HookRow
  * @typedef {{ seq: number, id?: string, why: string }} CorruptRow
+ * @typedef {HookRow & { deliveries: { sink: string, progress: string }[] }} Detail
  * @typedef {HookRow | CorruptRow} Row
  * @typedef {{ items: HookRow[], damaged: CorruptRow[], next?: string }} Page
  */
@@ -21,6 +22,9 @@ const MAX_SHORT_PAGES = 10;
 const PAGE_SIZE = 50;
 /** Of the rows on the screen that the first page does not cover, this many are read in each refresh. */
 const MAX_SINGLE_READS = 5;
+const REREAD_MILLIS = 4000;
+/** A finished hook changes only if somebody replays or erases it. */
+const REREAD_FINISHED_MILLIS = 60_000;
 const FINISHED = ['delivered', 'superseded', 'filtered'];
 
 /** @param {Page} page */
@@ -71,12 +75,14 @@ export const hookLinks = (rows) =>
  * @param {object} options
  * @param {(cursor: string | undefined, limit: number) => Promise<Page>} options.fetch
  * @param {boolean} options.isFiltered a search may have to read many hooks for each row
+ * @param {boolean} options.isByProgress whether a hook can cease to match
  * @param {(id: string) => string} options.addressOf
  * @param {(id: string, isBrowsing: boolean) => void} options.onSelect `isBrowsing` for an arrow key
  * @param {() => HTMLElement} options.none shown in place of an empty list
+ * @param {string} [options.sink] the one by whose delivery the rows are judged
  * @param {AbortSignal} options.signal
  */
-export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal }) {
+export function hookList({ fetch, isFiltered, isByProgress, addressOf, onSelect, none, sink, signal }) {
   const list = h('ul', { class: 'hook-rows', 'aria-label': 'Hooks', onkeydown });
   const fresh = h('div', { class: 'hook-fresh' });
   const foot = h('div', {});
@@ -126,7 +132,7 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
       }
     }
     rows.forEach((row, i) => {
-      const entry = entries.get(row.seq) ?? { node: rowNode(row, addressOf, (id) => onSelect(id, false)), drawn: '', readAt: 0 };
+      const entry = entries.get(row.seq) ?? { node: rowNode(row, addressOf, (id) => onSelect(id, false)), drawn: '', readAt: Date.now() };
       entries.set(row.seq, entry);
       const link = entry.node.querySelector('a.hook-row');
       if (link && !('why' in row) && entry.drawn !== row.progress + progressNote(row)) {
@@ -171,6 +177,19 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
     draw();
   }
 
+  /**
+   * @param {Detail} hook
+   * @param {HookRow} row
+   */
+  function progressOf({ progress, lastFailure, deliveries }, row) {
+    if (!sink) {
+      return { progress, lastFailure };
+    }
+    // The hook's own progress and failure may be another sink's.
+    const own = deliveries.find((delivery) => delivery.sink === sink)?.progress ?? 'discarded';
+    return { progress: own, lastFailure: own === row.progress ? row.lastFailure : undefined };
+  }
+
   /** @param {Row[]} changed */
   function update(changed) {
     rows = rows.map((row) => changed.find(({ seq }) => seq === row.seq) ?? row);
@@ -205,6 +224,14 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
     return box !== undefined && box.bottom > 0 && box.top < innerHeight;
   }
 
+  /** @param {(row: Row) => boolean} isGone */
+  function remove(isGone) {
+    if (rows.some(isGone)) {
+      rows = rows.filter((row) => !isGone(row));
+      draw();
+    }
+  }
+
   /** @param {HookRow} row */
   async function reread(row) {
     const entry = entries.get(row.seq);
@@ -212,12 +239,10 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
       entry.readAt = Date.now();
     }
     try {
-      const { progress, lastFailure } = await get(path('hooks', row.id), undefined, signal);
-      update([{ ...row, progress, lastFailure }]);
+      update([{ ...row, ...progressOf(await get(path('hooks', row.id), undefined, signal), row) }]);
     } catch (problem) {
       if (/** @type {{ status?: number }} */ (problem).status === 404) {
-        rows = rows.filter(({ seq }) => seq !== row.seq);
-        draw();
+        remove(({ seq }) => seq === row.seq);
       }
     }
   }
@@ -225,11 +250,10 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
   return {
     node: h('div', { class: 'hook-scroll' }, fresh, list, foot),
     load,
-    shown: () => ({ rows, hasMore: Boolean(next) }),
+    remove,
 
-    /** @param {HookRow} hook of a batch, a row keeps the event that matched */
-    update: ({ id, progress, lastFailure }) =>
-      update(rows.filter((row) => row.id === id).map((row) => ({ ...row, progress, lastFailure }))),
+    /** @param {Detail} hook of a batch, a row keeps the event that matched */
+    update: (hook) => update(rows.flatMap((row) => (row.id === hook.id && !('why' in row) ? [{ ...row, ...progressOf(hook, row) }] : []))),
 
     /**
      * @param {string | undefined} id
@@ -243,9 +267,14 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
 
     /** @param {boolean} findsNew whether to search again, or only to read the rows on the screen */
     async refresh(findsNew) {
+      /** @type {Page} */
       const page = findsNew ? await fetch(undefined, PAGE_SIZE) : { items: [], damaged: [] };
       const newest = rowsOf(page);
       update(newest);
+      // A row that has only left its tab stays, and shows its new progress.
+      if (findsNew && !isByProgress) {
+        remove((row) => row.seq >= Number(page.next ?? 0) && !newest.some(({ seq }) => seq === row.seq));
+      }
       if (newest.some(({ seq }) => !entries.has(seq) && seq >= Number(next ?? 0))) {
         const isInUse = list.matches(':hover') || list.querySelector(':focus-visible') || (rows.length > 0 && !isOnScreen(rows[0]));
         if (isInUse) {
@@ -261,8 +290,9 @@ export function hookList({ fetch, isFiltered, addressOf, onSelect, none, signal 
       }
       const readAt = (/** @type {Row} */ { seq }) => entries.get(seq)?.readAt ?? 0;
       const stale = rows
-        .flatMap((row) => ('why' in row || FINISHED.includes(row.progress) ? [] : [row]))
-        .filter((row) => !newest.some(({ seq }) => seq === row.seq) && Date.now() - readAt(row) > 4000 && isOnScreen(row))
+        .flatMap((row) => ('why' in row ? [] : [row]))
+        .filter((row) => !newest.some(({ seq }) => seq === row.seq) && isOnScreen(row))
+        .filter((row) => Date.now() - readAt(row) > (FINISHED.includes(row.progress) ? REREAD_FINISHED_MILLIS : REREAD_MILLIS))
         .sort((one, other) => readAt(one) - readAt(other));
       for (const row of stale.slice(0, MAX_SINGLE_READS)) {
         await reread(row);

@@ -1,13 +1,16 @@
-// The buttons that export or replay all results of a search.
+// The buttons that export all results of a search, or act on them.
 
-import { post, request } from './api.js';
-import { ask, say } from './dialog.js';
+import { request } from './api.js';
+import { previewAndStart } from './bulk-action.js';
+import { say } from './dialog.js';
 import { h } from './dom.js';
 import { count, number } from './format.js';
 import { button } from './parts.js';
+import { ask } from './question.js';
+import { retentionNote } from './retention-note.js';
+import { selectionText } from './selection-text.js';
 
 /** @typedef {import('./hook-search.js').Criteria} Criteria */
-/** @typedef {{ reason: string, detail: string, otherEvents: number, uncountedHooks?: number }} BatchNote */
 
 /** The browser holds the whole file before it saves it. */
 const MAX_EXPORTED = 10_000;
@@ -27,7 +30,8 @@ export function exportButton(criteria, signal) {
  */
 async function download(criteria, signal) {
   const options = { query: { ...criteria, limit: MAX_EXPORTED }, signal };
-  const file = await (await request('GET', 'hooks/export', options)).blob();
+  const response = await request('GET', 'hooks/export', options);
+  const file = await response.blob();
   const address = URL.createObjectURL(file);
   h('a', { href: address, download: 'hooks.ndjson' }).click();
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
@@ -35,9 +39,10 @@ async function download(criteria, signal) {
     throw new Error('The export is incomplete because the node could not read all hooks. Try again.');
   }
   const lines = await countLines(file);
+  const keptSince = response.headers.get('Highwater-Kept-Since');
   say(
     lines < MAX_EXPORTED
-      ? `Exported ${count(lines, 'hook')}.`
+      ? `Exported ${count(lines, 'hook')}. ${retentionNote(keptSince ? { keptSince, archive: response.headers.get('Highwater-Archive') } : null)}`
       : `Exported the newest ${number(MAX_EXPORTED)} hooks. The export command has no limit.`,
   );
 }
@@ -53,73 +58,58 @@ async function countLines(file) {
 }
 
 /**
+ * The buttons for what the selection can hold. Each is null for a role that may not use it.
+ *
  * @param {() => Criteria} criteria
- * @param {() => { rows: { seq: number }[], hasMore: boolean }} shown what the list holds, newest first
- * @param {AbortSignal} signal
- * @returns {HTMLElement | null} null unless the user is an operator
+ * @param {boolean} isFiltered nobody means to replay or discard everything
  */
-export function replayButton(criteria, shown, signal) {
-  const options = { role: 'operator', tone: 'slim', key: 'replay', label: undefined };
-  return button('Replay results', () => replay(criteria(), shown(), signal), options);
+export function actionButtons(criteria, isFiltered) {
+  const { state, progress, group } = criteria();
+  const only = progress ?? state ?? group?.split('-')[0];
+  /** @type {(text: string, action: import('./bulk-action.js').Action, tone: string) => HTMLElement | null} */
+  const offer = (text, action, tone) => {
+    const options = { role: 'operator', tone, key: action };
+    return button(text, () => previewAndStart({ action, selection: criteria() }, `Hooks of ${selectionText(criteria())}.`), options);
+  };
+  const eraseOptions = { role: 'admin', tone: 'slim danger', key: 'erase-hooks' };
+  return [
+    isFiltered && [
+      offer('Replay results', 'replay', 'slim'),
+      (!only || ['pending', 'queued', 'retrying', 'failing'].includes(only)) && offer('Give up pending', 'give-up', 'slim danger'),
+      (!only || only === 'dead') && offer('Discard dead letters', 'discard', 'slim danger'),
+    ],
+    button('Erase hooks', () => erase(criteria()), eraseOptions),
+  ];
 }
 
 /**
+ * A search finds its text anywhere, which is too loose for an erasure. So that is asked for again.
+ *
  * @param {Criteria} criteria
- * @param {{ rows: { seq: number }[], hasMore: boolean }} shown
- * @param {AbortSignal} signal
  */
-async function replay(criteria, { rows, hasMore }, signal) {
-  // Leaves out hooks that arrived after the list was shown. A retry after an error continues here.
-  let cursor = String((rows[0]?.seq ?? 0) + 1);
-  let queued = 0;
-  let skipped = 0;
-  /** @type {BatchNote[]} at most one for each page */
-  const batches = [];
-  /** @type {Set<string>} why some deliveries were not changed */
-  const obstacles = new Set();
-  // Without a sink, only the deliveries that were not discarded would be repeated.
-  const needsSink = criteria.progress === 'discarded';
-  const selectsEvents = Object.entries(criteria).some(([name, value]) => value && name.startsWith('event-'));
-  await ask({
-    title: `Replay ${count(rows.length, 'hook')}${hasMore ? ' and all older matches' : ''}?`,
-    text: [
-      `Each is delivered again, under the same id, to ${needsSink ? 'the sink that you name' : 'the sinks it was sent to'}. Keep this page open until all are queued.`,
-      selectsEvents && 'A hook that holds a batch of events is sent whole, including the events that do not match.',
+async function erase({ q, ...rest }) {
+  const isNarrow = Object.entries(rest).some(([name, value]) => value && !['tenant', 'source'].includes(name));
+  const wish = await ask({
+    title: 'Erase hooks',
+    text: `Looks among the hooks of ${selectionText(rest)}. You will see what was found before anything is erased.`,
+    fields: [
+      {
+        name: 'matching',
+        label: 'Address, number or word',
+        value: q,
+        required: Boolean(q) || !isNarrow,
+        hint: 'It must be in the body as a whole: ann@example.com does not find joann@example.com.',
+      },
+      ...(rest.tenant ? [] : [{ name: 'tenant', label: 'Tenant', value: 'default', required: true }]),
+      { name: 'wholeBatch', type: 'checkbox', label: 'Also erase hooks that hold other events too' },
     ],
-    // The dialog has no types, so its default makes this list one of nothing.
-    fields: /** @type {never[]} */ (needsSink ? [{ name: 'sink', label: 'Sink', required: true }] : []),
-    action: 'Replay',
-    danger: false,
-    tells: false,
-    mustAnswer: false,
-    act: async (/** @type {{ sink?: string }} */ { sink }, /** @type {AbortSignal} */ closed) => {
-      while (cursor && !closed.aborted && !signal.aborted) {
-        const page = await post('hooks/redeliver', undefined, { ...criteria, sink: sink?.trim(), cursor });
-        queued += page.hooks;
-        skipped += page.skipped;
-        for (const note of page.notes ?? []) {
-          if (note.reason === 'whole-batch') {
-            batches.push(note);
-          } else {
-            obstacles.add(note.detail);
-          }
-        }
-        cursor = page.next;
-      }
-      const note = skipped > 0 ? ` Skipped ${number(skipped)}: already queued, unreadable or without a sink.` : '';
-      const result = `${cursor ? 'Stopped. ' : ''}Queued ${count(queued, 'hook')} for delivery.${note}${batchText(batches)}`;
-      say([result, ...obstacles].join(' '), obstacles.size > 0 ? 'bad' : undefined);
-    },
+    action: 'Preview',
   });
-}
-
-/** @param {BatchNote[]} notes */
-function batchText(notes) {
-  if (notes.length === 0) {
-    return '';
+  if (wish) {
+    const selection = { ...rest, tenant: rest.tenant ?? wish.tenant.trim() };
+    // Only a field that was left empty means all; the node refuses one of spaces.
+    const matching = wish.matching ? wish.matching.trim() : undefined;
+    const subject = `Hooks of ${selectionText(selection)}${matching ? ` that hold ${matching}` : ''}.`;
+    await previewAndStart({ action: 'erase', selection, matching, wholeBatch: wish.wholeBatch ? true : undefined }, subject);
   }
-  const others = notes.reduce((sum, note) => sum + note.otherEvents, 0);
-  const uncounted = notes.reduce((sum, note) => sum + (note.uncountedHooks ?? 0), 0);
-  const more = uncounted > 0 ? ` ${count(uncounted, 'hook')} may hold more.` : '';
-  return ` ${notes[0].detail} Other events: ${number(others)}.${more}`;
 }

@@ -22,6 +22,7 @@ import { sinks } from './page-sink-list.js';
 import { newSource, source } from './page-source.js';
 import { sources } from './page-source-list.js';
 import { head } from './parts.js';
+import { askToDiscardEdits, hasEdits } from './unsaved.js';
 
 /**
  * Names, what opens them, and who may where not everybody may; what a name has further parts for comes
@@ -34,7 +35,7 @@ const pages = [
   ['hooks', inspector, 'Hooks'],
   ['hooks/:id', inspector, 'Hook'],
   ['dead-letters', deadLetters, 'Dead letters'],
-  ['replays', replays, 'Replays'],
+  ['replays', replays, 'Jobs'],
   ['rejections', rejections, 'Rejections'],
   ['quarantine', quarantine, 'Quarantine'],
   ['quarantine/:id', held, 'Quarantined request'],
@@ -164,6 +165,15 @@ async function show(focus) {
   }
 }
 
+/** The address has already changed, so staying means putting the old one back. */
+async function follow(oldURL) {
+  if (!hasEdits() || (await askToDiscardEdits())) {
+    await show(true);
+  } else if (oldURL) {
+    history.pushState(null, '', oldURL);
+  }
+}
+
 function showPerson() {
   const { name, role } = me();
   const version = node.about?.version;
@@ -188,8 +198,8 @@ function showNode() {
 
 document.body.append(...frame());
 takeTokenFromLink();
-addEventListener('hashchange', () => (takeTokenFromLink() ? location.reload() : show(true)));
-addEventListener('introduced', () => look().then(() => show(true)));
+addEventListener('hashchange', ({ oldURL }) => (takeTokenFromLink() ? location.reload() : follow(oldURL)));
+addEventListener('introduced', () => look().then(() => hasEdits() || show(true)));
 try {
   await introduce();
 } catch {

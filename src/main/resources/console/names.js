@@ -22,9 +22,10 @@ export const sourcePage = (tenant, source) => `#/sources/${encodeURIComponent(te
  * A page that takes the filters "source" and "sink".
  * @param {string} page
  * @param {{ tenant?: string, source?: string, sink?: string }} filter
+ * @param {Record<string, string>} [more] other parameters
  */
-export function filteredPage(page, { tenant, source, sink }) {
-  const query = new URLSearchParams();
+export function filteredPage(page, { tenant = 'default', source, sink }, more) {
+  const query = new URLSearchParams(more);
   if (source) {
     query.set('source', tenant === 'default' ? source : `${tenant}/${source}`);
   }

@@ -121,7 +121,7 @@ async function traffic(place, query, signal) {
   async function refreshFigures() {
     const [chosen, filter] = [source + range, { ...refOf(source), range }];
     const page = await get('sinks', { ...refOf(source), limit: 200 }, signal).catch((error) => error);
-    const waiting = await pending(page, filter, signal).catch(() => undefined);
+    const waiting = await backlogOf(page, filter, signal).catch(() => undefined);
     if (chosen === source + range) {
       sinks = page;
       drawSinks();
@@ -165,20 +165,22 @@ async function traffic(place, query, signal) {
 }
 
 /**
- * The pending deliveries of the sinks that the filter selects, if that is known.
+ * The pending deliveries and dead letters of the sinks that the filter selects, if that is known.
  * @param {{ items: Sink[], next?: string } | Error} page
  * @param {Filter} filter
  * @param {AbortSignal} signal
- * @returns {Promise<number | undefined>}
+ * @returns {Promise<import('./activity.js').Backlog | undefined>}
  */
-async function pending(page, filter, signal) {
+async function backlogOf(page, filter, signal) {
   if (page instanceof Error) {
     return undefined;
   }
+  const deadLetters = page.items.reduce((sum, sink) => sum + sink.deadLetters, 0);
   if (!page.next) {
-    return page.items.reduce((sum, sink) => sum + sink.pending, 0);
+    return { pending: page.items.reduce((sum, sink) => sum + sink.pending, 0), deadLetters };
   }
-  return filter.source ? undefined : (await get('history', {}, signal)).samples.at(-1)?.backlog;
+  const pending = filter.source ? undefined : (await get('history', {}, signal)).samples.at(-1)?.backlog;
+  return pending === undefined ? undefined : { pending, deadLetters };
 }
 
 /** @param {Sink[]} sinks */

@@ -7,11 +7,14 @@ import { showHook } from './hook-detail.js';
 import { filterField, refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
 import { hookList } from './hook-list.js';
 import { isHookId, modeOf, progressIn } from './hook-search.js';
-import { exportButton, replayButton } from './hook-search-actions.js';
+import { actionButtons, exportButton } from './hook-search-actions.js';
 import { addressOf, hookTabs } from './hook-tabs.js';
 import { listen } from './live-events.js';
+import { withoutDefaultTenant } from './names.js';
 import { every } from './node.js';
 import { empty, head } from './parts.js';
+import { redraw } from './problems.js';
+import { retentionNote } from './retention-note.js';
 
 /** @import { Filter } from './hook-tabs.js' */
 
@@ -47,7 +50,8 @@ function searchForm(filter, names) {
     event.preventDefault();
     const values = /** @type {Filter} */ (valuesOf(form));
     const q = values.q.trim();
-    const address = addressOf({ ...filter, ...values, q, by: (q === filter.q && filter.by) || '' });
+    const isSameSink = values.sink === filter.sink && values.source === withoutDefaultTenant(filter.source ?? '');
+    const address = addressOf({ ...filter, ...values, q, by: (q === filter.q && filter.by) || '', group: (isSameSink && filter.group) || '' });
     if (location.hash === address) {
       dispatchEvent(new HashChangeEvent('hashchange'));
     } else {
@@ -71,6 +75,7 @@ function searchForm(filter, names) {
         placeholder: 'evt_1NG8Du, invoice.*, ada@example.com',
       }),
       sourceField(filter.source, names),
+      filterField({ name: 'sink', label: 'Sink', value: filter.sink, placeholder: 'Any', autocapitalize: 'none' }),
       filterField({ name: 'period', label: 'Received', value: filter.period, options: PERIODS }),
       filterField({ name: 'header', label: 'Header', value: filter.header, placeholder: 'Name: value' }),
       h('button', { class: 'button first', type: 'submit' }, 'Search'),
@@ -80,11 +85,16 @@ function searchForm(filter, names) {
   return form;
 }
 
-/** @param {Filter} filter */
-const noMatch = (filter) =>
+/**
+ * @param {Filter} filter
+ * @param {boolean} hasDeleted whether retention may have deleted some
+ */
+const noMatch = (filter, hasDeleted) =>
   empty(
     Object.keys(filter).length === 0
-      ? 'No hooks yet.'
+      ? hasDeleted
+        ? 'No hooks are stored.'
+        : 'No hooks yet.'
       : h(
           'p',
           {},
@@ -92,7 +102,7 @@ const noMatch = (filter) =>
           h('a', { href: `#/rejections?source=${encodeURIComponent(filter.source ?? '')}` }, 'rejections'),
           ' or held in ',
           h('a', { href: '#/quarantine' }, 'quarantine'),
-          '. Delivered hooks are deleted after the retention period.',
+          '.',
         ),
   );
 
@@ -144,6 +154,8 @@ export async function inspector(view, { id, query, signal }) {
   const since = filter.period === 'own' ? moment(filter.since) : sinceOf(filter.period);
   const criteria = () => ({
     ...refOf(filter.source),
+    sink: filter.sink?.trim(),
+    group: filter.group,
     state: filter.state,
     progress: filter.progress,
     header: filter.header,
@@ -156,18 +168,23 @@ export async function inspector(view, { id, query, signal }) {
   const list = hookList({
     signal,
     isFiltered,
+    isByProgress: Boolean(filter.state || filter.progress || filter.group),
+    sink: criteria().sink,
     addressOf: (hook) => addressOf(filter, hook),
     onSelect: choose,
-    none: () => noMatch(filter),
+    none: () => noMatch(filter, kept.hasChildNodes()),
     fetch: async (cursor, limit) => {
       const page = await get('hooks', { ...criteria(), cursor, limit }, signal);
       showExtent?.(page, !cursor);
+      redraw(kept, ((isFiltered || !page.next) && retentionNote(page.retention)) || null);
       tabs.offer(page.items.map((/** @type {{ progress: string }} */ { progress }) => progress));
       actions.hidden &&= page.items.length === 0;
       return page;
     },
   });
-  const actions = h('div', { class: 'row', hidden: true }, isFiltered && replayButton(criteria, list.shown, signal), exportButton(criteria, signal));
+  const actions = h('div', { class: 'row', hidden: true }, exportButton(criteria, signal), actionButtons(criteria, isFiltered));
+  const kept = h('p', { class: 'soft small inspector-extent' });
+  const group = filter.group && h('p', { class: 'small inspector-extent' }, 'Only one group of failures is listed. ', h('a', { href: addressOf({ ...filter, group: '' }) }, 'Show all hooks of this sink'));
   const extent = h('p', { class: 'soft small inspector-extent', role: 'status' }, filter.q && 'Searching…');
   const detail = h('div', { class: 'hook-detail' });
   const back = h('a', { class: 'inspector-back', href: addressOf(filter), onclick: close }, '← Hooks');
@@ -178,7 +195,7 @@ export async function inspector(view, { id, query, signal }) {
     'div',
     { class: 'inspector' },
     head('Hooks', `Stored hooks, newest first.${filter.q ? '' : ' The list updates automatically.'}`),
-    h('div', { class: 'inspector-tools' }, searchForm(filter, names), extent, h('div', { class: 'inspector-bar' }, tabs.node, actions)),
+    h('div', { class: 'inspector-tools' }, searchForm(filter, names), group, extent, kept, h('div', { class: 'inspector-bar' }, tabs.node, actions)),
     panes,
   );
   let selection = new AbortController();
@@ -204,7 +221,7 @@ export async function inspector(view, { id, query, signal }) {
     detail.inert = true;
     await new Promise((resolve) => setTimeout(resolve, delay));
     if (hook && !until.aborted) {
-      await showHook(detail, hook, until, list.update);
+      await showHook(detail, hook, until, list.update, () => list.remove((row) => row.id === hook));
       detail.inert = until.aborted && detail.inert;
     } else if (!hook) {
       swap(detail);

@@ -1,10 +1,12 @@
 // Requests whose signature did not hold and that were kept: let in, or thrown away.
 
-import { get, path, post, remove, request } from './api.js';
+import { get, may, path, post, remove, request } from './api.js';
+import { previewAndStart } from './bulk-action.js';
 import { ask, say, valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
-import { bytes, count, shortId, time } from './format.js';
+import { bytes, shortId, time } from './format.js';
 import { sourceName } from './names.js';
+import { every } from './node.js';
 import { refOf, sourceField, sourceNames } from './hook-filters.js';
 import { back, button, card, copy, empty, facts, head, pages, table } from './parts.js';
 import { bodyCard, headerCard } from './body-view.js';
@@ -15,7 +17,7 @@ export async function quarantine(view, { query, signal }) {
   const source = query.get('source') ?? '';
   const list = pages({
     signal,
-    show: (rows) => rowTable(rows),
+    show: (rows) => [sourceRows(rows), rowTable(rows)],
     none: () => empty(source ? `No quarantined requests for ${source}.` : 'No quarantined requests.'),
     fetch: (cursor) => get('quarantine', { ...refOf(source), cursor }, signal),
   });
@@ -31,11 +33,6 @@ export async function quarantine(view, { query, signal }) {
     },
     sourceField(source, names),
     h('button', { class: 'button first', type: 'submit' }, 'Search'),
-    source &&
-      button('Delete all for this source', () => purge(source, list), {
-        role: 'operator',
-        tone: 'danger',
-      }),
   );
   swap(
     view,
@@ -46,6 +43,7 @@ export async function quarantine(view, { query, signal }) {
     h('section', { class: 'card', 'aria-label': 'Requests' }, form, list.node),
   );
   await list.reload();
+  every(5000, signal, list.refresh);
 }
 
 const rowTable = (rows) =>
@@ -54,13 +52,13 @@ const rowTable = (rows) =>
     [
       { label: 'Received', kind: 'fixed', cell: ({ receivedAt }) => time(receivedAt) },
       { label: 'Source', cell: sourceName },
-      { label: 'Reason', kind: 'all', cell: ({ reason }) => reasonOf(reason) },
+      { label: 'Reason on arrival', kind: 'all', cell: ({ reason }) => reasonOf(reason) },
       { label: 'Size', kind: 'num extra', cell: (row) => bytes(row.bytes) },
       {
         label: 'Request',
         kind: 'fixed',
         cell: ({ id }) =>
-          h('a', { class: 'mono', href: `#/quarantine/${id}`, title: id }, shortId(id)),
+          h('a', { class: 'mono', href: `#/quarantine/${id}`, title: id, 'data-key': id }, shortId(id)),
       },
     ],
     rows,
@@ -77,28 +75,20 @@ const reasons = {
 
 const reasonOf = (code) => reasons[code] ?? code;
 
-async function purge(source, list) {
-  const { tenant, source: name } = refOf(source);
-  let gone = 0;
-  let cursor;
-  const sure = await ask({
-    title: `Delete all quarantined requests for ${source}?`,
-    text: 'The senders received a success response and will not retry. This cannot be undone.',
-    action: 'Delete all',
-    danger: true,
-    act: async (_, closed) => {
-      do {
-        const step = await remove('quarantine', { tenant, source: name, cursor });
-        gone += step.requests;
-        cursor = step.next;
-      } while (cursor && !closed.aborted);
-    },
-  });
-  if (sure) {
-    say(`${cursor ? 'Stopped. ' : ''}${count(gone, 'request')} of ${source} deleted.`);
-    await list.reload();
-  }
+/** The buttons for all requests of one source. */
+function bulkButtons(source) {
+  const start = (action) => () => previewAndStart({ action, selection: refOf(source) }, `The quarantined requests of ${source}.`);
+  return h(
+    'div',
+    { class: 'row' },
+    button('Release all', start('release'), { role: 'operator', tone: 'slim first', key: `release-${source}`, label: `Release all of ${source}` }),
+    button('Delete all', start('delete'), { role: 'operator', tone: 'slim danger', key: `delete-${source}`, label: `Delete all of ${source}` }),
+  );
 }
+
+const sourceRows = (rows) =>
+  may('operator') &&
+  [...new Set(rows.map(sourceName))].map((source) => h('div', { class: 'part' }, h('div', { class: 'row' }, h('h2', {}, source), bulkButtons(source))));
 
 /** One of them. */
 export async function held(view, { id, signal }) {
@@ -108,7 +98,7 @@ export async function held(view, { id, signal }) {
     back('#/quarantine', 'Quarantine'),
     head(
       `Quarantined request to ${sourceName(found)}`,
-      `${reasonOf(found.reason)}.`,
+      `On arrival: ${reasonOf(found.reason)}.`,
       copy(id, 'The id', { text: 'Copy id', tone: '' }),
       button('Delete', () => throwAway(id), { role: 'operator', tone: 'danger' }),
       found.reason === 'offered_secret'
@@ -130,6 +120,13 @@ export async function held(view, { id, signal }) {
     ),
     bodyCard(path('quarantine', id, 'body'), { id, size: found.bytes }),
     headerCard(found.headers),
+  );
+  every(10_000, signal, () =>
+    get(path('quarantine', id), undefined, signal).catch((problem) => {
+      if (problem.status === 404) {
+        swap(view, back('#/quarantine', 'Quarantine'), head('Request not found', 'It was released or deleted while it was open.'));
+      }
+    }),
   );
 }
 

@@ -51,7 +51,7 @@ export async function rejections(view, { query, signal }) {
     signal,
     show: (/** @type {Rejection[]} */ rows) => table('Rejections', COLUMNS, rows),
     none: () =>
-      empty('No recent rejections. Requests that failed verification may be in ', h('a', { href: '#/quarantine' }, 'quarantine'), '.'),
+      empty(`No recent rejections${source && ` for ${source}`}. Requests that failed verification may be in `, h('a', { href: '#/quarantine' }, 'quarantine'), '.'),
     fetch: async (/** @type {string | undefined} */ cursor) => {
       const page = await get('rejections', { ...refOf(source), cursor }, signal);
       warning.textContent = page.partial ? 'This node only: the database is unavailable.' : '';

@@ -1,23 +1,29 @@
-// Many deliveries made again: how far they are, faster, slower, or not at all.
+// The jobs that act on many hooks: how far they are, faster, slower, or not at all.
 
-import { get, patch, path, post, remove } from './api.js';
+import { get, patch, path, remove } from './api.js';
+import { previewAndStart, rateField } from './bulk-action.js';
 import { ask, say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { count, number, span, time } from './format.js';
-import { sourceName } from './names.js';
+import { filteredPage, sourceName } from './names.js';
 import { every } from './node.js';
 import { refOf, sinceOf } from './hook-filters.js';
-import { button, card, empty, head, pages, state, track } from './parts.js';
-import { replayOutcomes } from './replay-outcome.js';
+import { button, empty, head, pages, state, track } from './parts.js';
+import { selectionText } from './selection-text.js';
 
 const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
 
-const kinds = {
-  'dead-letters': 'Dead letters',
-  stored: 'Stored hooks',
-  pen: 'Quarantine',
-  'pen-unverified': 'Quarantine (verification not required)',
-  archived: 'Archive',
+const kinds = { 'dead-letters': 'dead letters', stored: 'hooks', archived: 'archived hooks' };
+
+/** For each action its title, what it calls the things that it has done, and why it skips some. */
+const actions = {
+  replay: { title: 'Replay' },
+  'give-up': { title: 'Give up deliveries', done: 'given up' },
+  discard: { title: 'Discard dead letters', done: 'discarded' },
+  erase: { title: 'Erase hooks', done: 'erased' },
+  delete: { title: 'Delete quarantined requests', done: 'deleted' },
+  release: { title: 'Release quarantined requests', skipped: 'not released: still failing verification, duplicates or gone' },
+  'release-unverified': { title: 'Release unverified requests', skipped: 'not released: duplicates or gone' },
 };
 
 const states = {
@@ -28,53 +34,41 @@ const states = {
 };
 
 export async function replays(view, { signal }) {
-  const withOutcome = replayOutcomes(signal);
   const list = pages({
     signal,
-    show: (all) => all.map((replay) => part(replay, list)),
-    none: () =>
-      empty(
-        'No replays yet. After an outage, replay the dead letters at a controlled rate.',
-      ),
-    fetch: async (cursor) => {
-      const page = await get('replays', { cursor }, signal);
-      return { ...page, items: await Promise.all(page.items.map(withOutcome)) };
-    },
+    show: (all) => all.map((job) => part(job, list)),
+    none: () => empty('No jobs. To act on many hooks, search for them under ', h('a', { href: '#/hooks' }, 'Hooks'), '.'),
+    fetch: (cursor) => get('replays', { cursor }, signal),
   });
   swap(
     view,
     head(
-      'Replays',
-      'Replays of many hooks. They survive restarts and pause automatically while their sink is down.',
-      button('New replay', () => askForReplay({}), { role: 'operator', tone: 'first' }),
+      'Jobs',
+      'Replays and other actions on many hooks. They survive restarts, and a replay waits while its sink is down.',
+      button('New replay', () => askForReplay().then(list.reload), { role: 'operator', tone: 'first' }),
     ),
-    h('section', { class: 'card', 'aria-label': 'All replays' }, list.node),
+    h('section', { class: 'card', 'aria-label': 'All jobs' }, list.node),
   );
   await list.reload();
-  every(1000, signal, () => list.node.querySelector('.replay-answers :is(button, a):is(:hover, :focus-visible)') || list.refresh());
+  every(1000, signal, list.refresh);
 }
 
-/** Asks what to replay, with what is known already filled in. */
-export async function askForReplay({ kind = 'dead-letters', tenant, source, sink }) {
-  const ref = tenant && tenant !== 'default' ? `${tenant}/${source}` : source;
-  let made;
+async function askForReplay() {
   const wish = await ask({
     title: 'New replay',
-    text: 'Hooks keep their ids, so consumers can deduplicate them.',
+    text: 'To select by event type, text or progress, search under Hooks and replay the results.',
     fields: [
       {
         name: 'kind',
         label: 'Kind',
-        value: kind,
         options: [
           ['dead-letters', 'Dead letters'],
           ['stored', 'Stored hooks, including delivered ones'],
-          ['quarantine', 'Quarantined requests that now pass verification'],
           ['archived', 'Archived hooks'],
         ],
       },
-      { name: 'source', label: 'Source', value: ref, required: true },
-      { name: 'sink', label: 'Sink', value: sink, placeholder: 'All sinks' },
+      { name: 'source', label: 'Source', required: true },
+      { name: 'sink', label: 'Sink', placeholder: 'All sinks' },
       {
         name: 'period',
         label: 'Time range',
@@ -86,71 +80,77 @@ export async function askForReplay({ kind = 'dead-letters', tenant, source, sink
           ['30d', 'Last 30 days'],
         ],
       },
-      {
-        name: 'rate',
-        label: 'Deliveries per second',
-        type: 'number',
-        value: 100,
-        min: 1,
-        max: 10_000,
-        hint: 'The maximum rate. You can change it while the replay runs.',
-      },
     ],
-    action: 'Start replay',
-    act: async (values) => {
-      made = await post('replays', {
-        ...refOf(values.source),
-        kind: values.kind,
-        sinks: values.sink.trim() ? [values.sink.trim()] : undefined,
-        since: sinceOf(values.period),
-        rate: Number(values.rate),
-      });
-    },
+    action: 'Preview',
   });
   if (wish) {
-    say(`Replay of ${made.source} started.`);
-    location.hash = '#/replays';
+    const sink = wish.sink.trim();
+    await previewAndStart(
+      { action: 'replay', kind: wish.kind, ...refOf(wish.source), sinks: sink ? [sink] : undefined, since: sinceOf(wish.period) },
+      `The ${kinds[wish.kind]} of ${wish.source.trim()}${sink && ` to ${sink}`}.`,
+    );
   }
 }
 
-function part(replay, list) {
-  const name = kinds[replay.kind] ?? replay.kind;
-  const isOver = replay.state === 'done' || replay.state === 'cancelled';
-  const sinks = replay.sinks.length ? ` to ${replay.sinks.join(', ')}` : '';
+function titleOf(job) {
+  const { action = 'replay', kind, selection, sinks } = job;
+  const title = action === 'replay' ? `Replay ${kinds[kind] ?? 'hooks'}` : (actions[action]?.title ?? action);
+  return `${title} of ${selection ? selectionText(selection) : `${sourceName(job)}${sinks.length ? ` to ${sinks.join(', ')}` : ''}`}`;
+}
+
+/** The node calls a job that sends done once it has queued everything. */
+const waitingOf = ({ action, due, delivered, dead }) => (actions[action]?.done ? 0 : Math.max(0, due - delivered - dead));
+
+function stateOf(job) {
+  if (job.state === 'done' && waitingOf(job) > 0) {
+    return ['calm', 'Delivering'];
+  }
+  return job.state === 'done' && job.dead > 0 ? ['warn', 'Ended with dead letters'] : (states[job.state] ?? ['', job.state]);
+}
+
+function part(job, list) {
+  const isOver = job.state === 'done' || job.state === 'cancelled';
+  const scope = job.selection ?? { ...job, sink: job.sinks.length === 1 ? job.sinks[0] : undefined };
+  const link = (text, page, more) => [' · ', h('a', { href: filteredPage(page, scope, more), 'data-key': `${page}-${job.id}` }, text)];
   return h(
     'article',
     { class: 'part' },
     h(
       'div',
       { class: 'row' },
-      h(
-        'div',
-        { class: 'row' },
-        h('h2', {}, `${name} of ${sourceName(replay)}${sinks}`),
-        state(...(replay.outcome || states[replay.state] || ['', replay.state])),
-      ),
-      h('div', { class: 'row' }, isOver ? forget(replay, list) : steer(replay, list)),
+      h('div', { class: 'row' }, h('h2', { class: 'event-name' }, titleOf(job)), state(...stateOf(job))),
+      h('div', { class: 'row' }, isOver ? forget(job, list) : steer(job, list)),
     ),
-    !isOver && track(replay.share, `Progress of ${name} of ${replay.source}`),
-    h('p', {}, progress(replay, isOver)),
-    replay.answers,
-    replay.note && h('p', { class: 'soft' }, sentence(replay.note)),
-    replay.filterNote && h('p', { class: 'soft' }, replay.filterNote),
-    h('p', { class: 'soft small' }, 'Started ', time(replay.createdAt)),
+    !isOver && track(job.share, `Progress: ${titleOf(job)}`),
+    h('p', {}, progress(job, isOver)),
+    job.note && h('p', { class: 'soft' }, sentence(job.note)),
+    job.filterNote && h('p', { class: 'soft' }, job.filterNote),
+    h(
+      'p',
+      { class: 'soft small' },
+      'Started ',
+      time(job.createdAt),
+      waitingOf(job) > 0 && link('See pending hooks', 'hooks', { state: 'pending' }),
+      job.dead > 0 && link('See dead letters', 'dead-letters'),
+    ),
   );
 }
 
-function progress({ kind, state: now, due, delivered, superseded, dead, skipped, left, rate, isRetrying }, isOver) {
-  const waiting = Math.max(0, due - delivered - dead);
+function progress(job, isOver) {
+  const { action, kind, selection, state: now, due, delivered, superseded, dead, skipped, left, rate, unsearched, batches } = job;
+  const words = actions[action] ?? {};
+  const waiting = waitingOf(job);
   const sent = number(delivered - superseded);
   // These count the hooks to look at, of which some may be of other sources or times.
-  const bound = ['stored', 'archived'].includes(kind) ? 'at most ' : '';
+  const bound = !selection && ['stored', 'archived'].includes(kind) ? 'at most ' : '';
   return [
-    isOver ? `${sent} of ${number(due)} delivered` : `${sent} delivered`,
+    words.done ? `${number(due)} ${words.done}` : isOver ? `${sent} of ${number(due)} delivered` : `${sent} delivered`,
     superseded && `${number(superseded)} skipped because the sink has newer state`,
     dead && `${number(dead)} dead-lettered`,
-    waiting && `${number(waiting)} ${isRetrying ? 'being retried' : 'pending'}`,
-    skipped && `${number(skipped)} skipped because their state changed`,
+    waiting && `${number(waiting)} pending`,
+    skipped && `${number(skipped)} ${words.skipped ?? 'skipped because their state changed'}`,
+    unsearched && `${count(unsearched, 'hook')} could not be searched`,
+    batches && `${count(batches, 'batch', 'batches')} left because of other events`,
     !isOver && left && `${bound}${number(left)} remaining`,
     now === 'running' && left && `about ${span(Math.max(1000, (left / rate) * 1000))} at ${rate}/s`,
   ]
@@ -162,34 +162,25 @@ function steer({ id, state: now, rate, refusing }, list) {
   const change = async (wish, said) => {
     await patch(path('replays', id), wish);
     say(said);
-    await list.refresh();
+    await list.reload();
   };
   const options = (key) => ({ role: 'operator', tone: 'slim', key: `${key}-${id}` });
   return [
     refusing &&
       button(
         `Resume ${refusing.join(', ')}`,
-        () => change({ state: 'running' }, 'Replay resumed.'),
+        () => change({ state: 'running' }, 'Job resumed.'),
         options('resume'),
       ),
     now === 'running'
-      ? button('Pause', () => change({ state: 'paused' }, 'Replay paused.'), options('hold'))
-      : button('Resume', () => change({ state: 'running' }, 'Replay resumed.'), options('hold')),
+      ? button('Pause', () => change({ state: 'paused' }, 'Job paused.'), options('hold'))
+      : button('Resume', () => change({ state: 'running' }, 'Job resumed.'), options('hold')),
     button(
       'Change rate',
       async () => {
         await ask({
-          title: 'Replay rate',
-          fields: [
-            {
-              name: 'rate',
-              label: 'Maximum deliveries per second',
-              type: 'number',
-              value: rate,
-              min: 1,
-              max: 10_000,
-            },
-          ],
+          title: 'Change the rate',
+          fields: [rateField(rate)],
           action: 'Set rate',
           act: (values) => change({ rate: Number(values.rate) }, `Rate set to ${values.rate} per second.`),
         });
@@ -200,11 +191,11 @@ function steer({ id, state: now, rate, refusing }, list) {
       'Cancel',
       async () => {
         await ask({
-          title: 'Stop this replay?',
-          text: 'Deliveries already queued still go out. The rest are left unchanged.',
-          action: 'Stop replay',
+          title: 'Stop this job?',
+          text: 'What it has done stays done, and deliveries already queued still go out. The rest is left unchanged.',
+          action: 'Stop job',
           danger: true,
-          act: () => change({ state: 'cancelled' }, 'Replay cancelled.'),
+          act: () => change({ state: 'cancelled' }, 'Job cancelled.'),
         });
       },
       { ...options('cancel'), tone: 'slim danger' },
@@ -218,7 +209,7 @@ const forget = ({ id }, list) =>
     async () => {
       await remove(path('replays', id));
       say('Removed from the list. Nothing else has changed.');
-      await list.refresh();
+      await list.reload();
     },
     { role: 'operator', tone: 'slim', key: `forget-${id}` },
   );

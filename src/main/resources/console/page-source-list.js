@@ -10,7 +10,7 @@ import { button, card, copy, empty, head, pages, table } from './parts.js';
 import { liveBadges } from './problems.js';
 import { ask } from './question.js';
 
-/** @typedef {{ tenant: string, name: string, settings: { type?: string, sinks?: { name: string }[] } }} Source */
+/** @typedef {{ tenant: string, name: string, usualUrlClosed?: boolean, settings: { type?: string, sinks?: { name: string }[] } }} Source */
 /** @typedef {Source & { volume: HTMLElement, last: HTMLElement }} Row */
 
 /** A node can have thousands of tenants, so they are opened some at a time. */

@@ -7,16 +7,18 @@ import { seenEventTypes } from './event-types.js';
 import { time } from './format.js';
 import { catchUrls } from './catch-urls.js';
 import { hookPath, publicAddress } from './node.js';
-import { back, button, card, copy, head, state } from './parts.js';
+import { back, button, card, copy, head, putOnClipboard, state } from './parts.js';
 import { pathMisses } from './path-misses.js';
 import { problemList } from './problem-list.js';
 import { liveBadges, problemsOf } from './problems.js';
 import { recovery } from './recovery.js';
 import { egressNotice } from './source-egress.js';
-import { sourceForm } from './source-form.js';
+import { backlogIn, deadLettersNext, sourceForm } from './source-form.js';
+import { secretsCard, secretsOf } from './source-secrets.js';
 import { loadDescription, providerHint } from './source-sections.js';
 import { sinksCard } from './source-sinks.js';
 import { testCard } from './source-test.js';
+import { guardEdits } from './unsaved.js';
 
 const sourcePath = (tenant, name) => path('tenants', tenant, 'sources', name);
 
@@ -29,6 +31,7 @@ export async function source(view, values) {
   const canEdit = found.editable && tag && may('admin');
   const description = await loadDescription(signal);
   const seenTypes = canEdit && (await seenEventTypes({ tenant, source: name }, signal));
+  const secrets = await secretsOf({ tenant, source: name }, signal).catch(() => []);
   const egress = await egressNotice({ tenant, name, signal });
 
   swap(
@@ -44,7 +47,7 @@ export async function source(view, values) {
             ? `No verification: anyone who knows ${found.usualUrlClosed ? 'a catch URL' : 'the address'} can send hooks.`
             : `Verifies every request with the ${found.settings.type} scheme.`,
       liveBadges({ tenant, source: name }, signal),
-      canEdit && copy(async () => (await get(`${sourcePath(tenant, name)}/yaml`)).yaml, 'The YAML', { text: 'Copy as YAML', tone: '' }),
+      canEdit && button('Copy as YAML', () => copyYaml(tenant, name)),
       canEdit && button('Delete', () => deleteSource(tenant, name, tag), { tone: 'danger' }),
     ),
     egress,
@@ -63,11 +66,12 @@ export async function source(view, values) {
     ),
     !found.problem && (await testCard({ tenant, name, signal, isNew: values.query.has('created') })),
     !found.problem && (await sinksCard({ tenant, source: name }, signal)),
+    secretsCard({ tenant, source: name }, secrets, found.editable, signal),
     await recovery({ tenant, name, type: found.settings.type, canEdit, signal }),
     pathMisses(found.pathMisses),
     await catchUrls({ tenant, name, signal }),
     canEdit
-      ? sourceForm(description, { tenant, name, tag, settings: found.settings, seenTypes, reload: () => source(view, values) })
+      ? sourceForm(description, { tenant, name, tag, settings: found.settings, seenTypes, secrets, reload: () => source(view, values) })
       : settingsCard(found),
   );
 }
@@ -97,28 +101,56 @@ export async function newSource(view, { signal }) {
   );
 }
 
-async function deleteSource(tenant, name, tag) {
-  const headers = { 'If-Match': tag };
-  const act = async ({ giveUp }) => {
-    await remove(sourcePath(tenant, name), { backlog: giveUp ? 'dead-letter' : undefined }, headers);
-  };
-  const sure = await ask({
-    title: `Delete the source ${name}?`,
-    text: 'Its address and catch URLs will return 404. Stored hooks are kept.',
-    fields: [
-      {
-        name: 'giveUp',
-        type: 'checkbox',
-        value: false,
-        label: 'Dead-letter its pending deliveries',
-      },
+async function copyYaml(tenant, name) {
+  const { yaml } = await get(`${sourcePath(tenant, name)}/yaml`);
+  await putOnClipboard(yaml);
+  const variables = [...new Set(yaml.match(/(?<=\$\{)\w+(?=\})/g))];
+  await ask({
+    title: 'The YAML was copied',
+    text: [
+      'Paste it into your settings file.',
+      variables.length > 0 && `It holds no hidden values, so set these environment variables: ${variables.join(', ')}.`,
+      'Then pass the file to the check command, and restart the node. The source in the file takes over the address and the backlog of this one.',
     ],
-    action: 'Delete',
-    danger: true,
-    act,
+    action: 'Close',
+    tells: true,
   });
+}
+
+async function deleteSource(tenant, name, tag) {
+  let backlog;
+  const act = async (query) => {
+    try {
+      await remove(sourcePath(tenant, name), query, { 'If-Match': tag });
+    } catch (problem) {
+      backlog = backlogIn(problem);
+      if (!backlog) {
+        throw problem;
+      }
+    }
+  };
+  const sure =
+    (await ask({
+      title: `Delete the source ${name}?`,
+      text: 'Its address and catch URLs will return 404. Stored hooks are kept.',
+      action: 'Delete',
+      danger: true,
+      act: () => act(),
+    })) &&
+    (!backlog ||
+      (await ask({
+        title: 'Delete a source whose hooks are waiting?',
+        text: [
+          `${backlog} for its sinks.`,
+          'If you delete it, they become dead letters, which you can replay once the source and its sinks exist again. To deliver them first, cancel.',
+        ],
+        action: 'Delete and dead-letter them',
+        danger: true,
+        act: () => act({ backlog: 'dead-letter' }),
+      })));
   if (sure) {
-    say(`The source ${name} is deleted.`);
+    say([`The source ${name} is deleted. `, backlog && deadLettersNext({ tenant, source: name })]);
+    guardEdits(() => false);
     location.hash = '#/sources';
   }
 }

@@ -3,6 +3,7 @@
 import { may } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
+import { isAiming } from './pointer.js';
 
 /** The top of a page: its name, a sentence and what can be done. */
 export function head(title, text, ...actions) {
@@ -81,7 +82,7 @@ export function copy(text, whatItIs, options = {}) {
 }
 
 /** Browsers have a clipboard for pages only that came by https or from this machine. */
-async function putOnClipboard(text) {
+export async function putOnClipboard(text) {
   if (navigator.clipboard) {
     await navigator.clipboard.writeText(text);
     return;
@@ -152,8 +153,8 @@ export function facts(pairs) {
 
 /** Rows must not move away under the pointer, or under the key that is about to be pressed. */
 export const isUsed = (node) =>
-  [...node.querySelectorAll('tbody, .hook-rows')].some((rows) => rows.matches(':hover')) ||
-  (node.contains(document.activeElement) && document.activeElement.tagName === 'A');
+  (isAiming() && [...node.querySelectorAll('tbody, .hook-rows')].some((rows) => rows.matches(':hover'))) ||
+  (node.contains(document.activeElement) && document.activeElement.matches('a:not([data-key])'));
 
 /** Pages in a row without a hit after which a person decides whether to go on. */
 const PATIENCE = 10;
@@ -169,24 +170,33 @@ export function pages({ fetch, show, none, signal }) {
   let rows = [];
   let next;
   let round = 0;
+  let running = 0;
+  /** How many pages the rows came from. */
+  let depth = 0;
 
-  async function load(cursor, before) {
+  /** Reads on from the cursor, which is that many pages in, until the list is at least "wanted" pages deep. */
+  async function load(cursor, before, from, wanted = 0) {
     const mine = ++round;
-    let found = [];
+    const found = [];
     let at = cursor;
-    for (let i = 0; i < PATIENCE && found.length === 0; i++) {
-      const page = await fetch(at);
-      if (mine !== round || signal.aborted) {
-        return;
-      }
-      found = page.items;
-      at = page.next;
-      if (!at) {
-        break;
-      }
+    let read = from;
+    running++;
+    try {
+      do {
+        const page = await fetch(at);
+        if (mine !== round || signal.aborted) {
+          return;
+        }
+        found.push(...page.items);
+        at = page.next;
+        read++;
+      } while (at && (read < wanted || (found.length === 0 && read < from + PATIENCE)));
+    } finally {
+      running--;
     }
     rows = [...before, ...found];
     next = at;
+    depth = read;
     draw();
   }
 
@@ -199,19 +209,19 @@ export function pages({ fetch, show, none, signal }) {
         h(
           'div',
           { class: 'more' },
-          button(label, () => load(next, rows), { key: 'more' }),
+          button(label, () => load(next, rows, depth), { key: 'more' }),
         ),
     );
   }
 
   return {
     node,
-    /** From the beginning. */
-    reload: () => load(undefined, []),
-    /** From the beginning, unless somebody has gone further or is about to follow a link. */
+    /** Reads all pages that are shown again. */
+    reload: () => load(undefined, [], 0, depth),
+    /** The same, unless that would overtake "Show more" or somebody is about to follow a link. */
     refresh: async () => {
-      if (rows.length <= 50 && !isUsed(body)) {
-        await load(undefined, []);
+      if (running === 0 && !isUsed(body)) {
+        await load(undefined, [], 0, depth);
       }
     },
   };

@@ -8,7 +8,10 @@ import { ask as untyped } from './dialog.js';
  * @property {string | string[]} text
  * @property {string} action the text of the button that confirms
  * @property {Record<string, unknown>[]} [fields]
- * @property {(values: Record<string, string>, closed: AbortSignal) => Promise<unknown>} [act]
+ * @property {boolean} [danger]
+ * @property {boolean} [tells] if it asks nothing
+ * @property {(closed: AbortSignal) => Promise<{ title: string, content: unknown, tells?: boolean }>} [prepare]
+ * @property {(values: Record<string, string>) => Promise<unknown>} [act]
  */
 
 export const ask = /** @type {(question: Question) => Promise<Record<string, string> | null>} */ (untyped);

@@ -185,13 +185,30 @@ function listField(form, setting, list) {
   const isSingle = list.children.length === 1;
   const entries = list.children.map((entry, i) => {
     const title = isSingle ? setting.title : `${setting.title} ${i + 1}`;
-    const help = entry === list.children.at(-1) ? setting.help : '';
+    const own = entry.initial === MASK && entry.storedIndex !== undefined ? setting.entryNotes?.[entry.storedIndex] : '';
+    const help = [own, entry === list.children.at(-1) && setting.help].filter(Boolean).join(' ');
     const remove = (!isSingle || (entry.initial === MASK && !setting.required)) && removeButton(form, title, list, entry);
-    return valueField(form, { ...setting, title, help, required: setting.required && isSingle }, entry, remove);
+    const field = valueField(form, { ...setting, title, help, required: setting.required && isSingle }, entry, remove);
+    // A secret with several lines is a key.
+    if (setting.kind !== 'secret') {
+      field.querySelector('input')?.addEventListener('paste', (event) => pasteLines(event, form, list, entry));
+    }
+    return field;
   });
   form.checks.set(list, () => '');
   const attributes = { class: 'setting-list', role: 'group', 'aria-label': setting.title, tabindex: '-1', ...describedBy(list) };
   return h('div', attributes, entries, errorOf(list), add);
+}
+
+/** @type {(event: ClipboardEvent, form: Form, list: Draft, entry: Draft) => void} the browser would join the lines into one value */
+function pasteLines(event, form, list, entry) {
+  const lines = (event.clipboardData?.getData('text') ?? '').split(/[\r\n]/).map((line) => line.trim()).filter(Boolean);
+  if (lines.length > 1) {
+    event.preventDefault();
+    const added = lines.map((line) => new Draft('', line));
+    list.children.splice(list.children.indexOf(entry), 1, ...(entry.isSet ? [entry] : []), ...added);
+    form.redraw(added.at(-1)?.id);
+  }
 }
 
 /** @type {(form: Form, setting: Setting, title: string, list: Draft, entry: Draft) => HTMLElement} */

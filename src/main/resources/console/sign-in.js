@@ -1,7 +1,7 @@
 // Signs in at the OpenID Connect issuer, and keeps the session going. The session is a cookie that
 // all tabs share and no script can read.
 
-import { field, say } from './dialog.js';
+import { field, insist, say } from './dialog.js';
 import { h } from './dom.js';
 
 /** The redirect URI. */
@@ -187,7 +187,7 @@ export function askToSignIn(hadToken, checkToken) {
     );
     const dialog = h(
       'dialog',
-      { 'aria-labelledby': 'question', oncancel: (/** @type {Event} */ event) => event.preventDefault() },
+      { 'aria-labelledby': 'question' },
       h(
         'form',
         { onsubmit: useToken },
@@ -239,6 +239,7 @@ export function askToSignIn(hadToken, checkToken) {
     }
 
     resume = () => close({});
+    insist(dialog);
     document.body.append(dialog);
     dialog.showModal();
   });

@@ -4,16 +4,21 @@ import { path, Refused, request } from './api.js';
 import { ask, say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { expressionPreview } from './expression-preview.js';
+import { count } from './format.js';
+import { filteredPage } from './names.js';
 import { hookPath, publicAddress } from './node.js';
 import { card, copy } from './parts.js';
 import { action, valueField } from './setting-controls.js';
 import { grid } from './setting-fields.js';
-import { Draft, draftOf, parseSettings } from './source-draft.js';
+import { Draft, draftOf, MASK, parseSettings } from './source-draft.js';
+import { mayRemoveSecrets, secretText } from './source-secrets.js';
 import { providerField, providerHint, providerSettings, sinksSection } from './source-sections.js';
+import { guardEdits } from './unsaved.js';
 
 /** @import { Setting } from './setting-controls.js' */
 /** @import { Description } from './source-sections.js' */
-/** @typedef {{ tenant: string, name: string, settings: object, seenTypes: string[], tag: string, reload: () => Promise<void> }} StoredSource */
+/** @typedef {{ tenant: string, name: string, settings: object, seenTypes: string[],
+ *   secrets: import('./source-secrets.js').Secret[], tag: string, reload: () => Promise<void> }} StoredSource */
 
 const NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 const NAME_RULE = 'Use 1 to 63 lower-case letters, digits and hyphens, with no hyphen at either end.';
@@ -23,6 +28,17 @@ const NAME_RULE = 'Use 1 to 63 lower-case letters, digits and hyphens, with no h
  * @param {StoredSource} [stored] absent for a new source
  */
 export const sourceForm = (description, stored) => new SourceForm(description, stored).element;
+
+/**
+ * @param {Error} problem
+ * @returns {string | undefined} such as "3 deliveries wait", if that is why a change was refused
+ */
+export function backlogIn({ message }) {
+  return message.includes('backlog=dead-letter') ? count(parseInt(message), 'delivery waits', 'deliveries wait') : undefined;
+}
+
+/** @param {{ tenant: string, source: string }} ref */
+export const deadLettersNext = (ref) => ['The waiting deliveries become ', h('a', { href: filteredPage('dead-letters', ref) }, 'dead letters'), ', which you can replay or discard.'];
 
 class SourceForm {
   /** @type {Map<Draft, () => string>} */
@@ -55,6 +71,14 @@ class SourceForm {
     const form = h('form', attributes, this.body, this.problem, h('div', { class: 'row' }, this.saveButton));
     this.element = card('Settings', form, this.modeButton);
     this.redraw();
+    this.saved = this.content();
+    guardEdits(() => this.element.isConnected && this.content() !== this.saved);
+  }
+
+  /** Changes with every edit. */
+  content() {
+    const isJsonEdited = this.json && this.json.value !== this.json.defaultValue;
+    return JSON.stringify([this.tenant.text, this.name.text, isJsonEdited ? this.json?.value : this.draft]);
   }
 
   /** @param {string} [focusId] */
@@ -95,7 +119,7 @@ class SourceForm {
           h('div', { class: 'control' }, this.address, this.copyButton),
           providerHint(description, type),
         ),
-      providerSettings(this, description, draft, !stored && grid(this.tenantField())),
+      providerSettings(this, description, draft, !stored && grid(this.tenantField()), stored?.secrets.map(secretText)),
       sinksSection(this, description, draft, stored?.seenTypes ?? []),
     ];
   }
@@ -188,12 +212,20 @@ class SourceForm {
     }
     this.saveButton.ariaDisabled = 'true';
     try {
-      await this.save();
+      if (!this.stored || (await mayRemoveSecrets({ tenant: this.stored.tenant, source: this.stored.name }, this.keptSecrets()))) {
+        await this.save();
+      }
     } catch (problem) {
       await this.explain(/** @type {Error} */ (problem));
     } finally {
       this.saveButton.ariaDisabled = null;
     }
+  }
+
+  /** The positions of the stored secrets that a save leaves as they are. */
+  keptSecrets() {
+    const list = (this.json ? draftOf(parseSettings(this.json.value), this.stored?.settings) : this.draft).find('secrets');
+    return list?.isSet ? list.children.flatMap(({ value, storedIndex }) => (value === MASK && storedIndex !== undefined ? [storedIndex] : [])) : [];
   }
 
   /** @param {string} [backlog] what happens to the pending deliveries of removed sinks */
@@ -204,8 +236,12 @@ class SourceForm {
       headers: stored && { 'If-Match': stored.tag },
       query: { backlog },
     });
+    this.saved = this.content();
     const isUnconfirmed = response.headers.has('Highwater-Unconfirmed-Members');
     say(isUnconfirmed ? 'Saved. Some members of the cluster have not applied it yet.' : 'Saved. The settings apply from the next hook.');
+    if (backlog) {
+      say(deadLettersNext({ tenant: tenant.text, source: name.text }));
+    }
     if (stored) {
       await stored.reload();
     } else {
@@ -219,10 +255,13 @@ class SourceForm {
     if (this.stored && code === 'changed_meanwhile') {
       const text = 'Not saved: the source has changed since you opened it. Note your edits, then load the latest version. ';
       this.fail(text, action('Load latest version', this.stored.reload));
-    } else if (problem.message.includes('backlog=dead-letter')) {
+    } else if (backlogIn(problem)) {
       await ask({
-        title: 'Remove sinks with pending deliveries?',
-        text: [`${problem.message.split(';')[0]}.`, 'They will become dead letters.'],
+        title: 'Remove a sink that hooks are waiting for?',
+        text: [
+          `${backlogIn(problem)} for a sink that you removed or renamed.`,
+          'If you save, they become dead letters, which you can replay once a sink has that name again. To deliver them first, cancel and keep the sink until it has caught up.',
+        ],
         action: 'Save and dead-letter them',
         danger: true,
         tells: false,

@@ -91,8 +91,9 @@ export function providerField(form, { types, settings }, source, beforeChange) {
  * @param {Description} description
  * @param {Draft} source
  * @param {Node | false} tenantField
+ * @param {string[]} [secretNotes] one for each stored secret
  */
-export function providerSettings(form, { types, settings }, source, tenantField) {
+export function providerSettings(form, { types, settings }, source, tenantField, secretNotes) {
   const type = types.find(({ name }) => name === source.field('type').keyword);
   if (!type) {
     return false;
@@ -104,6 +105,7 @@ export function providerSettings(form, { types, settings }, source, tenantField)
       fields: setting.fields?.filter(({ name, sourceTypes }) => !sourceTypes?.length || sourceTypes.includes(type.name) || source.field(setting.name).field(name).isSet),
       main: setting.main || type.main.includes(setting.name),
       required: appliesTo(setting, type) && (setting.required || type.required.includes(setting.name)),
+      entryNotes: setting.name === 'secrets' ? secretNotes : undefined,
       help: setting.name === 'secrets' && type.credential ? `For ${type.title}: ${type.credential}.` : setting.help,
     }));
   return [

@@ -101,7 +101,7 @@ class ConsoleAccessTest {
     for (String[] page :
         new String[][] {
           {"sinks", "Pending"},
-          {"replays", "No replays yet"},
+          {"replays", "No jobs."},
           {"sources/default/shop", "Catch URLs"},
           {"sources", "No verification"},
           {"limits", "Configuration"}

@@ -123,6 +123,21 @@ final class ConsoleBrowser implements AutoCloseable {
             });
   }
 
+  /** Holds the mouse button down on the element with this name until the other work is done. */
+  void pressSlowly(String name, Runnable meanwhile) {
+    await(name)
+        .ignoreException(StaleElementReferenceException.class)
+        .untilAsserted(() -> new Actions(driver).clickAndHold(named(name)).perform());
+    meanwhile.run();
+    new Actions(driver).release().perform();
+  }
+
+  /** Replaces the text of a field in one piece, with its line breaks. */
+  void paste(String label, String text) {
+    write(label, " ");
+    driver.executeCdpCommand("Input.insertText", Map.of("text", text));
+  }
+
   /** Clicks the first button or link whose label begins with the text. */
   void pressStartingWith(String text) {
     await(text)
@@ -388,6 +403,8 @@ final class ConsoleBrowser implements AutoCloseable {
         .map(LogEntry::getMessage)
         // The browser also logs API error responses, which the pages handle.
         .filter(message -> !message.contains("Failed to load resource"))
+        // And that it asks nothing before leaving a form which only a script has edited.
+        .filter(message -> !message.contains("'beforeunload' confirmation"))
         .toList();
   }
 

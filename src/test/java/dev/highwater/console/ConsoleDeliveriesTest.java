@@ -1,6 +1,5 @@
 package dev.highwater.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,9 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,33 +19,9 @@ import tools.jackson.databind.JsonNode;
 
 /** What the console says of sinks and their deliveries on an ordinary day. */
 @Tag("full")
-class ConsoleDeliveriesTest extends ConsoleFixture {
-  private static final String SOURCES = "/api/v1/tenants/default/sources/";
-
-  private static ConsoleBrowser browser;
-
-  private final String consumerUrl = "http://127.0.0.1:" + consumer.getAddress().getPort();
-  private final TestApiClient api =
-      TestApiClient.forOperatorPort(URI.create(operatorUrl()).getPort());
-
-  @BeforeAll
-  static void open() {
-    browser = browser();
-  }
-
-  @AfterEach
-  void noScriptFailed() {
-    assertThat(browser.browserErrors()).isEmpty();
-  }
-
-  @AfterAll
-  static void close() {
-    // The browser is missing if the tests were skipped.
-    try (var _ = browser) {}
-  }
-
+class ConsoleDeliveriesTest extends SharedTabFixture {
   @Test
-  void aReplayThatTheConsumerStillRefusesIsNotDoneAndShowsItsAnswer() throws Exception {
+  void aReplayThatTheConsumerStillRefusesIsNotDoneAndLeadsToItsHooks() throws Exception {
     AtomicInteger status = answer("refused", 410);
     create("refused", "'retry':{'delays':['1h']}");
     String id = send("refused", "{}");
@@ -58,15 +30,16 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
 
     api.post("/api/v1/replays", "{\"source\":\"refused\"}").is(201);
 
-    browser.go("replays", "0 of 1 delivered · 1 being retried");
-    browser.awaitText("customer_id is <b>required</b>");
-    assertThat(browser.textOf(".part .state")).isEqualTo("Retrying");
+    browser.go("replays", "0 of 1 delivered · 1 pending");
+    assertThat(browser.textOf(".part .state")).isEqualTo("Delivering");
     assertThat(json("/api/v1/replays").at("/items/0/state").asString()).isEqualTo("done");
     assertThat(browser.accessibilityViolations()).isEmpty();
     browser.sourceForm().screenshots("replay-retrying");
+    browser.press("See pending hooks");
+    browser.awaitText("HTTP 422");
     status.set(200);
     api.post("/api/v1/sinks/default/refused/app/try", null).is(202);
-    browser.awaitText("1 of 1 delivered");
+    browser.go("replays", "1 of 1 delivered");
     assertThat(browser.textOf(".part .state")).isEqualTo("Done");
   }
 
@@ -251,7 +224,8 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
 
     browser.press("Copy as YAML");
 
-    browser.awaitText("The YAML was copied.");
+    browser.awaitText("COPIED_APP_HEADERS_X_KEY");
+    browser.awaitText("restart the node");
     assertThat(browser.count("samp[title^='highwater:']")).isOne();
     String yaml = json(SOURCES + "copied/yaml").path("yaml").asString();
     assertThat(yaml)
@@ -265,43 +239,5 @@ class ConsoleDeliveriesTest extends ConsoleFixture {
         .isZero();
     assertThat(output.toString()).contains("Sources: 1, sinks: 2.").doesNotContain("Warning");
     api.get(SOURCES + "shop/yaml").is(404);
-  }
-
-  /** Returns the status with which the consumer answers the source's hooks. */
-  private static AtomicInteger answer(String source, int first) {
-    var status = new AtomicInteger(first);
-    consumer.createContext(
-        "/" + source,
-        exchange -> {
-          exchange.getRequestBody().readAllBytes();
-          exchange.sendResponseHeaders(status.get(), 0);
-          exchange.getResponseBody().write("customer_id is <b>required</b>".getBytes(UTF_8));
-          exchange.close();
-        });
-    return status;
-  }
-
-  private void create(String source, String sinkSettings) {
-    store(
-        source,
-        "{'type':'none','sinks':[{'name':'app','type':'http','url':'URL',%s}]}"
-            .formatted(sinkSettings));
-  }
-
-  private void store(String source, String settings) {
-    api.post(
-            SOURCES + source,
-            settings.replace('\'', '"').replace("URL", consumerUrl + "/" + source))
-        .is(201);
-  }
-
-  private void awaitHook(String id, String field, String value) {
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> json("/api/v1/hooks/" + id).at(field).asString(""), value::equals);
-  }
-
-  private JsonNode json(String path) {
-    return api.get(path).is(200).json();
   }
 }

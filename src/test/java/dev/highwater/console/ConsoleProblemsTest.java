@@ -72,7 +72,7 @@ class ConsoleProblemsTest {
                     .containsExactly("Overview", "Hooks", "Sources", "Sinks", "Settings"));
     browser.press("More pages");
     assertThat(browser.textsOnScreen(".nav a"))
-        .contains("Replays", "Rejections", "Quarantine", "Limits", "Engine", "Audit");
+        .contains("Jobs", "Rejections", "Quarantine", "Limits", "Engine", "Audit");
 
     browser.press("Create a source");
     browser.awaitText("Choose who sends the hooks");
@@ -168,6 +168,7 @@ class ConsoleProblemsTest {
     inspect("problem");
     node.repairBilling();
     browser.pressStartingWith("Replay");
+    browser.press("Replay");
     browser.awaitText("This problem has ended");
 
     browser.navigate("problems/failing.default.shopify.warehouse");

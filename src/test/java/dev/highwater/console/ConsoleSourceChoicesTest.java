@@ -31,7 +31,7 @@ class ConsoleSourceChoicesTest {
 
       browser.press("Save");
 
-      form.awaitErrorAt("Split batches", "Use true to deliver each event alone");
+      form.awaitErrorAt("Split batches", "Use true to deliver each alone");
       form.type("false");
       browser.press("Save");
       browser.awaitText("Waiting for hooks");

@@ -255,7 +255,7 @@ class ConsoleSourceFormTest {
     browser.press("Save");
     form.awaitErrorAt("Secret", "must be");
     browser.write("Secret", "00ff" + Keys.ENTER);
-    form.awaitErrorAt("Attempts", "not \"<b>many</b>\"");
+    form.awaitErrorAt("Attempts", "must be a positive number");
 
     browser.write("Attempts", "3" + Keys.ENTER);
     form.awaitErrorAt("URL", "http://");

@@ -35,46 +35,14 @@ class ConsoleTest extends ConsoleFixture {
 
       browser.pressStartingWith("See dead letters");
       browser.press("Replay the dead letters of shop/orders");
-      browser.press("Start replay");
+      browser.awaitText("Replay 100 deliveries?");
+      browser.press("Replay");
       browser.awaitText("100 of 100 delivered");
       browser.awaitText("Done");
 
       browser.press("Overview");
       browser.awaitText("Healthy");
       awaitDeliveredOnce(ids);
-      assertThat(browser.browserErrors()).isEmpty();
-    } finally {
-      down = "";
-    }
-  }
-
-  @Test
-  void discardsByTheNodesClockAndStopsWhenCancelled() throws Exception {
-    try (var browser = browser()) {
-      sendWhileDown("shop", 300);
-      browser.go("dead-letters", "300 dead letters");
-      browser.run(
-          """
-          const RealDate = Date, realFetch = fetch;
-          window.Date = class extends RealDate {
-            constructor(...time) { super(...(time.length ? time : [Date.now()])); }
-            static now() { return RealDate.now() - 3600000; }
-          };
-          const held = new Promise((release) => { window.release = release; });
-          window.fetch = async (url, options) => {
-            if (options.method === 'DELETE') await held;
-            return realFetch(url, options);
-          };""");
-
-      browser.press("Discard the dead letters of shop/orders");
-      browser.press("Discard");
-      browser.press("Cancel");
-      browser.run("release()");
-      browser.awaitText("Stopped. 256 dead letters of shop/orders discarded.");
-
-      browser.press("Discard the dead letters of shop/orders");
-      browser.press("Discard");
-      browser.awaitText("44 dead letters of shop/orders discarded.");
       assertThat(browser.browserErrors()).isEmpty();
     } finally {
       down = "";

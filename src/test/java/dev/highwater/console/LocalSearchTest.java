@@ -1,5 +1,6 @@
 package dev.highwater.console;
 
+import static dev.highwater.operator.OperatorCalls.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -165,13 +166,6 @@ class LocalSearchTest extends SearchApiConformance {
                 return browser.text().contains("back to the oldest");
               });
 
-      browser.tabTo("Replay results");
-      browser.enter();
-      browser.awaitText("Replay 1 hook?");
-      browser.tabTo("Replay");
-      browser.enter();
-      browser.awaitText("Queued 1 hook for delivery.");
-      await().until(() -> deliveriesOf(paid) == 2);
       browser.saveDownloadsIn(downloads);
       browser.tabTo("Export NDJSON");
       browser.enter();
@@ -179,6 +173,13 @@ class LocalSearchTest extends SearchApiConformance {
       await()
           .untilAsserted(
               () -> assertThat(downloads.resolve("hooks.ndjson")).content().contains(paid));
+      browser.tabTo("Replay results");
+      browser.enter();
+      browser.awaitText("Replay 1 delivery?");
+      browser.tabTo("Replay");
+      browser.enter();
+      browser.awaitText("1 of 1 delivered");
+      await().until(() -> deliveriesOf(paid) == 2);
 
       browser.go("hooks?q=charge.*", "charge.succeeded");
       browser.awaitText("Searched by event type");
@@ -262,7 +263,7 @@ class LocalSearchTest extends SearchApiConformance {
     }
 
     @Test
-    void theConsoleReplaysDiscardedHooksToTheSinkThatItAsksFor() {
+    void theConsoleReplaysDiscardedHooks() {
       String id = deadLetters(1, "one").getFirst();
       try (var browser =
           ConsoleBrowser.open("http://127.0.0.1:" + port("management") + "/console/")) {
@@ -272,10 +273,10 @@ class LocalSearchTest extends SearchApiConformance {
 
         browser.go("hooks?progress=discarded&source=" + source, "Replay results");
         browser.press("Replay results");
-        browser.write("Sink", "one");
-        browser.enter();
+        browser.awaitText("Replay 1 delivery?");
+        browser.press("Replay");
 
-        browser.awaitText("Queued 1 hook for delivery.");
+        awaitState(a, id, "delivered");
       }
     }
 
@@ -287,10 +288,7 @@ class LocalSearchTest extends SearchApiConformance {
           ConsoleBrowser.open("http://127.0.0.1:" + port("management") + "/console/")) {
         browser.go("hooks?by=type&q=mail.bounce&source=" + source, "e2");
         browser.press("Replay results");
-        browser.awaitText("is sent whole");
-        browser.tabTo("Replay");
-        browser.enter();
-        browser.awaitText("Other events: 2.");
+        browser.awaitText("1 hook that matches holds other events too");
 
         replay("'kind':'stored','filter':[{'body':'0.type','in':['open']}]");
         browser.go("replays", "sends the whole batch");

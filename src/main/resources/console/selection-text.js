@@ -1,0 +1,26 @@
+// A selection of hooks, in words.
+
+import { timeText } from './format.js';
+import { sourceName } from './names.js';
+import { visible } from './visible.js';
+
+/** @param {import('./bulk-action.js').Selection} selection */
+export function selectionText(selection) {
+  const { tenant, source, sink, state, progress, group, since, until, header, q } = selection;
+  return visible(
+    [
+      source ? sourceName({ tenant, source }) : `all sources${tenant ? ` of the tenant ${tenant}` : ''}`,
+      sink && `sink ${sink}`,
+      !group && (progress ?? state) && `only ${progress ?? state}`,
+      group && 'one group of failures',
+      selection['event-type'] && `type ${selection['event-type']}`,
+      selection['event-id'] && `event ${selection['event-id']}`,
+      header && `header ${header}`,
+      q && `text ${q}`,
+      since && `received from ${timeText(since)}`,
+      until && `${since ? '' : 'received '}until ${timeText(until)}`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+  );
+}

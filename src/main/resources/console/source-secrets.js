@@ -1,0 +1,100 @@
+// When a source's secrets were added and last verified a hook, and who would miss one.
+
+import { get, path } from './api.js';
+import { h } from './dom.js';
+import { time, timeText } from './format.js';
+import { every, nodeNow } from './node.js';
+import { card, state, table } from './parts.js';
+import { redraw } from './problems.js';
+import { ask } from './question.js';
+
+/**
+ * @typedef {{ tenant: string, source: string }} SourceRef
+ * @typedef {{ number: number, addedAt?: string, lastVerifiedAt?: string }} Secret
+ */
+
+const RECENT_MILLIS = 24 * 3_600_000;
+
+/** Members of a cluster tell each other of a secret's later hooks once a minute. */
+const LAG_MILLIS = 65_000;
+
+/**
+ * @param {SourceRef} ref
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<Secret[]>}
+ */
+export async function secretsOf({ tenant, source }, signal) {
+  const { items } = await get(path('tenants', tenant, 'sources', source, 'secrets'), undefined, signal);
+  return items.map((/** @type {object} */ secret, /** @type {number} */ i) => ({ ...secret, number: i + 1 }));
+}
+
+/** @param {Secret} secret */
+export const secretText = ({ addedAt, lastVerifiedAt }) =>
+  `${addedAt ? `Added ${timeText(addedAt)}. ` : ''}${lastVerifiedAt ? `Last verified a hook ${timeText(lastVerifiedAt)}.` : 'Not proved by a hook yet.'}`;
+
+/**
+ * @param {SourceRef} ref
+ * @param {Secret[]} first
+ * @param {boolean} isStored
+ * @param {AbortSignal} signal
+ */
+export function secretsCard(ref, first, isStored, signal) {
+  if (first.length === 0) {
+    return null;
+  }
+  const content = h('div', {});
+  /** @type {{ label: string, cell: (secret: Secret) => unknown }[]} */
+  const columns = [
+    { label: 'Secret', cell: ({ number }) => `Secret ${number}` },
+    { label: 'Added', cell: ({ addedAt }) => (addedAt ? time(addedAt) : isStored ? 'Unknown' : 'Before the node started') },
+    { label: 'Last verified a hook', cell: ({ lastVerifiedAt }) => (lastVerifiedAt ? time(lastVerifiedAt) : state('warn', 'Not proved yet')) },
+  ];
+
+  /** @param {Secret[]} secrets */
+  function draw(secrets) {
+    const notes = [
+      secrets.some(({ lastVerifiedAt }) => !lastVerifiedAt) && 'Only a hook from the provider proves a secret; a test does not.',
+      !isStored && 'For a source of the configuration, this covers only what this node has seen since it started.',
+    ].filter(Boolean);
+    redraw(content, table('Secrets', columns, secrets), notes.length > 0 && h('p', { class: 'pad soft small' }, notes.join(' ')));
+  }
+
+  draw(first);
+  every(5000, signal, async () => draw(await secretsOf(ref, signal)));
+  return card('Secrets', content);
+}
+
+/**
+ * @param {SourceRef} ref
+ * @param {Secret} secret
+ * @param {Secret[]} all
+ * @returns {Promise<string[]>} why it is still needed
+ */
+async function needsOf(ref, { number, addedAt, lastVerifiedAt }, all) {
+  if (addedAt && !lastVerifiedAt) {
+    return [];
+  }
+  const last = Date.parse(lastVerifiedAt ?? '');
+  const isLatest = all.every((other) => !(Date.parse(other.lastVerifiedAt ?? '') > last));
+  const until = lastVerifiedAt && new Date(last + LAG_MILLIS).toISOString();
+  const pages = await Promise.all(['pending', 'dead'].map((state) => get('hooks', { ...ref, state, until, limit: 1 })));
+  return [
+    lastVerifiedAt &&
+      (isLatest || nodeNow() - last < RECENT_MILLIS) &&
+      `Secret ${number} last verified a hook ${timeText(lastVerifiedAt)}. Hooks from a sender that still uses it will fail verification.`,
+    pages.some(({ items }) => items.length > 0) &&
+      `Hooks that secret ${number} may have verified are not delivered yet. Without it their signatures cannot be renewed, so a consumer that checks them may refuse them.`,
+  ].filter((text) => typeof text === 'string');
+}
+
+/**
+ * Asks if senders or waiting hooks need a secret that a save would remove.
+ * @param {SourceRef} ref
+ * @param {number[]} kept the positions of the stored secrets that stay, from 0
+ */
+export async function mayRemoveSecrets(ref, kept) {
+  // A source that is unusable has no times, and must be repairable.
+  const all = await secretsOf(ref).catch((problem) => (problem.status === 404 ? [] : Promise.reject(problem)));
+  const text = (await Promise.all(all.filter((_, i) => !kept.includes(i)).map((secret) => needsOf(ref, secret, all)))).flat();
+  return text.length === 0 || Boolean(await ask({ title: 'Remove or replace a secret that is in use?', text, action: 'Save anyway', danger: true }));
+}

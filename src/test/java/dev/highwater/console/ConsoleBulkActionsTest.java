@@ -1,0 +1,239 @@
+package dev.highwater.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.operator.TestApiClient;
+import dev.highwater.queue.WriterService;
+import dev.highwater.queue.command.WriteCommand;
+import dev.highwater.store.RowKind;
+import dev.highwater.store.codec.HookKeyCodec;
+import dev.highwater.store.codec.MetadataKeyCodec;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Every action on many hooks is previewed, and then runs as a job on what was confirmed. */
+@Tag("full")
+class ConsoleBulkActionsTest extends SharedTabFixture {
+  private static final String TWO_SINKS =
+      """
+      {'type':'none','event-type':{'body':'type'},'sinks':[
+       {'name':'app','type':'http','url':'URL','breaker':{'failures':0}},
+       {'name':'other','type':'http','url':'URL-other'}]}""";
+
+  @Test
+  void discardingAGroupLeavesWhatDiedAfterThePreview() throws Exception {
+    answer("grouped", 410);
+    create("grouped", "'breaker':{'failures':0}");
+    sendUntil("grouped", 10, "dead");
+    browser.go("dead-letters?source=grouped", "customer_id is");
+    browser.pressStartingWith("Discard");
+    browser.awaitText("Discard 10 dead letters?");
+    inspect("discard");
+
+    List<String> later = sendUntil("grouped", 3, "dead");
+    browser.press("Discard");
+
+    browser.press("See its progress");
+    browser.awaitText("10 discarded");
+    assertThat(found("source=grouped&state=dead")).containsExactlyInAnyOrderElementsOf(later);
+    browser.go("dead-letters?source=grouped", "3 dead letters");
+    browser.press("Discard the dead letters of grouped/app");
+    browser.press("Discard");
+    browser.awaitText("3 discarded");
+  }
+
+  @Test
+  void givingUpAGroupLeavesWhatFailedAfterThePreview() throws Exception {
+    answer("failing", 500);
+    create("failing", "'breaker':{'failures':0},'retry':{'delays':['1h']}");
+    List<String> confirmed = sendUntil("failing", 2, "retrying");
+    String group =
+        json("/api/v1/sinks/default/failing/app/failures?state=failing")
+            .at("/items/0/id")
+            .asString();
+    browser.go("hooks?source=failing&sink=app&group=" + group, "Only one group");
+    browser.press("Give up pending");
+    browser.awaitText("Give up 2 deliveries?");
+
+    sendUntil("failing", 1, "retrying");
+    browser.press("Give up");
+
+    browser.awaitText("2 given up");
+    assertThat(found("source=failing&state=dead")).containsExactlyInAnyOrderElementsOf(confirmed);
+  }
+
+  @Test
+  void replayingFailedHooksSparesTheHealthySinkAndIgnoresLaterFailures() throws Exception {
+    AtomicInteger status = answer("mixed", 410);
+    answer("mixed-other", 200);
+    store("mixed", TWO_SINKS);
+    String id = sendUntil("mixed", 1, "dead").getFirst();
+    status.set(200);
+    browser.go("hooks?source=mixed&progress=dead", "Replay results");
+    browser.sourceForm().screenshots("actions");
+
+    browser.press("Replay results");
+    browser.awaitText("Replay 1 delivery?");
+    browser.press("Replay");
+
+    browser.awaitText("mixed, only dead Done");
+    assertThat(json("/api/v1/hooks/" + id).findValuesAsString("replay")).hasSize(1);
+    status.set(500);
+    sendUntil("mixed", 1, "retrying");
+    browser.go("replays", "mixed, only dead Done");
+    assertThat(browser.textOf(".part")).contains("1 of 1 delivered").doesNotContain("pending");
+  }
+
+  @Test
+  void deliveredHooksOfOneTypeAreReplayedToOneSinkByAJobThatCanBeSteered() throws Exception {
+    store("typed", TWO_SINKS);
+    sendUntil("typed", 40, "delivered");
+    String unwanted = send("typed", "{\"type\":\"plan.created\"}");
+    awaitHook(unwanted, "/progress", "delivered");
+    browser.go("hooks?source=typed&progress=delivered&period=24h", "Replay results");
+    browser.write("Event id, event type, hook id or body text", "invoice.paid");
+    browser.write("Sink", "other");
+    browser.press("Search");
+    browser.awaitText("Searched by event type");
+
+    browser.press("Replay results");
+    browser.awaitText("Replay 40 deliveries?");
+    inspect("replay");
+    browser.write("At most per second", "1");
+    browser.press("Replay");
+    browser.press("Pause");
+    browser.awaitText("type invoice.paid");
+    browser.awaitText("Paused");
+    browser.sourceForm().screenshots("jobs");
+    browser.press("Change rate");
+    browser.write("At most per second", "1000");
+    browser.press("Set rate");
+    browser.press("Resume");
+
+    browser.go("replays", "40 of 40 delivered");
+    assertThat(deliveryCounts).containsEntry(unwanted, 2);
+  }
+
+  @Test
+  void theQuarantineIsReleasedAndDeletedInOneActionEach() {
+    String settings =
+        "{'type':'bearer','secrets':['%s'],'on-failure':'quarantine','sinks':[{'name':'app','type':'http','url':'URL'}]}";
+    store("held", settings.formatted("mistyped"));
+    List.of("right", "right", "forged").forEach(this::sendToHeld);
+    String fixed =
+        settings.formatted("right").replace('\'', '"').replace("URL", consumerUrl + "/held");
+    api.call("PUT", SOURCES + "held", fixed, "If-Match", api.get(SOURCES + "held").tag()).is(200);
+    browser.go("quarantine", "Release all");
+    browser.sourceForm().screenshots("quarantine");
+
+    browser.press("Release all of held");
+    browser.awaitText("Release 3 requests?");
+    inspect("release");
+    browser.press("Release");
+    browser.awaitText("2 of 2 delivered · 1 not released");
+    assertThat(json(SOURCES + "held/secrets").at("/items/0").has("lastVerifiedAt")).isTrue();
+
+    browser.go("quarantine", "Delete all");
+    browser.press("Delete all of held");
+    browser.awaitText("Delete 1 request?");
+    sendToHeld("later");
+    browser.press("Delete");
+    browser.awaitText("1 deleted");
+    assertThat(json("/api/v1/quarantine?tenant=default&source=held").path("items")).hasSize(1);
+  }
+
+  @Test
+  void erasureTakesOnlyTheWholeAddress() throws Exception {
+    create("people", "'timeout':'5s'");
+    send("people", "{\"to\":\"ann@example.com\"}");
+    String joann = send("people", "{\"to\":\"joann@example.com\"}");
+    browser.go("hooks?source=people&q=ann@example.com", "Erase hooks");
+
+    browser.press("Erase hooks");
+    inspect("erase-text");
+    browser.press("Preview");
+    browser.awaitText("Erase 1 hook?");
+    inspect("erase");
+    browser.press("Erase");
+
+    browser.awaitText("1 erased");
+    assertThat(browser.text()).doesNotContain("ann@");
+    assertThat(found("source=people")).containsExactly(joann);
+  }
+
+  @Test
+  void aPreviewThatFindsNothingOrIsRefusedCannotBeConfirmed() throws Exception {
+    create("calm", "'timeout':'5s'");
+    sendUntil("calm", 1, "delivered");
+    browser.go("hooks?source=calm", "Discard dead letters");
+    browser.press("Discard dead letters");
+    browser.awaitText("Nothing to discard");
+    assertThat(browser.count("dialog [type=submit]")).isZero();
+
+    browser.go("replays", "New replay");
+    browser.press("New replay");
+    browser.write("Source", "unknown");
+    browser.press("Preview");
+    browser.awaitText("Cannot replay");
+    assertThat(browser.count("dialog [type=submit]")).isZero();
+  }
+
+  @Test
+  void aSearchAndItsPreviewSayFromWhenHooksAreKept() throws Exception {
+    create("aged", "'timeout':'5s'");
+    sendUntil("aged", 1, "delivered");
+    long threeDaysAgo = System.currentTimeMillis() - Duration.ofDays(3).toMillis();
+    var deletion =
+        WriteCommand.Change.put(
+            RowKind.MARKER, MetadataKeyCodec.keptSince(), HookKeyCodec.number(threeDaysAgo));
+    context
+        .getBean(WriterService.class)
+        .execute(WriteCommand.of(List.of(deletion)))
+        .orElseThrow(_ -> new AssertionError("not written"));
+
+    browser.go("hooks?source=aged&period=24h", "Replay results");
+    assertThat(browser.text()).doesNotContain("retention");
+    browser.go("hooks?source=aged&period=7d", "deleted by retention. There is no archive.");
+    browser.press("Replay results");
+    browser.awaitText("Replay 1 delivery?");
+    assertThat(browser.textOf("dialog")).contains("deleted by retention");
+    browser.press("Cancel");
+  }
+
+  private void sendToHeld(String token) {
+    TestApiClient.forPublicPort(URI.create(at("local.server.port")).getPort())
+        .call("POST", "/webhooks/held", "{}", "Authorization", "Bearer " + token)
+        .is(200);
+  }
+
+  private List<String> sendUntil(String source, int hooks, String progress) throws Exception {
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i < hooks; i++) {
+      ids.add(send(source, "{\"type\":\"invoice.paid\"}"));
+    }
+    ids.forEach(id -> awaitHook(id, "/progress", progress));
+    return ids;
+  }
+
+  private List<String> found(String query) {
+    return api.searchHooks(query).findValuesAsString("id");
+  }
+
+  /** Checks the open dialog, at desktop and phone width. */
+  private static void inspect(String name) {
+    await().until(() -> browser.count("dialog[open]") == 1);
+    assertThat(browser.accessibilityViolations()).isEmpty();
+    for (int width : List.of(1280, 390)) {
+      browser.emulateScreen(width, 800);
+      browser.screenshot("dialog-" + name + "-" + width);
+      assertThat(browser.isTooWide()).isFalse();
+    }
+    browser.resetScreen();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.highwater.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.operator.TestApiClient;
+import dev.highwater.testing.AdminTokens;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/**
+ * Forms lose nothing and warn before harm, and pages follow the node without getting in the way.
+ */
+@Tag("full")
+class ConsoleEditingTest extends SharedTabFixture {
+  private static final String SINK = "'sinks':[{'name':'app','type':'http','url':'URL'}]";
+
+  @Test
+  void pastedEventTypesBecomeAListAndOneWithASpaceCanBeChosen() throws Exception {
+    store("pasted", "{'type':'none','event-type':{'body':'type'}," + SINK + "}");
+    send("pasted", "{\"type\":\"Push Hook (v2)\"}");
+    browser.go("sources/default/pasted", "Push Hook (v2)");
+
+    browser.paste("Event types", "invoice.paid charge.refunded\nplan.created\r\ninvoice.paid");
+    browser.run("document.querySelector('[aria-label=\"Known event types\"] input').click()");
+    browser.press("Save");
+
+    browser.awaitText(
+        "event.type in [\"invoice.paid\", \"charge.refunded\", \"plan.created\", \"Push Hook (v2)\"]");
+  }
+
+  @Test
+  void secretsShowTheirUseAndOneThatIsNeededIsRemovedOnlyAfterAWarning() {
+    store("rotated", "{'type':'bearer','secrets':['mistyped','in-use']," + SINK + "}");
+    api.post("/api/v1/sinks/default/rotated/app/pause", null).is(200);
+    TestApiClient.forPublicPort(URI.create(at("local.server.port")).getPort())
+        .call("POST", "/webhooks/rotated", "{}", "Authorization", "Bearer in-use")
+        .is(200);
+    browser.go("sources/default/rotated", "Last verified a hook");
+    assertThat(browser.textOf("[aria-label=Secrets] tbody tr")).contains("Not proved yet");
+    assertThat(browser.textOf("[aria-label=Secrets] tbody tr + tr")).doesNotContain("Not proved");
+    browser.sourceForm().screenshots("secrets");
+
+    browser.press("Remove secret 2");
+    browser.press("Save");
+
+    browser.awaitText("Secret 2 last verified a hook");
+    browser.awaitText("are not delivered yet");
+    browser.press("Cancel");
+    assertThat(json(SOURCES + "rotated/secrets").path("items")).hasSize(2);
+    browser.press("Save");
+    browser.press("Save anyway");
+    browser.awaitText("Saved.");
+    assertThat(json(SOURCES + "rotated/secrets").path("items")).hasSize(1);
+  }
+
+  @Test
+  void leavingAnEditedFormAsksFirst() {
+    create("left", "'timeout':'5s'");
+    browser.go("sources/default/left", "Secrets are never shown");
+    browser.press("← Sources");
+    browser.awaitText("All sources");
+    browser.navigate("sources/default/left");
+    browser.awaitText("Secrets are never shown");
+    browser.write("Sink name", "renamed");
+
+    browser.press("← Sources");
+    browser.awaitText("Leave without saving?");
+    browser.press("Cancel");
+
+    await().until(() -> browser.address().endsWith("#/sources/default/left"));
+    browser.press("Edit as JSON");
+    assertThat(browser.textOf("main h1")).isEqualTo("left");
+    browser.press("← Sources");
+    browser.press("Discard changes");
+    browser.awaitText("All sources");
+  }
+
+  @Test
+  void removingWhatHooksWaitForIsExplainedInTheConsolesWords() throws Exception {
+    for (String source : List.of("renamed", "deleted")) {
+      create(source, "'timeout':'5s'");
+      api.post("/api/v1/sinks/default/" + source + "/app/pause", null).is(200);
+      send(source, "{}");
+    }
+
+    browser.go("sources/default/deleted", "Secrets are never shown");
+    browser.press("Delete");
+    browser.press("Delete");
+    browser.awaitText("1 delivery waits for its sinks.");
+    assertThat(browser.text()).doesNotContain("backlog=");
+    browser.press("Delete and dead-letter them");
+    browser.awaitText("become dead letters, which you can replay or discard");
+
+    browser.go("sources/default/renamed", "Secrets are never shown");
+    browser.write("Sink name", "other");
+    browser.write("URL", consumerUrl + "/renamed");
+    browser.press("Save");
+    browser.awaitText("1 delivery waits for a sink that you removed or renamed.");
+    browser.press("Save and dead-letter them");
+    browser.awaitText("become dead letters, which you can replay or discard");
+  }
+
+  @Test
+  void aLongListAndAnOpenHookFollowTheNode() throws Exception {
+    answer("long", 410);
+    create("long", "'breaker':{'failures':0}");
+    List<String> ids = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      ids.add(send("long", "{}"));
+    }
+    ids.forEach(id -> awaitHook(id, "/state", "dead"));
+    browser.go("dead-letters?source=long", "Show more");
+    browser.press("Show more");
+    await().until(() -> browser.count("tbody tr") == 60);
+
+    api.delete("/api/v1/dead-letters/" + ids.getFirst()).is(200);
+    await().until(() -> browser.count("tbody tr") == 59);
+
+    browser.go("hooks/" + ids.getLast() + "?source=long", "Copy id");
+    api.delete("/api/v1/hooks/" + ids.getLast()).is(200);
+    browser.awaitText("Hook not found");
+    assertThat(browser.count("a[data-key='%s']".formatted(ids.getLast()))).isZero();
+  }
+
+  @Test
+  void aClickIsNotLostToARefresh() {
+    create("pressed", "'timeout':'5s'");
+    browser.go("sinks?name=pressed/app", "Pause");
+    browser.run(
+        """
+        const realFetch = fetch;
+        window.fetch = async (url, options) => {
+          const response = await realFetch(url, options);
+          const json = response.json.bind(response);
+          // Marks the page once the console has had a turn to draw what it got.
+          response.json = () => json().finally(() => setTimeout(() => {
+            document.body.toggleAttribute('data-refreshed', url.pathname.endsWith('/sinks') || 'refreshed' in document.body.dataset);
+          }));
+          return response;
+        };
+        addEventListener('pointerdown', () => delete document.body.dataset.refreshed);
+        """);
+
+    browser.pressSlowly(
+        "Pause pressed/app", () -> await().until(() -> browser.count("[data-refreshed]") == 1));
+
+    browser.awaitText("Pause pressed/app?");
+  }
+
+  @Test
+  void theShareDeliveredCountsAReplayedDeadLetterButNotADiscardedOne() throws Exception {
+    AtomicInteger status = answer("share", 410);
+    create("share", "'breaker':{'failures':0}");
+    String replayed = send("share", "{}");
+    String discarded = send("share", "{}");
+    List.of(replayed, discarded).forEach(id -> awaitHook(id, "/state", "dead"));
+    status.set(200);
+    api.post("/api/v1/hooks/" + replayed + "/retry?sink=app", null).is(202);
+    api.delete("/api/v1/dead-letters/" + discarded).is(200);
+    browser.go("?source=share", "1 of 2 · 1 dead-lettered");
+
+    browser.go("hooks/" + discarded, "was discarded or has expired");
+    browser.press("Replay to app");
+    browser.press("Replay");
+
+    awaitHook(discarded, "/state", "delivered");
+    browser.go("?source=share", "100% 2 of 2");
+  }
+
+  @Test
+  void theRangeOfTimesFitsAPhoneAndAnEmptyListNamesItsFilter() {
+    browser.go("hooks?period=own&since=2020-01-01T10:00&until=2020-01-02T10:00", "No hooks match");
+    browser.emulateScreen(360, 800);
+    browser.screenshot("range-360");
+    browser.run(
+        """
+        document.querySelectorAll('[type=datetime-local]').forEach((input) => {
+          const room = input.offsetWidth;
+          input.style.width = 'max-content';
+          input.toggleAttribute('data-fits', input.offsetWidth <= room && room <= input.parentElement.offsetWidth);
+        });""");
+    browser.resetScreen();
+    assertThat(browser.count("[data-fits]")).isEqualTo(2);
+
+    browser.go("rejections?source=quiet", "No recent rejections for quiet.");
+  }
+
+  @Test
+  void escapeDoesNotCloseTheSignIn() {
+    browser.go("settings", "Sign out");
+    browser.press("Sign out");
+    browser.awaitText("This node requires a token");
+
+    for (int i = 0; i < 3; i++) {
+      browser.key(Keys.ESCAPE);
+    }
+
+    assertThat(browser.count("dialog[open]")).isOne();
+    browser.write("Token", String.valueOf(AdminTokens.of(URI.create(operatorUrl()).getPort())));
+    browser.press("Sign in");
+    browser.awaitText("Sign out");
+  }
+}
