@@ -233,6 +233,40 @@ public abstract class SelectionConformance extends OperatorConformance {
   }
 
   @Test
+  protected void anErasureOfDeliveredHooksLeavesOneWhoseLastSinkGotItAfterThePreview() {
+    defineBoth();
+    events(1, "paid", "delivered");
+    consumer.respondWith(source, 500);
+    String late = events(1, "paid", "dead").getFirst();
+    consumer.respondWith(source, 204);
+    events(1, "paid", "delivered");
+    String request = "'action':'erase','selection':{" + own + ",'state':'delivered'}";
+
+    JsonNode preview = preview(request);
+    assertThat(preview.path("hooks").asInt()).isEqualTo(2);
+    a.post("/api/v1/hooks/" + late + "/redeliver?sink=out", null).is(202);
+    awaitState(a, late, "delivered");
+
+    assertThat(finish(request, preview).path("due").asInt()).isEqualTo(2);
+    assertThat(ids(b, "hooks?source=" + source)).containsExactly(late);
+  }
+
+  @Test
+  protected void anErasureOfANumberLeavesHooksThatHaveItOnlyInATimeOfDay() {
+    define(UNSIGNED, "out");
+    List<String> wanted =
+        List.of(
+            send(0, "{\"customer\":17,\"at\":\"2026-03-04T09:17:00Z\"}"),
+            send(0, "{\"key\":\"customer:17\"}"));
+    send(0, "{\"customer\":5,\"at\":\"2026-03-04T09:17:00Z\"}");
+    send(0, "{\"customer\":6,\"at\":\"2026-03-04 17:05:17\"}");
+
+    JsonNode preview = preview("'action':'erase','matching':'17','selection':{" + own + "}");
+
+    assertThat(preview.path("examples").findValuesAsString("id")).hasSameElementsAs(wanted);
+  }
+
+  @Test
   protected void anActionOnASourceThatSeveralTenantsHaveIsRefused() {
     define(UNSIGNED, "out");
     define(new SourceRef("acme", source), UNSIGNED, "out");

@@ -183,7 +183,17 @@ final class JobCriteria {
   }
 
   private boolean isInRange(HookSummary hook) {
-    return job.kind() == ReplayJob.Kind.DEAD_LETTERS || hook.receivedAt() <= job.to();
+    return job.kind() == ReplayJob.Kind.DEAD_LETTERS
+        || (hook.receivedAt() <= job.to() && !finishedAfterPreview(hook));
+  }
+
+  /** A hook takes a finished state, such as delivered, only when its last delivery ends. */
+  private boolean finishedAfterPreview(HookSummary hook) {
+    return search != null
+        && query.state() != null
+        && query.state() != AggregateDeliveryStatus.DEAD
+        && query.state() != AggregateDeliveryStatus.PENDING
+        && hook.deliveries().sinks().stream().anyMatch(one -> one.changedAt() > search.asOf());
   }
 
   /** Whether the delivery is in the selected state, and was so at the preview. */

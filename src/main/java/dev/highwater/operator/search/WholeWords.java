@@ -39,6 +39,10 @@ final class WholeWords {
 
   private static final int MAX_JOINT = 8;
 
+  /** The hours, minutes or seconds of a time. Any other colon separates, as in {@code user:17}. */
+  private static final Pattern PART_OF_TIME =
+      Pattern.compile("(?<=\\d\\d:)\\d\\d|\\d\\d(?=:\\d\\d)");
+
   private final String wanted;
   private final BodyText anywhere;
 
@@ -89,7 +93,12 @@ final class WholeWords {
   private boolean isWholeIn(String text) {
     for (int at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
       if (!JOINED_BEFORE.matcher(text).region(Math.max(0, at - MAX_JOINT), at).find()
-          && !JOINED_AFTER.matcher(text).region(at + wanted.length(), text.length()).lookingAt()) {
+          && !JOINED_AFTER.matcher(text).region(at + wanted.length(), text.length()).lookingAt()
+          && !PART_OF_TIME
+              .matcher(text)
+              .region(at, at + wanted.length())
+              .useTransparentBounds(true)
+              .matches()) {
         return true;
       }
     }
