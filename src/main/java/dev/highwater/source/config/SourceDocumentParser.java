@@ -83,9 +83,7 @@ public final class SourceDocumentParser {
   /** An empty document yields the defaults. */
   private static <T extends Record> T bind(Map<String, Object> document, Class<T> type) {
     var reader = new SourceSettingsReader<>(ROOT, type);
-    new TreeMap<>(document)
-        .forEach(
-            (key, value) -> reader.add(SourceSettingsReader.keyOf(type, key), value.toString()));
+    new TreeMap<>(document).forEach((key, value) -> reader.addFromDocument(key, value.toString()));
     return reader.bind();
   }
 

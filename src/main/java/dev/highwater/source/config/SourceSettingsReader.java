@@ -58,6 +58,10 @@ final class SourceSettingsReader<T extends Record> {
       Pattern.compile(
           "(?s)(?!sinks\\[)(?![\\w.-]*+(?:\\[\\d+][\\w.-]*+)*+$).*|sinks\\[\\d+]\\.(?:basic|oauth2)[\\w.-]*\\[\\d+]");
 
+  /** It also skips a name that is empty or has only dashes, as that of a comment in JSON may be. */
+  private static final Pattern NAMELESS = Pattern.compile("(?s)(?:.*\\.)?[_-]++|.*\\[]");
+
+  private static final String NO_EFFECT = "is not a known setting, and has no effect";
   private static final Set<String> NO_DEDUPE = Set.of("none", "off", "false", "no");
   private static final String COMMA =
       "has a comma; write a list, in brackets or with an index for each entry: [0], [1]";
@@ -91,6 +95,15 @@ final class SourceSettingsReader<T extends Record> {
         : key;
   }
 
+  /** Takes one value of a document, under its key as flattened. */
+  void addFromDocument(String written, String value) {
+    if (NAMELESS.matcher(written).matches()) {
+      report(written, NO_EFFECT);
+    } else {
+      add(keyOf(type, written), value);
+    }
+  }
+
   /** Takes one value, with its placeholders expanded. */
   void add(SettingKey key, String value) {
     String name = key.text();
@@ -98,7 +111,7 @@ final class SourceSettingsReader<T extends Record> {
     if (SettingFlaws.isLoadingStoredSource()
         && (setting == null || !(setting.map() || setting.list()))
         && SKIPPED.matcher(name).matches()) {
-      report(name, "is not a known setting, and has no effect");
+      report(name, NO_EFFECT);
       return;
     }
     if (key.isRespelled() && setting != null) {

@@ -96,7 +96,17 @@ class ReleasedSinkSyntaxTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"[response.status]", "response[status ]", "[max-body$]"})
+  @CsvSource({
+    "[response.status]",
+    "response[status ]",
+    "[max-body$]",
+    "_",
+    "[]",
+    "response.--",
+    "response[]",
+    "sinks[0]._",
+    "sinks[0].headers._"
+  })
   void aNameThatTheReleaseSkippedIsRefusedButAStoredSourceLoadsWithoutIt(String key) {
     Supplier<Source> source = () -> SourceFixture.parse(SourceRef.of("a"), Map.of(key, "299"));
     Source without = SourceFixture.parse(SourceRef.of("a"), Map.of());
@@ -106,8 +116,8 @@ class ReleasedSinkSyntaxTest {
     assertThat(
             SettingFlaws.<Source, RuntimeException>collect(
                 (_, problem) -> flaws.add(problem), source::get))
-        .extracting(Source::maxBody, one -> one.success().status())
-        .containsExactly(without.maxBody(), without.success().status());
+        .extracting(Source::maxBody, one -> one.success().status(), Source::sinks)
+        .containsExactly(without.maxBody(), without.success().status(), without.sinks());
     assertThat(flaws).containsExactly("is not a known setting, and has no effect");
   }
 
