@@ -236,7 +236,8 @@ class JoinDrainAndLeaveTest {
                     EnvelopeIds.of(HookId.parse(part)).toString()));
     assertEnvelopeIsKnown(a);
     assertThat(ids("hooks?state=dead")).containsExactlyInAnyOrderElementsOf(dead);
-    assertThat(ids("hooks?state=delivered")).containsExactly(delivered, part);
+    assertThat(ids("hooks?state=delivered")).containsExactly(delivered);
+    assertThat(ids("hooks?state=filtered")).containsExactly(part);
     assertThat(ids("quarantine")).containsExactly(quarantined);
     assertThat(a.api().get("/api/v1/hooks/" + dead.getLast()).body()).contains("503");
     assertThat(a.api().get("/api/v1/audit").body()).contains(STORED_SOURCE);

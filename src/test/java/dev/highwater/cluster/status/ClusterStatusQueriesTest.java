@@ -98,7 +98,7 @@ class ClusterStatusQueriesTest {
   void reportsArePublishedAgainAfterALossAndEndWithTheMembership() throws StoreException {
     var one = new MemberReportTable<>(database, "node", NodeReport.class);
     var two = new MemberReportTable<>(database, "node", NodeReport.class);
-    var busy = new NodeReport(false, false, 9, 0, 0, 0, 0, null, null, "1.0.0");
+    var busy = new NodeReport(false, false, 9, 0, 0, 0, 0, null, null, "");
     one.exchange(1, busy);
     rows.execute("TRUNCATE hw_report");
     one.exchange(1, busy);
