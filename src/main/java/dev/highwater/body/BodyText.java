@@ -26,6 +26,11 @@ public final class BodyText {
     return new String(text.bytes(), text.start(), text.length(), text.charset());
   }
 
+  /** Whether all bytes are characters of its charset. */
+  public boolean isWellFormed() {
+    return text.isWellFormed();
+  }
+
   /** A parser with the tolerance and limits of filters. */
   public JsonParser jsonParser() {
     return text.parser(JsonDocument.LENIENT, text.trimmedEnd());

@@ -128,6 +128,10 @@ public record BytesWithCharset(byte[] bytes, int start, Charset charset) {
     return firstVisibleByte() == '{' || looksLikeJsonArray();
   }
 
+  public boolean looksLikeXml() {
+    return firstVisibleByte() == '<';
+  }
+
   boolean looksLikeJsonArray() {
     return firstVisibleByte() == '[' && !startsWithNumberedField();
   }

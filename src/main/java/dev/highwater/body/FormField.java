@@ -136,6 +136,14 @@ public final class FormField {
     return decoder.get().charset();
   }
 
+  /** Whether its name or value has bytes outside its charset, or it is too large to check. */
+  public boolean mayHaveMalformedBytes() {
+    return nameBytes + valueBytes > MAX_SELECTED_BYTES
+        // The name of a multipart field has been decoded already.
+        || wholeName().indexOf('\uFFFD') >= 0
+        || !decoder.get().isWellFormed();
+  }
+
   public BodyText text() {
     return new BodyText(document().text());
   }

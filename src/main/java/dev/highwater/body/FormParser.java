@@ -68,7 +68,7 @@ public final class FormParser {
     int end = body.trimmedEnd();
     if (isUrlEncoded(contentType)) {
       int line = indexOf(body.bytes(), '\n', body.start(), end);
-      return body.firstVisibleByte() != '<'
+      return !body.looksLikeXml()
           && !FURTHER_FORM.matcher(new Latin1View(body.bytes(), line, end - line)).find();
     }
     int from = Math.max(0, end - MAX_PART_HEADER_BYTES);

@@ -55,6 +55,7 @@ public final class LazyDecodedBody implements BodyValues {
   private @Nullable BodyClaims claims;
   private boolean isPrefix;
   private boolean neededMore;
+  private @Nullable Boolean mayHaveMalformedBytes;
   private long eventsRead;
   private byte @Nullable [] sha256;
 
@@ -333,6 +334,18 @@ public final class LazyDecodedBody implements BodyValues {
       case Form(var fields, var text) -> fields.size() > MAX_FIELDS ? null : new BodyText(text);
       case Opaque() -> null;
     };
+  }
+
+  /** False if all of its {@link #content} and its form's fields can be decoded. */
+  public boolean mayHaveMalformedBytes() {
+    if (mayHaveMalformedBytes == null) {
+      BodyText text = content();
+      mayHaveMalformedBytes =
+          lenient() instanceof Form(var fields, _)
+              ? fields.stream().anyMatch(FormField::mayHaveMalformedBytes)
+              : text != null && !text.isWellFormed();
+    }
+    return mayHaveMalformedBytes;
   }
 
   /** Whether reading it can take long: it has over 64 KiB as received or when decompressed. */

@@ -49,10 +49,21 @@ final class BodyValueReader {
     return text;
   }
 
+  /**
+   * Fails if a needed text has U+FFFD, which stands for bytes that could not be decoded. Call it
+   * only where there are such bytes, because a sender may also write that character.
+   */
+  static void requireDecoded(Object value, FieldSelection wanted) {
+    if (wanted.reaches(text -> text.indexOf('\uFFFD') >= 0, value)) {
+      throw new EvaluationAbort("it reads text with bytes that are not in the request's charset");
+    }
+  }
+
   /** Reads JSON that an expression found inside a value. */
   static Object parse(byte[] text) {
-    Object value = new BodyValueReader().json(BodyText.ofUtf8(text), FieldSelection.everything());
-    if (value == null) {
+    BodyText utf8 = BodyText.ofUtf8(text);
+    Object value = new BodyValueReader().json(utf8, FieldSelection.everything());
+    if (value == null || !utf8.isWellFormed()) {
       throw new IllegalArgumentException("not JSON");
     }
     return value;
@@ -85,12 +96,19 @@ final class BodyValueReader {
       }
     }
     if (hasPayload) {
-      return others.isEmpty()
-          ? members
-          : new FormPayload(members, others, field -> string(field.text()));
+      return others.isEmpty() ? members : new FormPayload(members, others, this::besidePayload);
     }
     others.forEach((name, field) -> members.put(name, string(field.text())));
     return members;
+  }
+
+  /** Checked on use, because such a field is not among the entries of its map. */
+  private String besidePayload(FormField field) {
+    String value = string(field.text());
+    if (field.mayHaveMalformedBytes()) {
+      requireDecoded(value, FieldSelection.everything());
+    }
+    return value;
   }
 
   private static boolean repeatsListName(List<FormField> fields) {

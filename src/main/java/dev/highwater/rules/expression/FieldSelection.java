@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -150,22 +151,27 @@ final class FieldSelection {
 
   /** Whether a text or name that is needed of an envelope's value was masked. */
   boolean reachesMaskIn(Object value) {
+    return reaches(MaskedEnvelope::hasMask, value);
+  }
+
+  /** Whether a text or name that is needed of the value has the flaw. */
+  boolean reaches(Predicate<String> flaw, Object value) {
     FieldSelection each = ofItems();
     return switch (value) {
-      case String text -> needsText() && MaskedEnvelope.hasMask(text);
-      case List<?> list -> each != null && list.stream().anyMatch(each::reachesMaskIn);
-      case Map<?, ?> object -> reachesMaskInMembers(object);
+      case String text -> needsText() && flaw.test(text);
+      case List<?> list -> each != null && list.stream().anyMatch(item -> each.reaches(flaw, item));
+      case Map<?, ?> object -> reachesInMembers(flaw, object);
       default -> false;
     };
   }
 
-  private boolean reachesMaskInMembers(Map<?, ?> object) {
+  private boolean reachesInMembers(Predicate<String> flaw, Map<?, ?> object) {
     boolean needsNames = needsText() || !object.keySet().containsAll(fields.keySet());
     for (Map.Entry<?, ?> member : object.entrySet()) {
       String name = String.valueOf(member.getKey());
       FieldSelection inner = of(name);
-      if ((needsNames && MaskedEnvelope.hasMask(name))
-          || (inner != null && inner.reachesMaskIn(member.getValue()))) {
+      if ((needsNames && flaw.test(name))
+          || (inner != null && inner.reaches(flaw, member.getValue()))) {
         return true;
       }
     }

@@ -53,7 +53,7 @@ final class HookVariables {
           case "body" -> body(tree.bodyFields());
           case "envelope" -> envelope(tree.envelopeFields());
           case "headers" -> shared.computeIfAbsent(name, _ -> headers());
-          case "query" -> shared.computeIfAbsent(name, _ -> query());
+          case "query" -> query(tree.queryFields());
           case "event" -> event();
           default -> null;
         });
@@ -94,6 +94,15 @@ final class HookVariables {
   }
 
   private Object body(FieldSelection wanted) {
+    Object value = readBody(wanted);
+    if (body.mayHaveMalformedBytes()) {
+      bytesRead.accept(Math.min(MAX_SHARED_BYTES, BodyValueReader.text(body).length()));
+      BodyValueReader.requireDecoded(value, wanted);
+    }
+    return value;
+  }
+
+  private Object readBody(FieldSelection wanted) {
     BodyText text = body.content();
     if (text == null || text.length() <= MAX_SHARED_BYTES) {
       return shared.computeIfAbsent(
@@ -123,7 +132,20 @@ final class HookVariables {
     return headers;
   }
 
-  private Map<String, String> query() {
+  private Object query(FieldSelection wanted) {
+    Object query = shared.computeIfAbsent("query", _ -> readQuery());
+    if (shared.computeIfAbsent("isQueryMalformed", _ -> isQueryMalformed()).equals(true)) {
+      BodyValueReader.requireDecoded(query, wanted);
+    }
+    return query;
+  }
+
+  private boolean isQueryMalformed() {
+    return FormField.ofQueryInNamedCharset(hook.target()).stream()
+        .anyMatch(FormField::mayHaveMalformedBytes);
+  }
+
+  private Map<String, String> readQuery() {
     Map<String, String> query = new LinkedHashMap<>();
     for (FormField field : FormField.ofQueryInNamedCharset(hook.target())) {
       query.putIfAbsent(field.name(), field.value());

@@ -20,6 +20,7 @@ final class SyntaxTree {
 
   private final FieldSelection bodyFields = new FieldSelection();
   private final FieldSelection envelopeFields = new FieldSelection();
+  private final FieldSelection queryFields = new FieldSelection();
   private final FieldSelection responseFields = new FieldSelection();
 
   SyntaxTree(CelAbstractSyntaxTree ast) {
@@ -33,6 +34,8 @@ final class SyntaxTree {
         bodyFields.addUseOf(node, this);
       } else if (node.isVariable("envelope")) {
         envelopeFields.addUseOf(node, this);
+      } else if (node.isVariable("query")) {
+        queryFields.addUseOf(node, this);
       } else if (node.isVariable(ResponseInput.VARIABLE)) {
         responseFields.addUseOf(node, this);
       } else if (ast.isChecked() && node.function().equals("matches")) {
@@ -100,6 +103,11 @@ final class SyntaxTree {
   /** The enclosing fields that the expression can reach. */
   FieldSelection envelopeFields() {
     return envelopeFields;
+  }
+
+  /** The parameters that the expression can reach. */
+  FieldSelection queryFields() {
+    return queryFields;
   }
 
   /** The parts of the response that the expression can reach. */
