@@ -120,7 +120,10 @@ public final class RequestTokens {
     return hook.target().indexOf('?') >= 0 || HookPath.tokenOf(hook) != null;
   }
 
-  /** A scheme may send its token in hex or Base64, and the body repeat it as text. */
+  /**
+   * A scheme may send its token percent-encoded, in hex or in Base64, and the body repeat it as
+   * text.
+   */
   public static Stream<String> withDecoded(String token) {
     byte[] bytes = {};
     if (HEX.matcher(token).matches()) {
@@ -130,9 +133,12 @@ public final class RequestTokens {
     }
     // Of a Basic login, the user's name stays readable.
     String text = ConfiguredSecrets.secretHalfOf(new String(bytes, ISO_8859_1));
-    return text.length() >= ConfiguredSecrets.MIN_LENGTH
-            && text.chars().allMatch(c -> c >= ' ' && c <= '~')
-        ? Stream.of(token, text)
+    String decoded =
+        bytes.length > 0 && text.chars().allMatch(c -> c >= ' ' && c <= '~')
+            ? text
+            : SecretText.decode(token);
+    return decoded.length() >= ConfiguredSecrets.MIN_LENGTH && !decoded.equals(token)
+        ? Stream.of(token, decoded)
         : Stream.of(token);
   }
 

@@ -314,11 +314,14 @@ public final class MaskedBody {
     values.addAll(HookPart.secretsOf(hook.headers()));
     spans.addCopiesInAnySpelling(values);
     spans.addEncodedCopies(values);
+    // In a format that has no paths, the secret may be anywhere.
+    boolean isUnlocated =
+        text.looksLikeXml() || (spans.isEmpty() && form == null && !text.looksLikeJson());
+    if (spans.isWithheld() || (failed && isUnlocated)) {
+      return new MaskedBody(fields, hook, Extent.WHOLE, new byte[0], values);
+    }
     if (spans.isEmpty()) {
       return unchanged(fields, hook);
-    }
-    if (spans.isWithheld()) {
-      return new MaskedBody(fields, hook, Extent.WHOLE, new byte[0], values);
     }
     byte[] masked = converts ? new String(spans.masked(), UTF_8).getBytes(charset) : spans.masked();
     return new MaskedBody(fields, hook, Extent.VALUES, masked, values);
@@ -378,7 +381,11 @@ public final class MaskedBody {
    * Masks the body's secrets and tokens in a consumer's text, which may quote them in any format.
    */
   public String maskQuoted(String text, boolean isCutOff) {
-    List<String> tokens = RequestTokens.of(hook);
+    // Parts of a secret are masked too, and the stand-in starts like Highwater's own headers.
+    List<String> tokens =
+        RequestTokens.of(hook).stream()
+            .filter(token -> !token.equals(RequestSecrets.STAND_IN))
+            .toList();
     if (fields.isEmpty() && tokens.isEmpty()) {
       return text;
     }

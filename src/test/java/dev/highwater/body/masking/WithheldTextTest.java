@@ -8,6 +8,8 @@ import dev.highwater.body.LazyDecodedBody;
 import dev.highwater.body.PathSteps;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.VerificationStatus;
+import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.redaction.RequestTokens;
 import dev.highwater.redaction.TokenMasker;
 import dev.highwater.rules.expression.ExpressionFixtures;
@@ -114,6 +116,60 @@ class WithheldTextTest {
       assertThat(MaskedBody.mayRepeat(List.of("a-token-of-some-length"), hook)).isTrue();
       assertThat(body.without(List.of()).encoded()).isSameAs(hook.body());
     }
+  }
+
+  @Test
+  void aFailedRequestIsWithheldIfItsSecretCannotBeLocated() {
+    for (String type : List.of("text/xml", "text/plain", "application/x-www-form-urlencoded")) {
+      for (String body :
+          List.of(
+              "<token>Zq7Lm-Pk8Vt</token>",
+              "<a token='other'><n:token><![CDATA[Zq7Lm-Pk8Vt]]></n:token></a>")) {
+        assertThat(failed(body, type).extent()).as(body).isEqualTo(MaskedBody.Extent.WHOLE);
+      }
+    }
+    assertThat(failed("Zq7Lm-Pk8Vt", "text/plain").extent()).isEqualTo(MaskedBody.Extent.WHOLE);
+    assertThat(failed("{\"a\":1}", "text/plain").extent()).isEqualTo(MaskedBody.Extent.NONE);
+  }
+
+  @Test
+  void aHeadersTokenWithAnEscapeIsMaskedWhereTheBodyHasItDecoded() {
+    Hook.Content hook =
+        hook(
+            "{\"a\":\"Zq7Lm/Pk8Vt+N4xw\"}".getBytes(UTF_8),
+            "authorization",
+            "Bearer Zq7Lm%2FPk8Vt%2BN4xw");
+    List<String> tokens = RequestTokens.of(hook);
+
+    assertThat(MaskedBody.of(Set.of(), hook).without(tokens).encoded())
+        .asString(UTF_8)
+        .isEqualTo("{\"a\":\"(hidden)\"}");
+    assertThat(MaskedBody.mayRepeat(tokens, hook)).isTrue();
+  }
+
+  @Test
+  void theStandInOfARemovedCredentialHidesNothingInAResponse() {
+    Hook.Content hook = hook("{}".getBytes(UTF_8), "authorization", RequestSecrets.STAND_IN);
+
+    assertThat(MaskedBody.of(Set.of(), hook).maskQuoted("highwater-received-at: 1", false))
+        .isEqualTo("highwater-received-at: 1");
+  }
+
+  private static MaskedBody failed(String body, String type) {
+    Hook.Content sent = hook(body.getBytes(UTF_8), "content-type", type);
+    return MaskedBody.of(
+        Set.of("token"),
+        new Hook.Content(
+            sent.id(),
+            sent.source(),
+            sent.method(),
+            sent.target(),
+            sent.headers(),
+            sent.body(),
+            0,
+            VerificationStatus.FAILED,
+            "",
+            null));
   }
 
   private static String secret(Random random) {
