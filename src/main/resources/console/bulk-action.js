@@ -28,12 +28,18 @@ const ACTIONS = {
     effect: 'They become dead letters, which are listed as a problem until you replay or discard them. Hooks that wait behind them go ahead.',
     danger: true,
   },
-  discard: { verb: 'Discard', unit: ['dead letter', 'dead letters'], rate: 1000, effect: 'They will not be delivered. This cannot be undone.', danger: true },
+  discard: {
+    verb: 'Discard',
+    unit: ['dead letter', 'dead letters'],
+    rate: 1000,
+    effect: 'They and their attempts are removed. While their hooks are stored, you can still replay them from the tab Discarded under Hooks.',
+    danger: true,
+  },
   erase: {
     verb: 'Erase',
     unit: ['hook', 'hooks'],
     rate: 1000,
-    effect: 'Their pending deliveries are cancelled. This cannot be undone. Copies held by consumers, backups and the archive are not affected.',
+    effect: 'Their pending deliveries are cancelled. This cannot be undone. Copies held by consumers, backups, the archive and the quarantine are not affected.',
     danger: true,
   },
   release: {

@@ -82,7 +82,7 @@ export function insist(dialog) {
  * With "prepare" nothing can be confirmed until that has given the "title" and the "content". If it
  * also gives "tells", or fails, the dialog can only be closed.
  */
-export function ask({ title, text, fields = [], action, danger, act, tells, mustAnswer, prepare = undefined }) {
+export function ask({ title, text, fields = [], action, danger, act, tells, mustAnswer, prepare = undefined, decline = 'Cancel' }) {
   return new Promise((resolve) => {
     const wrong = h('p', { class: 'wrong', role: 'alert' });
     const go = h(
@@ -91,7 +91,7 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
       action,
     );
     const heading = h('h2', { id: 'question', 'aria-live': prepare && 'polite' }, title);
-    const out = h('button', { class: 'button', type: 'button', onclick: cancel }, 'Cancel');
+    const out = h('button', { class: 'button', type: 'button', onclick: cancel }, decline);
     const form = h(
       'form',
       { novalidate: false, onsubmit: submit },
@@ -160,7 +160,7 @@ export function ask({ title, text, fields = [], action, danger, act, tells, must
         heading.textContent = found.title;
         wrong.before(...h('div', {}, found.content, !found.tells && fields.map(field)).children);
         if (!found.tells) {
-          out.textContent = 'Cancel';
+          out.textContent = decline;
           out.after(go);
         }
       } catch (problem) {

@@ -24,7 +24,7 @@ export function eraseButton({ id, seq }) {
       const batch = id ? await batchOf(id) : null;
       const confirmed = await ask({
         title: 'Permanently erase this hook?',
-        text: `${batch ? batchWarning(batch) : ''}Pending deliveries are cancelled. The next clean-up removes its body and headers from the files of this node; its id and size remain for a while. Copies held by consumers, backups and the archive are not affected.`,
+        text: `${batch ? batchWarning(batch) : ''}Pending deliveries are cancelled. The next clean-up removes its body and headers from the files of this node; its id and size remain for a while. Copies held by consumers, backups, the archive and the quarantine are not affected.`,
         action: batch ? 'Erase the whole batch' : 'Erase permanently',
         danger: true,
         tells: false,

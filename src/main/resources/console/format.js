@@ -7,6 +7,7 @@ const short = new Intl.NumberFormat('en', { notation: 'compact', maximumFraction
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
 const minutes = new Intl.DateTimeFormat(undefined, { timeStyle: 'short', hourCycle: 'h23' });
 const day = new Intl.DateTimeFormat('en', { month: 'short', day: 'numeric' });
+const dayAndYear = new Intl.DateTimeFormat('en', { dateStyle: 'medium' });
 const full = new Intl.DateTimeFormat('en', { dateStyle: 'full', timeStyle: 'long' });
 
 export const number = (value) => whole.format(value);
@@ -64,10 +65,11 @@ export function span(milliseconds) {
 /** 14:03 */
 export const hourOf = (milliseconds) => minutes.format(milliseconds);
 
-/** 14:03:22 today, and with its day before. */
+/** 14:03:22 today, with its day on other days, and with its year in other years. */
 export function timeText(value) {
   const date = new Date(value);
-  return isToday(date) ? clock.format(date) : `${day.format(date)}, ${minutes.format(date)}`;
+  const days = date.getFullYear() === new Date().getFullYear() ? day : dayAndYear;
+  return isToday(date) ? clock.format(date) : `${days.format(date)}, ${minutes.format(date)}`;
 }
 
 function isToday(date) {

@@ -89,6 +89,8 @@ export function actionButtons(criteria, isFiltered) {
  */
 async function erase({ q, ...rest }) {
   const isNarrow = Object.entries(rest).some(([name, value]) => value && !['tenant', 'source'].includes(name));
+  const required = Boolean(q) || !isNarrow;
+  const need = required ? `Required${q ? '' : ', unless you first narrow the search, such as by time or event type'}.` : 'Leave it empty to erase all of these hooks.';
   const wish = await ask({
     title: 'Erase hooks',
     text: `Looks among the hooks of ${selectionText(rest)}. You will see what was found before anything is erased.`,
@@ -97,8 +99,8 @@ async function erase({ q, ...rest }) {
         name: 'matching',
         label: 'Address, number or word',
         value: q,
-        required: Boolean(q) || !isNarrow,
-        hint: 'It must be in the body as a whole: ann@example.com does not find joann@example.com.',
+        required,
+        hint: `${need} It must be in the body as a whole: ann@example.com does not find joann@example.com.`,
       },
       ...(rest.tenant ? [] : [{ name: 'tenant', label: 'Tenant', value: 'default', required: true }]),
       { name: 'wholeBatch', type: 'checkbox', label: 'Also erase hooks that hold other events too' },

@@ -5,7 +5,7 @@ import { previewAndStart, rateField } from './bulk-action.js';
 import { ask, say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { count, number, span, time } from './format.js';
-import { filteredPage, sourceName } from './names.js';
+import { filteredPage } from './names.js';
 import { every } from './node.js';
 import { refOf, sinceOf } from './hook-filters.js';
 import { button, empty, head, pages, state, track } from './parts.js';
@@ -20,7 +20,8 @@ const actions = {
   replay: { title: 'Replay' },
   'give-up': { title: 'Give up deliveries', done: 'given up' },
   discard: { title: 'Discard dead letters', done: 'discarded' },
-  erase: { title: 'Erase hooks', done: 'erased' },
+  // The node does not tell whether an erasure had a text, so the title must not read as the whole source.
+  erase: { title: 'Erase the matches among the hooks', done: 'erased' },
   delete: { title: 'Delete quarantined requests', done: 'deleted' },
   release: { title: 'Release quarantined requests', skipped: 'not released: still failing verification, duplicates or gone' },
   'release-unverified': { title: 'Release unverified requests', skipped: 'not released: duplicates or gone' },
@@ -92,10 +93,16 @@ async function askForReplay() {
   }
 }
 
+/** A job without a selection always has a range, by default from 1970 to its start. */
+function scopeText({ kind, tenant, source, sinks, since, until }) {
+  const range = { since: new Date(since).getUTCFullYear() > 1970 && since, until };
+  return selectionText({ tenant, source, sink: sinks.join(' and '), ...range }, kind === 'dead-letters' ? 'dead-lettered' : 'received');
+}
+
 function titleOf(job) {
-  const { action = 'replay', kind, selection, sinks } = job;
+  const { action = 'replay', kind, selection } = job;
   const title = action === 'replay' ? `Replay ${kinds[kind] ?? 'hooks'}` : (actions[action]?.title ?? action);
-  return `${title} of ${selection ? selectionText(selection) : `${sourceName(job)}${sinks.length ? ` to ${sinks.join(', ')}` : ''}`}`;
+  return `${title} of ${selection ? selectionText(selection) : scopeText(job)}`;
 }
 
 /** The node calls a job that sends done once it has queued everything. */
@@ -151,7 +158,7 @@ function progress(job, isOver) {
     skipped && `${number(skipped)} ${words.skipped ?? 'skipped because their state changed'}`,
     unsearched && `${count(unsearched, 'hook')} could not be searched`,
     batches && `${count(batches, 'batch', 'batches')} left because of other events`,
-    !isOver && left && `${bound}${number(left)} remaining`,
+    left && `${bound}${number(left)} ${!isOver ? 'remaining' : words.done ? 'left unchanged' : 'never sent'}`,
     now === 'running' && left && `about ${span(Math.max(1000, (left / rate) * 1000))} at ${rate}/s`,
   ]
     .filter(Boolean)
@@ -188,12 +195,13 @@ function steer({ id, state: now, rate, refusing }, list) {
       options('pace'),
     ),
     button(
-      'Cancel',
+      'Cancel job',
       async () => {
         await ask({
-          title: 'Stop this job?',
+          title: 'Cancel this job?',
           text: 'What it has done stays done, and deliveries already queued still go out. The rest is left unchanged.',
-          action: 'Stop job',
+          action: 'Cancel job',
+          decline: 'Keep job',
           danger: true,
           act: () => change({ state: 'cancelled' }, 'Job cancelled.'),
         });

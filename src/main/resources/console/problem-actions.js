@@ -70,7 +70,8 @@ function pageLink(problem) {
     return null;
   }
   const [page, ...rest] = href.slice(2).split('?')[0].split('/');
-  return link(`Open ${(rest.length > 0 ? page.replace(/s$/, '') : page).replace('-', ' ') || 'overview'}`, href, problem);
+  const name = page === 'replays' ? 'jobs' : page.replace('-', ' ') || 'overview';
+  return link(`Open ${rest.length > 0 ? name.replace(/s$/, '') : name}`, href, problem);
 }
 
 /**

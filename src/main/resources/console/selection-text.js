@@ -4,8 +4,11 @@ import { timeText } from './format.js';
 import { sourceName } from './names.js';
 import { visible } from './visible.js';
 
-/** @param {import('./bulk-action.js').Selection} selection */
-export function selectionText(selection) {
+/**
+ * @param {import('./bulk-action.js').Selection} selection
+ * @param {string} [event] what happened in its time range
+ */
+export function selectionText(selection, event = 'received') {
   const { tenant, source, sink, state, progress, group, since, until, header, q } = selection;
   return visible(
     [
@@ -17,8 +20,8 @@ export function selectionText(selection) {
       selection['event-id'] && `event ${selection['event-id']}`,
       header && `header ${header}`,
       q && `text ${q}`,
-      since && `received from ${timeText(since)}`,
-      until && `${since ? '' : 'received '}until ${timeText(until)}`,
+      since && `${event} from ${timeText(since)}`,
+      until && `${since ? '' : `${event} `}until ${timeText(until)}`,
     ]
       .filter(Boolean)
       .join(', '),

@@ -46,6 +46,11 @@ class ConsoleBulkActionsTest extends SharedTabFixture {
     browser.press("Discard the dead letters of grouped/app");
     browser.press("Discard");
     browser.awaitText("3 discarded");
+
+    browser.go("hooks?source=grouped&progress=discarded", "Replay results");
+    browser.press("Replay results");
+    browser.awaitText("Replay 13 deliveries?");
+    browser.press("Cancel");
   }
 
   @Test
@@ -121,6 +126,44 @@ class ConsoleBulkActionsTest extends SharedTabFixture {
   }
 
   @Test
+  void aCancelledReplayCountsWhatItNeverSent() throws Exception {
+    create("halted", "'timeout':'5s'");
+    sendUntil("halted", 40, "delivered");
+    browser.go("hooks?source=halted", "Replay results");
+    browser.press("Replay results");
+    browser.awaitText("Replay 40 deliveries?");
+    browser.write("At most per second", "1");
+    browser.press("Replay");
+    browser.press("Pause");
+    browser.awaitText("halted Paused");
+
+    browser.press("Cancel job");
+    browser.press("Keep job");
+    browser.press("Cancel job");
+    browser.awaitText("Cancel this job?");
+    browser.press("Cancel job");
+
+    browser.awaitText("halted Cancelled");
+    int sent = json("/api/v1/replays").at("/items/0/due").asInt();
+    browser.awaitText(" · " + (40 - sent) + " never sent");
+  }
+
+  @Test
+  void theTitleOfAJobHasItsTimeRangeWithTheYear() throws Exception {
+    create("ranged", "'timeout':'5s'");
+    String job =
+        """
+        {"kind":"%s","source":"ranged","since":"2019-06-15T12:00:00Z","until":"2020-06-15T12:00:00Z"}""";
+    api.call("POST", "/api/v1/replays", job.formatted("quarantine")).is(201);
+    api.call("POST", "/api/v1/replays", job.formatted("dead-letters")).is(201);
+
+    browser.go("replays", "dead letters of ranged, sink app, dead-lettered from Jun");
+
+    assertThat(browser.text())
+        .containsPattern("requests of ranged, received from Jun 1., 2019, .*until Jun 1., 2020");
+  }
+
+  @Test
   void theQuarantineIsReleasedAndDeletedInOneActionEach() {
     String settings =
         "{'type':'bearer','secrets':['%s'],'on-failure':'quarantine','sinks':[{'name':'app','type':'http','url':'URL'}]}";
@@ -153,17 +196,22 @@ class ConsoleBulkActionsTest extends SharedTabFixture {
     create("people", "'timeout':'5s'");
     send("people", "{\"to\":\"ann@example.com\"}");
     String joann = send("people", "{\"to\":\"joann@example.com\"}");
+    browser.go("hooks?source=people", "Erase hooks");
+    browser.press("Erase hooks");
+    browser.awaitText("Required, unless you first narrow the search");
+    browser.press("Cancel");
     browser.go("hooks?source=people&q=ann@example.com", "Erase hooks");
 
     browser.press("Erase hooks");
     inspect("erase-text");
     browser.press("Preview");
     browser.awaitText("Erase 1 hook?");
+    assertThat(browser.textOf("dialog")).contains("the quarantine are not affected");
     inspect("erase");
     browser.press("Erase");
 
     browser.awaitText("1 erased");
-    assertThat(browser.text()).doesNotContain("ann@");
+    assertThat(browser.text()).contains("matches among the hooks of people").doesNotContain("ann@");
     assertThat(found("source=people")).containsExactly(joann);
   }
 
