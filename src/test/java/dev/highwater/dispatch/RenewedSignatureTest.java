@@ -570,7 +570,7 @@ class RenewedSignatureTest {
   @Test
   void aChangeOfSecretsReplacesOnlySinksThatSignWithThem() {
     String rotated = "type: stripe, secrets: [new]";
-    for (String renew : List.of("", RENEW, "renewSignature: yes")) {
+    for (String renew : List.of("", RENEW, "renew-signature: yes")) {
       assertThat(rig.sink(STRIPE, renew).hasSameConfiguration(rig.sink(STRIPE, renew))).isTrue();
       assertThat(rig.sink(STRIPE, renew).hasSameConfiguration(rig.sink(rotated, renew))).isFalse();
     }

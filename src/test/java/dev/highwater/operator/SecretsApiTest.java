@@ -43,9 +43,9 @@ class SecretsApiTest extends OperatorApiFixture {
           'type': 'github' | 'type': 'telegram' | 'secrets': 1
           'type': 'github' | 'type': 'msgraph' | 'Secrets': '(hidden)'
           'type': 'github' | 'type': 'x' | 'secrets': ['new', '(hidden)']
-          'type': 'github' | 'TYPE': 'bearer' | 'secrets': [{'stored-index': 0}]
+          'type': 'github' | 'type': 'bearer' | 'secrets': [{'stored-index': 0}]
           'type': 'custom', 'scheme': {'signature': {'header': 'a'}, 'algorithm': 'token'} | 'type': 'custom', 'scheme': {'signature': {'body': 'a'}, 'algorithm': 'token'} | 'secrets': 1
-          'type': 'plaid', 'plaid': {'client-id': 'c', 'base-url': 'http://127.0.0.1:1'} | 'type': 'plaid', 'plaid': {'client-id': 'c', 'baseUrl': 'http://127.0.0.1:2'} | 'secrets': 1
+          'type': 'plaid', 'plaid': {'client-id': 'c', 'base-url': 'http://127.0.0.1:1'} | 'type': 'plaid', 'plaid': {'client-id': 'c', 'base-url': 'http://127.0.0.1:2'} | 'secrets': 1
           'type': 'jwt', 'jwt': {'algorithm': 'HS256'} | 'type': 'jwt', 'jwt': {'algorithm': 'HS256', 'body': '$'} | 'secrets': 1
           'type': 'gitlab' | 'type': 'gitlab', 'challenge': {'method': 'POST', 'when': {'header': 'x-gitlab-event'}, 'echo': {'header': 'X-Gitlab-Token'}, 'response-header': 'webhook-id'} | 'secrets': 1
           """)
@@ -63,7 +63,7 @@ class SecretsApiTest extends OperatorApiFixture {
       quoteCharacter = '`',
       textBlock =
           """
-          'type': 'github' | 'Type': 'GitHub', 'max-body': '1MB', 'on-failure': 'quarantine'
+          'type': 'github' | 'type': 'GitHub', 'max-body': '1MB', 'on-failure': 'quarantine'
           'type': 'github' | 'type': 'github', 'challenge': {'echo': {'query': 'challenge'}}
           'type': 'custom', 'scheme': {'signature': {'header': 'a'}, 'algorithm': 'hmac-sha256', 'signed': '{body}'} | 'type': 'custom', 'scheme': {'algorithm': 'hmac-sha256', 'encoding': 'hex', 'signed': '{body}', 'signature': {'header': 'a'}, 'event-key': {'body': 'id'}}
           """)
