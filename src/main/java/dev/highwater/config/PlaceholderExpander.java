@@ -24,6 +24,11 @@ import org.springframework.util.StringUtils;
  * It drops only the end of the line, which files of variables often leave. Immutable.
  */
 public final class PlaceholderExpander implements PlaceholdersResolver {
+  /** The problem of a value that {@link #hasShellOperator}. */
+  public static final String SHELL_SYNTAX =
+      "has a variable with :-, :?, := or :+, as in Compose or a shell; write ${NAME}, or"
+          + " ${NAME:default} with a default that starts with none of - ? = +";
+
   private static final String OPEN = "${";
 
   /** Stands for a literal {@link #OPEN} while Spring's parser runs. No variable can hold a NUL. */
@@ -33,6 +38,10 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
       new PropertyPlaceholderHelper(OPEN, "}", ":", '\\', true);
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w.-]+)[:}]");
   private static final Pattern ONE_VARIABLE = Pattern.compile("\\$\\{([A-Z][A-Z0-9_]*)(:.*)?}");
+
+  /** Spring would take the operator for a part of the default, and so make "-" a secret. */
+  private static final Pattern SHELL_OPERATOR = Pattern.compile("(?<!\\\\)\\$\\{[\\w.-]++:[-?=+]");
+
   private static final String NAME = "(\\.[^.\\[]+|\\[[^]]+])";
 
   /** Elsewhere, as in a response body or a signature template, an unknown placeholder is text. */
@@ -88,8 +97,8 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
   /**
    * The value of a setting that was written in a file or on the command line.
    *
-   * @throws PlaceholderException if it is circular, too large, or unresolved in a secret, topic or
-   *     sink
+   * @throws PlaceholderException if it is circular, too large, in a shell's syntax, or unresolved
+   *     in a secret, topic or sink
    */
   public @Nullable Object resolve(String key, @Nullable Object value) {
     checkTreeFile(value);
@@ -98,8 +107,8 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
     }
     String expanded;
     try {
-      var size = new ExpansionSize(key, text);
-      expanded = PARSER.replacePlaceholders(unescape(text), name -> size.add(lookUp(name)));
+      var expansion = new Expansion(key, text);
+      expanded = PARSER.replacePlaceholders(unescape(text), name -> expansion.add(lookUp(name)));
     } catch (PlaceholderException e) {
       throw e;
     } catch (IllegalArgumentException _) {
@@ -117,27 +126,35 @@ public final class PlaceholderExpander implements PlaceholdersResolver {
     return expanded.replace(LITERAL_OPEN, OPEN);
   }
 
-  /** Bounds one expansion. Settings can refer to those of other files, and to variables. */
-  private static final class ExpansionSize {
+  public static boolean hasShellOperator(String text) {
+    return SHELL_OPERATOR.matcher(text).find();
+  }
+
+  /** Checks the texts of one expansion, which may come from other files and from variables. */
+  private static final class Expansion {
 
     private final String key;
     private int placeholders;
     private long chars;
 
-    ExpansionSize(String key, String text) {
+    Expansion(String key, String text) {
       this.key = key;
-      count(text);
+      check(text);
     }
 
     @Nullable String add(@Nullable String inserted) {
       if (inserted != null) {
         chars += inserted.length();
-        count(inserted);
+        check(inserted);
       }
       return inserted;
     }
 
-    private void count(String text) {
+    private void check(String text) {
+      // Logback's patterns have this syntax.
+      if (hasShellOperator(text) && !key.startsWith("logging.")) {
+        throw new PlaceholderException(key, SHELL_SYNTAX);
+      }
       placeholders += StringUtils.countOccurrencesOf(text, OPEN);
       if (placeholders > SettingsFileLimits.MAX_PLACEHOLDERS
           || chars > SettingsFileLimits.MAX_INSERTED_CHARS) {

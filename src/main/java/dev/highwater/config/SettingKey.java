@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  * names, and brackets around indexes.
  *
  * @param setting the setting that has the key or an entry with it; null if there is none
- * @param isRespelled whether a name was written in another case, or with other dashes
+ * @param correction what to write for a name that has another case or other dashes; null if none
+ *     has
  */
-public record SettingKey(String text, @Nullable SettingDescription setting, boolean isRespelled) {
+public record SettingKey(
+    String text, @Nullable SettingDescription setting, @Nullable String correction) {
   /** One name or index of a written key. In brackets, it may have dots and other brackets. */
   public static final Pattern PART =
       Pattern.compile("\\[((?:[^\\[\\]]++|\\[[^]]*+])++)]|([^.\\[\\]]++)");
@@ -28,7 +30,7 @@ public record SettingKey(String text, @Nullable SettingDescription setting, bool
     var text = new StringBuilder();
     SettingDescription setting = null;
     List<SettingDescription> candidates = settings;
-    boolean isRespelled = false;
+    String correction = null;
     for (Matcher part = PART.matcher(written); part.find(); ) {
       String name = nameIn(part);
       if (name.chars().allMatch(c -> c >= '0' && c <= '9')) {
@@ -47,13 +49,15 @@ public record SettingKey(String text, @Nullable SettingDescription setting, bool
               .orElse(null);
       candidates = setting == null ? List.of() : setting.fields();
       text.append(setting != null ? setting.name() : name.contains(".") ? part.group() : name);
-      isRespelled |= setting != null && !setting.name().equals(name);
+      if (setting != null && !setting.name().equals(name)) {
+        correction = "write " + setting.name() + ", not " + name;
+      }
       String rest = written.substring(part.end());
       if (name.equals("parameters") && FORM_FIELD.matcher(rest).matches()) {
-        return new SettingKey(text + rest, setting, isRespelled);
+        return new SettingKey(text + rest, setting, correction);
       }
     }
-    return new SettingKey(text.toString(), setting, isRespelled);
+    return new SettingKey(text.toString(), setting, correction);
   }
 
   /** The name that {@link #PART} has found, without its brackets. */

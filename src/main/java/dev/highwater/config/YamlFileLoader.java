@@ -35,7 +35,8 @@ final class YamlFileLoader extends YamlPropertySourceLoader {
    * as an alias or tag and would appear there.
    */
   private static final Pattern QUOTED =
-      Pattern.compile("(?<=\\b(alias|tag)) .*|, but found(?! ').*", Pattern.DOTALL);
+      Pattern.compile(
+          "(?<=\\b(alias|tag|escape character)) .*|, but found(?! ').*", Pattern.DOTALL);
 
   private static final Pattern SPECIAL_START =
       Pattern.compile("\\b(alias|anchor|tag|block scalar)\\b|cannot start any token");
@@ -106,14 +107,24 @@ final class YamlFileLoader extends YamlPropertySourceLoader {
           "is not YAML: "
               + QUOTED.matcher(marked.getProblem()).replaceFirst("")
               + at(marked.getProblemMark())
-              + (SPECIAL_START.matcher(marked.getContext() + " " + marked.getProblem()).find()
-                  ? "; quote a value that starts with *, &, !, @, %, `, | or >"
-                  : "");
+              + quotingHint(marked.getContext() + " " + marked.getProblem());
       case ReaderException character ->
           "is not YAML: there must be no character U+%04X in it"
               .formatted(character.getCodePoint());
       default -> "cannot be read: " + failure.getMessage();
     };
+  }
+
+  private static String quotingHint(String problem) {
+    if (problem.contains("escape")) {
+      return "; put a value with a backslash in single quotes";
+    }
+    if (problem.endsWith("but got {")) {
+      return "; inside [ ] or { }, quote a value that has a {, as in [\"${NAME}\"]";
+    }
+    return SPECIAL_START.matcher(problem).find()
+        ? "; quote a value that starts with *, &, !, @, %, `, | or >"
+        : "";
   }
 
   static String at(@Nullable Mark mark) {

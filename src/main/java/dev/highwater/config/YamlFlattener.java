@@ -136,7 +136,9 @@ final class YamlFlattener {
       } else if (path.startsWith("highwater") && lacksColon(map, entry.getValueNode())) {
         throw withoutValue(path, key);
       } else if (entries.put(key.getValue(), entry) != null) {
-        throw invalid("found duplicate key " + SettingsErrorMasker.maskName(key.getValue()), key);
+        throw invalid(
+            "found duplicate key " + SettingsErrorMasker.maskName(child(path, key.getValue(), key)),
+            key);
       }
     }
     for (Node merge : merges) {

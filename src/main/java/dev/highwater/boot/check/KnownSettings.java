@@ -47,6 +47,9 @@ public final class KnownSettings implements SettingsErrorMasker.Vocabulary {
     ClassLoader loader = getClass().getClassLoader();
     return Stream.of(
             Stream.of(ROOT, "pen"),
+            // The API shows a source with these, so they come back in writes.
+            Stream.of("settings", "tenant", "editable", "revision", "createdAt", "changedAt"),
+            Stream.of("problem", "warning", "usualUrlClosed", "pathMisses"),
             load(loader).names(),
             new SpringSettingNames(loader).parts(),
             namesIn(DeclaredSettings.describe(SourceProperties.class)),

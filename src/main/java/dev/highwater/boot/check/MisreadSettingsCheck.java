@@ -38,6 +38,8 @@ final class MisreadSettingsCheck {
       Pattern.compile("highwater\\.access\\.oidc\\.(admins|operators|viewers)");
   private static final Pattern BODY =
       Pattern.compile("highwater\\..*\\.(response|transform)\\.body");
+  private static final Pattern OF_SPRING = Pattern.compile("(server|management|spring)\\.");
+  private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$[A-Z][A-Z0-9_]*");
 
   private final PlaceholderExpander placeholders;
   private final Set<String> errors = new LinkedHashSet<>();
@@ -86,6 +88,21 @@ final class MisreadSettingsCheck {
   }
 
   private void checkValue(String name, PropertySource<?> source) {
+    if (name.startsWith("highwater.")
+        && source.getProperty(name) instanceof String written
+        && SHELL_VARIABLE.matcher(written).matches()
+        && VariableValueCheck.isSecret(name)) {
+      errors.add(
+          located(name, name, source)
+              + " looks like $NAME, which is read as text; write ${NAME} for a variable, or if it"
+              + " is the secret itself, put it into a variable or a file:PATH");
+    }
+    // Spring expands its own settings, and would read ${PORT:-8080} as a negative port.
+    if (OF_SPRING.matcher(name).lookingAt()
+        && source.getProperty(name) instanceof String written
+        && PlaceholderExpander.hasShellOperator(written)) {
+      errors.add(located(name, name, source) + " " + PlaceholderExpander.SHELL_SYNTAX);
+    }
     boolean isRoles = ROLES.matcher(name).matches();
     if (isRoles || SINK_SECRETS.matcher(name).matches()) {
       String text = String.valueOf(placeholders.resolvePlaceholders(source.getProperty(name)));

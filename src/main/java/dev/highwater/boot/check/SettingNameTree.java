@@ -65,12 +65,10 @@ sealed interface SettingNameTree {
    * @param depth how many of its parts matched
    * @param suggestion the full property name that was probably meant
    * @param isBelowValue whether the name continues after a setting that has one value
+   * @param valid the names that a section has there; empty elsewhere
    */
-  record Mismatch(int depth, @Nullable String suggestion, boolean isBelowValue) {
-    Mismatch(int depth, @Nullable String suggestion) {
-      this(depth, suggestion, false);
-    }
-  }
+  record Mismatch(
+      int depth, @Nullable String suggestion, boolean isBelowValue, List<String> valid) {}
 
   /**
    * Looks up a name.
@@ -172,13 +170,13 @@ sealed interface SettingNameTree {
     String part = parts.get(from);
     return switch (node) {
       case Open _ -> null;
-      case Leaf _ -> new Mismatch(from, path, true);
+      case Leaf _ -> new Mismatch(from, path, true, List.of());
       case Keyed(SettingNameTree value) ->
           walk(value, parts, from + 1, path + '.' + part, joinable);
       case Indexed(SettingNameTree element) ->
           part.chars().allMatch(Character::isDigit)
               ? walk(element, parts, from + 1, path + '[' + part + ']', joinable)
-              : new Mismatch(from, firstOf(element, parts, from, path, joinable));
+              : new Mismatch(from, firstOf(element, parts, from, path, joinable), false, List.of());
       case Section section -> walkSection(section, parts, from, path, joinable);
     };
   }
@@ -209,7 +207,11 @@ sealed interface SettingNameTree {
     }
     // Suggestions are expensive, so they are computed only after the lookup fails.
     return deepest == null
-        ? new Mismatch(from, nearest(section, parts, from, path, joinable))
+        ? new Mismatch(
+            from,
+            nearest(section, parts, from, path, joinable),
+            false,
+            section.children.values().stream().map(Named::name).toList())
         : deepest;
   }
 

@@ -145,9 +145,7 @@ final class SettingsFileCheck {
           String name = isSprings ? key : key.replaceFirst("(?s)(?<=.)[.\\[].*", "");
           if (reported.add(name)) {
             errors.add(
-                located(key)
-                    + " is not a setting"
-                    + (isSprings ? "" : "; Highwater's own are below highwater"));
+                located(key) + (isSprings ? " is not a setting" : UnindentedBlockCheck.PROBLEM));
           }
         });
   }

@@ -9,6 +9,7 @@ import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingOrigin;
 import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnlistedSourcesPropertySource;
+import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.source.config.SourceProperties;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -150,7 +151,9 @@ public final class UnknownSettingsCheck
         }
       }
     }
-    return new ArrayList<>(unknown.values());
+    List<String> errors = new ArrayList<>(unknown.values());
+    errors.addAll(UnindentedBlockCheck.errors(environment, known));
+    return errors;
   }
 
   /** Thousands of sources share a few setting names, so each name is looked up once. */
@@ -224,9 +227,20 @@ public final class UnknownSettingsCheck
     if (depth > 0 && depth + 1 < parts.size() && parts.get(depth - 1).equals("sinks")) {
       return "; sinks is a list, so begin each sink with a dash, as in \"- name: app\"";
     }
-    return miss.suggestion() == null
-        ? dottedNameHint(parts, depth, known)
-        : ", did you mean " + SettingsErrorMasker.maskName(miss.suggestion()) + "?";
+    if (depth >= 2
+        && parts.get(depth - 2).equals("sources")
+        && SettingDescription.find(
+                DeclaredSettings.describe(CommonSinkSettings.class), parts.get(depth))
+            != null) {
+      return " of a source; it belongs to a sink, so move it into an entry of sinks";
+    }
+    if (miss.suggestion() != null) {
+      return ", did you mean " + SettingsErrorMasker.maskName(miss.suggestion()) + "?";
+    }
+    String dotted = dottedNameHint(parts, depth, known);
+    return dotted.isEmpty() && !miss.valid().isEmpty()
+        ? "; valid settings: " + String.join(", ", miss.valid())
+        : dotted;
   }
 
   /** Explains an unknown setting that comes from a name such as {@code shop.eu}. */

@@ -138,7 +138,7 @@ final class VariableValueCheck {
   }
 
   /** The entries of a map or a filter are mostly plain text, which may have quotes. */
-  private static boolean isSecret(String key) {
+  static boolean isSecret(String key) {
     return HAS_CREDENTIAL.matcher(key).matches()
         || (ENTRY.matcher(key).find()
             ? SecretNames.suggestsSecret(key.substring(key.lastIndexOf('.')))

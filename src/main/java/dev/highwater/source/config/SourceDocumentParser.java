@@ -1,5 +1,7 @@
 package dev.highwater.source.config;
 
+import dev.highwater.config.ExactBinder;
+import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.RateLimit;
@@ -47,6 +49,11 @@ public final class SourceDocumentParser {
    */
   public Source create(
       SourceRef ref, Map<String, Object> document, @Nullable RateLimit tenantLimit) {
+    if (!SettingFlaws.isLoadingStoredSource()
+        && document.keySet().stream().anyMatch(key -> ExactBinder.isBelow(key, "settings"))) {
+      throw new SourceConfigurationException(
+          "settings", "is a field of the response; send only the object in it, as the whole body");
+    }
     document.forEach(
         (key, value) -> {
           if (value instanceof String text && VARIABLE.matcher(text).find()) {

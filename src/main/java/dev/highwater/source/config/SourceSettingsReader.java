@@ -114,8 +114,8 @@ final class SourceSettingsReader<T extends Record> {
       report(name, NO_EFFECT);
       return;
     }
-    if (key.isRespelled() && setting != null) {
-      report(name, "must be written in this spelling, with small letters and dashes");
+    if (key.correction() != null && setting != null) {
+      report(name, key.correction());
     }
     Matcher list = MAP_AS_LIST.matcher(name);
     if (list.matches()) {

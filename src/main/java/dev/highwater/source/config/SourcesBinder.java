@@ -136,7 +136,7 @@ final class SourcesBinder {
       if (key.setting() == null && !key.text().startsWith("sinks[")) {
         return;
       }
-      key = new SettingKey(key.text(), key.setting(), false);
+      key = new SettingKey(key.text(), key.setting(), null);
     }
     var sources =
         tenants.computeIfAbsent(

@@ -98,7 +98,9 @@ class SettingsErrorsTest {
       textBlock =
           """
           max-bdy: 1MB       | timeout: 5s    | a.max-bdy (    | did you mean highwater.sources.a.max-body? | 3
-          maxBody: 1MB       | timeout: 5s    | a.max-body:    | in this spelling                           | 3
+          maxBody: 1MB       | timeout: 5s    | a.max-body:    | write max-body, not maxBody                | 3
+          deduplication: id  | timeout: 5s    | a.(hidden) (   | dedupe,                                    | 3
+          filter: [{body: a}] | timeout: 5s   | a.filter[0]    | belongs to a sink                          | 3
           max-body: 1 meg    | timeout: 5s    | a.max-body:    | such as 64KB                               | 3
           on-failure: rejct  | timeout: 5s    | a.on-failure:  | use reject, quarantine or flag             | 3
           timeout: 5s        | timeout: 5s    | a.timeout (    | is not a setting                           | 3
@@ -151,6 +153,88 @@ class SettingsErrorsTest {
         .asString()
         .contains("my-shop.allow-from[0]: is not a range")
         .doesNotContain("own.yml");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ${NOPE:-}          | write ${NAME}, or ${NAME:default}
+          ${NOPE:?canary}    | write ${NAME}, or ${NAME:default}
+          a${NOPE:=canary}   | write ${NAME}, or ${NAME:default}
+          ${A:${B:+canary}}  | write ${NAME}, or ${NAME:default}
+          $CANARY            | write ${NAME} for a variable
+          """)
+  void aVariableInAShellsSyntaxDoesNotBecomeASecret(String secret, String help) throws IOException {
+    assertThat(errorsOfBothChecks(withSecret(secret)))
+        .singleElement()
+        .asString()
+        .contains("a.secrets[0]", help, "line 3")
+        .doesNotContainIgnoringCase("canary");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "highwater.cluster.password, ${NOPE:-a}",
+    "highwater.cluster.password, $NOPE",
+    "server.port, ${PORT:-8080}"
+  })
+  void aSettingOfTheNodeTakesNoShellSyntaxEither(String key, String value) throws IOException {
+    assertThat(errorsOfBothChecks(withSecret("s") + key + ": " + value))
+        .singleElement()
+        .asString()
+        .contains(key, "write ${NAME}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"${NOPE:a-b}", "\\${NOPE:-a}", "$ecret", "$AB+c"})
+  void otherSecretsWithADollarAreAccepted(String secret) throws IOException {
+    assertThat(errorsOfBothChecks(withSecret(secret))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'retention: {delivered: 30d}'",
+    "'b: {secrets: [s], type: github}'",
+    "'higwater.sources.b.type: none'"
+  })
+  void aBlockOutsideHighwaterIsRefused(String block) throws IOException {
+    assertThat(errorsOfBothChecks(withSecret("s") + block))
+        .singleElement()
+        .asString()
+        .contains("line 5", "indent it");
+  }
+
+  @Test
+  void anchorsOwnVariablesAndSpringsSettingsMayStandOutside() throws IOException {
+    String others =
+        """
+        x-base: &base {type: github}
+        access: {mine: abc}
+        server.port: 9090
+        logging.pattern.console: '${PID:-} %m%n'
+        """;
+
+    assertThat(errorsOfBothChecks(withSecret("${access.mine}") + others)).isEmpty();
+  }
+
+  private static String withSecret(String secret) {
+    return """
+        highwater.sources.a:
+          type: github
+          secrets: ['%s']
+          sinks: [{name: out, type: http, url: "https://a.example"}]
+        """
+        .formatted(secret);
+  }
+
+  /** Requires that the check of a file and that of a start agree. */
+  private List<String> errorsOfBothChecks(String text) throws IOException {
+    List<String> errors = check(text);
+    var settings = new IsolatedSettings(directory.resolve("own.yml"), null, _ -> null);
+    assertThat(new SettingsFileCheck(settings).errorsAtStart()).isEqualTo(errors);
+    return errors;
   }
 
   private List<String> check(String text) throws IOException {

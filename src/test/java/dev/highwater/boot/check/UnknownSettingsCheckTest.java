@@ -72,7 +72,10 @@ class UnknownSettingsCheckTest {
       })
   void anUnrelatedNameIsRejectedWithoutASuggestion(String name) {
     assertThat(unknownOnCommandLine(name))
-        .containsExactly(name + " (command line) is not a setting");
+        .singleElement()
+        .asString()
+        .startsWith(name + " (command line) is not a setting")
+        .doesNotContain("did you mean");
   }
 
   @Test

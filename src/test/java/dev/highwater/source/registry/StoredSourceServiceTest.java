@@ -253,6 +253,10 @@ class StoredSourceServiceTest {
       assertInvalid(
           rig, "{'type': 'none', 'mathods': 'POST'}", "mathods", "is not a known setting");
       assertInvalid(
+          rig, "{'editable': true, 'settings': {'type': 'none'}}", "settings", "send only");
+      assertInvalid(
+          rig, "{'type': 'none', 'editable': true}", "editable", "is not a known setting");
+      assertInvalid(
           rig, "{'type': 'none', 'max-body': 'large'}", "max-body", "is not a size such as");
       assertInvalid(
           rig,
