@@ -233,6 +233,23 @@ public abstract class SelectionConformance extends OperatorConformance {
   }
 
   @Test
+  protected void theAuditLogNamesAJobAndItsSelectionButNoText() {
+    define(TYPED, "out");
+    String selection = "'selection':{" + own + ",'event-type':'a&b','header':'x-user:bob'";
+    JsonNode erasure = finish("'action':'erase','matching':'bob'," + selection + "}");
+    JsonNode discard = finish("'action':'discard'," + selection + ",'q':'bob'}");
+    JsonNode replay = finish(own + ",'kind':'stored','sinks':['out']");
+
+    String entry = "/api/v1/replays?action=%s&job=%s&tenant=default&source=" + source + "&%s";
+    String rest = "=(hidden)&header=(hidden)&event-type=a%26b";
+    assertThat(a.get("/api/v1/audit").json().findValuesAsString("path"))
+        .contains(
+            entry.formatted("erase", erasure.path("id").asString(), "matching" + rest),
+            entry.formatted("discard", discard.path("id").asString(), "q" + rest),
+            entry.formatted("replay", replay.path("id").asString(), "kind=stored&sinks=out"));
+  }
+
+  @Test
   protected void anErasureOfDeliveredHooksLeavesOneWhoseLastSinkGotItAfterThePreview() {
     defineBoth();
     events(1, "paid", "delivered");

@@ -15,6 +15,7 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.security.AuditedParameters;
 import dev.highwater.operator.security.AuthenticatedCaller;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
@@ -27,6 +28,7 @@ import dev.highwater.replay.ReplayStatus;
 import dev.highwater.retention.archive.ArchiveProperties;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -167,8 +169,8 @@ final class ReplaysController {
   @OpenApiName("createReplays")
   @PostMapping
   @RequiresRole(Role.OPERATOR)
-  ResponseEntity<ReplayViews.JobView> create(@RequestBody ReplayViews.CreateRequest body)
-      throws StoreException {
+  ResponseEntity<ReplayViews.JobView> create(
+      @RequestBody ReplayViews.CreateRequest body, HttpServletRequest call) throws StoreException {
     ReplayRequest request = plan(body);
     PreviewToken token =
         body.preview() == null ? null : PreviewToken.parse(body.preview(), request);
@@ -183,7 +185,9 @@ final class ReplaysController {
     }
     HttpStatus status =
         outcome instanceof ReplayOperationResult.AlreadyExists ? HttpStatus.OK : HttpStatus.CREATED;
-    return ResponseEntity.status(status).body(viewOf(statusOf(outcome)));
+    ReplayStatus started = statusOf(outcome);
+    AuditedParameters.set(call, JobAuditQuery.of(started.job(), body));
+    return ResponseEntity.status(status).body(viewOf(started));
   }
 
   /** The filter sees secrets masked, so such a rule could never do what its author expects. */

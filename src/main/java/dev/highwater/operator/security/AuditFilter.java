@@ -128,7 +128,7 @@ final class AuditFilter extends HttpFilter {
     if (status >= FIRST_ERROR) {
       return MISPLACED_TOKEN.matcher(request.getRequestURI()).replaceAll("(hidden)");
     }
-    String query = request.getQueryString();
+    String query = AuditedParameters.of(request);
     return query == null
         ? request.getRequestURI()
         : request.getRequestURI() + "?" + HIDDEN_IN_QUERY.matcher(query).replaceAll("(hidden)");
