@@ -250,6 +250,26 @@ public abstract class SelectionConformance extends OperatorConformance {
   }
 
   @Test
+  protected void anErasureFindsAWordWhereTheScriptChangesInTextWithoutSpaces() {
+    define(UNSIGNED, "out");
+    List<String> ann =
+        List.of(
+            send(0, "{\"e\":\"请联系ann@example.com谢谢\"}"),
+            send(0, "{\"e\":\"ユーザーann@example.comです\"}"),
+            send(0, "{\"e\":\"ที่ann@example.comครับ\"}"));
+    String name = send(0, "{\"e\":\"VIP田中さん\"}");
+    send(0, "{\"e\":\"请联系joann@example.com谢谢 éann@example.com ann@example.com.中国\"}");
+    send(0, "{\"e\":\"田中村 田中@example.com\"}");
+
+    String request = "'action':'erase','selection':{" + own + "},'matching':";
+    assertThat(preview(request + "'ann@example.com'").path("examples").findValuesAsString("id"))
+        .hasSameElementsAs(ann);
+    assertThat(preview(request + "'田中'").path("examples").findValuesAsString("id"))
+        .containsExactly(name);
+    assertThat(preview(request + "'ユーザ'").path("hooks").asInt()).isZero();
+  }
+
+  @Test
   protected void anErasureOfDeliveredHooksLeavesOneWhoseLastSinkGotItAfterThePreview() {
     defineBoth();
     events(1, "paid", "delivered");

@@ -8,10 +8,12 @@ import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.codec.UnreadableValueException;
+import java.lang.Character.UnicodeScript;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,6 +44,17 @@ final class WholeWords {
   /** The hours, minutes or seconds of a time. Any other colon separates, as in {@code user:17}. */
   private static final Pattern PART_OF_TIME =
       Pattern.compile("(?<=\\d\\d:)\\d\\d|\\d\\d(?=:\\d\\d)");
+
+  private static final Set<UnicodeScript> WITHOUT_SPACES =
+      Set.of(
+          UnicodeScript.HAN,
+          UnicodeScript.HIRAGANA,
+          UnicodeScript.KATAKANA,
+          UnicodeScript.THAI,
+          UnicodeScript.LAO,
+          UnicodeScript.KHMER,
+          UnicodeScript.MYANMAR,
+          UnicodeScript.TIBETAN);
 
   private final String wanted;
   private final BodyText anywhere;
@@ -92,17 +105,30 @@ final class WholeWords {
 
   private boolean isWholeIn(String text) {
     for (int at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
-      if (!JOINED_BEFORE.matcher(text).region(Math.max(0, at - MAX_JOINT), at).find()
-          && !JOINED_AFTER.matcher(text).region(at + wanted.length(), text.length()).lookingAt()
-          && !PART_OF_TIME
-              .matcher(text)
-              .region(at, at + wanted.length())
-              .useTransparentBounds(true)
-              .matches()) {
+      int end = at + wanted.length();
+      if ((!JOINED_BEFORE.matcher(text).region(Math.max(0, at - MAX_JOINT), at).find()
+              || scriptSeparates(text.codePointAt(at), text.codePointBefore(at)))
+          && (!JOINED_AFTER.matcher(text).region(end, text.length()).lookingAt()
+              || scriptSeparates(text.codePointBefore(end), text.codePointAt(end)))
+          && !PART_OF_TIME.matcher(text).region(at, end).useTransparentBounds(true).matches()) {
         return true;
       }
     }
     return false;
+  }
+
+  /** In text without spaces, a change of script is the only sign that a word ends. */
+  private static boolean scriptSeparates(int own, int neighbour) {
+    UnicodeScript inside = scriptOf(own);
+    UnicodeScript outside = scriptOf(neighbour);
+    return inside != outside
+        && (WITHOUT_SPACES.contains(outside)
+            || (WITHOUT_SPACES.contains(inside) && Character.isLetterOrDigit(neighbour)));
+  }
+
+  /** Unicode gives the length and voicing marks of kana no script. */
+  private static UnicodeScript scriptOf(int c) {
+    return "ーｰﾞﾟ".indexOf(c) >= 0 ? UnicodeScript.KATAKANA : UnicodeScript.of(c);
   }
 
   private static String decoded(String text) {
