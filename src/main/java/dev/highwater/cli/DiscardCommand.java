@@ -52,7 +52,10 @@ final class DiscardCommand implements Callable<Integer> {
       throw filter.mistake("--kind must be dead-letters or quarantine.");
     }
     String question =
-        isQuarantine ? "Delete %s requests?" : "Discard the dead letters of %s hooks?";
+        isQuarantine
+            ? "Delete %s requests? This cannot be undone."
+            : "Discard the dead letters of %s hooks? Later replays leave them out, but"
+                + " `search --state discarded --replay` sends them while the hooks are stored.";
     JsonNode result =
         job.run(
             Map.of("action", isQuarantine ? "delete" : "discard", "selection", filter.selection()),

@@ -108,8 +108,11 @@ final class EraseCommand implements Callable<Integer> {
     if (matching != null) {
       request.put("matching", matching);
     }
-    JsonNode result = job.run(request, false, new JobOptions.Question("Erase %s hooks?", yes));
+    JsonNode result =
+        job.run(
+            request, false, new JobOptions.Question("Erase %s hooks? This cannot be undone.", yes));
     out.json(result);
+    tellOfQuarantine(selection);
     if (!JobFollower.isDone(result)) {
       return job.isDryRun() ? 0 : 1;
     }
@@ -119,6 +122,25 @@ final class EraseCommand implements Callable<Integer> {
         "Hooks erased: %d, left as batches: %d, not searched: %d."
             .formatted(result.path("due").asLong(), batches, unsearched));
     return result.path("due").asLong() > 0 && batches + unsearched == 0 ? 0 : 1;
+  }
+
+  private void tellOfQuarantine(Map<String, String> selection) {
+    var newest =
+        new ApiQuery("/api/v1/quarantine")
+            .with("tenant", selection.get("tenant"))
+            .with("source", selection.get("source"))
+            .with("limit", 1);
+    try {
+      for (JsonNode request : node.get(newest).path("items")) {
+        out.note(
+            "There are quarantined requests, which an erasure neither searches nor deletes."
+                + " `discard %s --kind quarantine` deletes all of that source's."
+                    .formatted(SourceName.labelOf(request)));
+      }
+    } catch (ApiClientException e) {
+      // A failure here takes nothing from the erasure's result.
+      out.note("Could not check for quarantined requests: " + e.getMessage());
+    }
   }
 
   private int eraseHook(UUID id) {

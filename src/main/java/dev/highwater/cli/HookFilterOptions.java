@@ -48,12 +48,12 @@ final class HookFilterOptions extends SelectionOptions {
   }
 
   @Override
-  String hintForNoMatch() {
+  @Nullable String hintForNoMatch() {
     if (text != null && CliRunner.isHookId(text)) {
       return "For a hook's own id, use `attempts`.";
     }
     return text != null && !has("--event-id") && !isTextReadOtherwise
         ? "Here TEXT searches only bodies. For an id sent in a header, use --event-id."
-        : super.hintForNoMatch();
+        : null;
   }
 }

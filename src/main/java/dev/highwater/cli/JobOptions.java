@@ -43,7 +43,7 @@ final class JobOptions {
   }
 
   /**
-   * What the user must agree to before a job that cannot be undone.
+   * What the user must agree to before a job that removes something.
    *
    * @param text with {@code %s} for the count
    * @param isAnswered by {@code --yes}
@@ -62,14 +62,33 @@ final class JobOptions {
       return preview;
     }
     if (question != null && !question.isAnswered()) {
-      out.note(question.text().formatted(countOf()) + " This cannot be undone. [y/N]");
+      out.note(question.text().formatted(countOf()) + " [y/N]");
       if (!readsYes()) {
         throw new ApiClientException("Nothing was changed. To skip the question, add --yes.");
       }
     }
     Map<String, Object> previewed = new HashMap<>(request);
     previewed.put("preview", preview.path("preview").asString());
-    return runAtOnce(previewed, awaitsDeliveries);
+    JsonNode job = runAtOnce(previewed, awaitsDeliveries);
+    if (JobFollower.isDone(job) && preview.path("complete").asBoolean(true)) {
+      tellOfChanged(job);
+    }
+    return job;
+  }
+
+  private void tellOfChanged(JsonNode job) {
+    long deliveries = preview.path("deliveries").asLong();
+    long selected = deliveries > 0 ? deliveries : preview.path("hooks").asLong();
+    // The commands for these actions explain what their jobs have skipped.
+    boolean isExplained = List.of("replay", "give-up").contains(job.path("action").asString(""));
+    long rest =
+        selected - job.path("due").asLong() - (isExplained ? job.path("skipped").asLong() : 0);
+    if (rest > 0) {
+      out.note(
+          "%d of the %d selected changed after the preview, so the job left them out."
+                  .formatted(rest, selected)
+              + " --dry-run shows what matches now.");
+    }
   }
 
   /** Starts the job without a preview, and returns it as it ended. */
@@ -110,6 +129,13 @@ final class JobOptions {
                 "archived".equals(request.get("kind")) ? "at most " : "",
                 countOf(),
                 deliveries == 0 ? "" : ", deliveries: " + deliveries));
+    if (filter.has("--since") || filter.has("--until")) {
+      boolean isByDeath =
+          "dead-letters".equals(request.get("kind")) && !request.containsKey("selection");
+      out.println(
+          "The time range is about when "
+              + (isByDeath ? "a delivery became a dead letter." : "a hook arrived."));
+    }
     if (withExamples) {
       printExamples();
     }
@@ -127,7 +153,7 @@ final class JobOptions {
     if (isEmpty() && "dead-letters".equals(request.get("kind"))) {
       out.note("That counts only dead letters. For delivered hooks too, add --kind stored.");
     } else if (isEmpty() && !isQuarantine && preview.path("batches").asLong() == 0) {
-      filter.explainNoMatch(node, out);
+      filter.noteLikelyMistake(node, out);
     }
   }
 

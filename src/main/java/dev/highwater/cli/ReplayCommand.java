@@ -20,7 +20,11 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "replay",
     description = "Replay dead letters, stored or archived hooks, or quarantined requests.",
-    footer = "%nExample: replay shop --event-type 'invoice.*' --dry-run")
+    footer = {
+      "%nFor dead letters that are selected only by source, sink and time, --since and --until mean"
+          + " when the delivery became a dead letter. Otherwise they mean when the hook arrived.",
+      "%nExample: replay shop --event-type 'invoice.*' --dry-run"
+    })
 final class ReplayCommand implements Callable<Integer> {
   /** What a replay selects without a search. Every release can run such a job. */
   private static final Set<String> PLAIN = Set.of("tenant", "source", "sink", "since", "until");
@@ -85,9 +89,7 @@ final class ReplayCommand implements Callable<Integer> {
       explainEmptyRange(replay);
     }
     if (skipped > 0) {
-      out.println(
-          skipped
-              + " skipped: not in a state to replay; behind an earlier hook of their key, which they follow; a handshake; or still failing verification, which `--kind quarantine-unverified` releases.");
+      out.println(skipped + " skipped: " + whySkipped(kind));
     }
     if (replay.path("superseded").asLong() > 0) {
       out.println(
@@ -98,6 +100,18 @@ final class ReplayCommand implements Callable<Integer> {
       tellOfRemovedSinks(replay, selection);
     }
     return JobOptions.isSuccess(replay) && replay.path("dead").asLong() == 0 ? 0 : 1;
+  }
+
+  private static String whySkipped(String kind) {
+    return switch (kind) {
+      case "quarantine" ->
+          "they still fail verification and stay in quarantine, or were handshakes."
+              + " `--kind quarantine-unverified` releases them unchecked, but anyone could have"
+              + " sent them, so read them first.";
+      case "quarantine-unverified" -> "handshakes are not delivered.";
+      default ->
+          "not in a state to replay, or behind an earlier hook of their key, which they follow.";
+    };
   }
 
   private String kindOf(Map<String, String> selection) {

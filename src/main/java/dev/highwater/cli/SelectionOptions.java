@@ -94,7 +94,8 @@ class SelectionOptions {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Start of the time range: " + TimeParser.EXAMPLES + ".")
+      description =
+          "Start of the time range in which the hooks arrived: " + TimeParser.EXAMPLES + ".")
   private @Nullable String since;
 
   @Option(names = "--until", paramLabel = "TIME", description = TimeParser.END)
@@ -127,8 +128,16 @@ class SelectionOptions {
     return new ParameterException(command.commandLine(), message);
   }
 
-  /** Notes likely mistakes. An unknown source is no error, as a deleted one's hooks remain. */
+  /** For someone who looks for a hook and has not found it. */
   void explainNoMatch(OperatorApiClient node, CommandOutput out) {
+    if (!noteLikelyMistake(node, out)) {
+      out.note("Refused requests are not stored; `rejections` lists them.");
+    }
+  }
+
+  /** False if it sees none. An unknown source is no error, as a deleted one's hooks remain. */
+  boolean noteLikelyMistake(OperatorApiClient node, CommandOutput out) {
+    String hint = hintForNoMatch();
     if (source != null && source.isUnknownTo(node)) {
       out.note("There is no source " + source + ". If it was deleted, search by TEXT or --header.");
     } else if (since != null && times.convert(since).isAfter(currentTimeOf(node))) {
@@ -140,13 +149,16 @@ class SelectionOptions {
               + ".");
     } else if (eventId != null && looksLikeSeveralIds(eventId)) {
       out.note(ONE_EVENT_ID);
+    } else if (hint != null) {
+      out.note(hint);
     } else {
-      out.note(hintForNoMatch());
+      return false;
     }
+    return true;
   }
 
-  String hintForNoMatch() {
-    return "Refused requests are not stored; `rejections` lists them.";
+  @Nullable String hintForNoMatch() {
+    return null;
   }
 
   /** Says so if retention has deleted a part of the selected period. */

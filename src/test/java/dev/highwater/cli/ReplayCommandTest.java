@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,7 +91,86 @@ class ReplayCommandTest extends FakeNodeFixture {
     responses.put("POST /api/v1/replays", "{\"id\":\"7\",\"state\":\"done\",\"skipped\":3}");
 
     assertThat(run("replay", "shop", "--kind", "quarantine")).isZero();
-    assertThat(out.toString()).contains("3 skipped");
+    assertThat(out.toString())
+        .contains("3 skipped: they still fail verification", "anyone could have sent them")
+        .doesNotContain("their key");
+
+    out.getBuffer().setLength(0);
+    assertThat(run("replay", "shop/out")).isZero();
+    assertThat(out.toString()).contains("3 skipped: not in a state").doesNotContain("quarantine");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anErasureSaysWhenItLeavesQuarantinedRequests(boolean exist) {
+    oneHookIsSelected();
+    String items = exist ? "{\"tenant\":\"acme\",\"source\":\"shop\"}" : "";
+    responses.put("GET /api/v1/quarantine", "{\"items\":[" + items + "]}");
+
+    assertThat(run("erase", "acme/shop", "--matching", "ann", "--yes")).isZero();
+
+    assertThat(queries.getLast()).contains("tenant=acme", "source=shop");
+    assertThat(err.toString().contains("`discard acme/shop --kind quarantine`")).isEqualTo(exist);
+  }
+
+  @Test
+  void theQuestionOfADiscardSaysHowToSendTheHooksAfterAll() {
+    oneHookIsSelected();
+
+    assertThat(runAnswering("n", "discard", "shop")).isOne();
+
+    assertThat(err.toString()).contains("--state discarded --replay").doesNotContain("undone");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "erase shop --matching ann --yes, erase, 0, 4, 3, true",
+    "erase shop --matching ann --yes, erase, 0, 5, 0, false",
+    "discard shop --yes, discard, 5, 4, 1, true",
+    "search ann --give-up, give-up, 5, 4, 0, true",
+    "search ann --replay, replay, 5, 4, 1, false"
+  })
+  void aJobThatFindsLessThanItsPreviewSaysSo(
+      String command, String action, int deliveries, int due, int skipped, boolean says) {
+    responses.put(
+        "POST /api/v1/replays/preview",
+        "{\"preview\":\"p\",\"hooks\":5,\"deliveries\":" + deliveries + "}");
+    responses.put(
+        "POST /api/v1/replays",
+        "{\"id\":\"7\",\"state\":\"done\",\"action\":\"%s\",\"due\":%d,\"skipped\":%d}"
+            .formatted(action, due, skipped));
+
+    assertThat(run(command.split(" "))).as("%s", err).isZero();
+
+    assertThat(err.toString().contains("of the 5 selected changed after the preview"))
+        .isEqualTo(says);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replay shop/out, a delivery became a dead letter",
+    "replay shop --event-type a, a hook arrived",
+    "replay shop --kind stored, a hook arrived",
+    "discard shop, a hook arrived"
+  })
+  void aPreviewSaysWhichTimeItsRangeIsAbout(String command, String time) {
+    oneHookIsSelected();
+
+    assertThat(run((command + " --since 2h --dry-run").split(" "))).as("%s", err).isZero();
+
+    assertThat(out.toString()).contains("The time range is about when " + time);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"discard --tenant a, false", "erase --tenant a --matching b, false", "search, true"})
+  void onlyASearchWithoutAMatchPointsToRefusedRequests(String command, boolean points) {
+    responses.put("POST /api/v1/replays/preview", "{\"preview\":\"p\",\"hooks\":0}");
+    responses.put("GET /api/v1/hooks", "{\"items\":[]}");
+
+    run(command.split(" "));
+
+    assertThat(out.toString()).containsPattern("selected: 0|No hooks match");
+    assertThat(err.toString().contains("`rejections`")).isEqualTo(points);
   }
 
   @Test
@@ -186,7 +266,7 @@ class ReplayCommandTest extends FakeNodeFixture {
 
     assertThat(run((action + options).split(" "))).as("%s", err).isZero();
 
-    JsonNode body = JsonMapper.shared().readTree(requests.getLast().split(" ", 3)[2]);
+    JsonNode body = JsonMapper.shared().readTree(posts().getLast().split(" ", 3)[2]);
     assertThat(body.path("preview").asString()).isEqualTo("p");
     assertThat(body.path("selection").properties())
         .extracting(field -> field.getKey() + "=" + field.getValue().asString())
@@ -214,7 +294,7 @@ class ReplayCommandTest extends FakeNodeFixture {
     assertThat(run((command + " --dry-run").split(" "))).as("%s", err).isZero();
 
     assertThat(out.toString()).containsPattern("selected: (at most )?1\\.");
-    assertThat(requests).singleElement().asString().startsWith("POST /api/v1/replays/preview ");
+    assertThat(posts()).singleElement().asString().startsWith("POST /api/v1/replays/preview ");
   }
 
   @ParameterizedTest
@@ -231,15 +311,25 @@ class ReplayCommandTest extends FakeNodeFixture {
   @CsvSource({"y, true", "YES, true", "n, false", "'', false", "yesterday, false"})
   void anErasureNeedsAYes(String answer, boolean erases) {
     oneHookIsSelected();
+
+    assertThat(runAnswering(answer, "erase", "shop", "--matching", "ann"))
+        .isEqualTo(erases ? 0 : 1);
+
+    assertThat(posts()).hasSize(erases ? 2 : 1);
+  }
+
+  private int runAnswering(String answer, String... command) {
     InputStream keyboard = System.in;
     System.setIn(new ByteArrayInputStream(answer.getBytes(UTF_8)));
     try {
-      assertThat(run("erase", "shop", "--matching", "ann")).isEqualTo(erases ? 0 : 1);
+      return run(command);
     } finally {
       System.setIn(keyboard);
     }
+  }
 
-    assertThat(requests).hasSize(erases ? 2 : 1);
+  private List<String> posts() {
+    return requests.stream().filter(request -> !request.startsWith("GET ")).toList();
   }
 
   @ParameterizedTest
