@@ -24,7 +24,7 @@ public sealed interface ReplayOperationResult {
   record NoSuchReplay(HookId id) implements Declined {
     @Override
     public String message() {
-      return "There is no replay " + id + ".";
+      return "There is no job " + id + ".";
     }
   }
 
@@ -87,10 +87,10 @@ public sealed interface ReplayOperationResult {
     @Override
     public String message() {
       return switch (state) {
-        case RUNNING -> "The replay is running; it can be deleted once it is done or cancelled.";
-        case PAUSED -> "The replay is paused; it can be deleted once it is done or cancelled.";
-        case DONE -> "The replay is done, and can only be deleted.";
-        case CANCELLED -> "The replay was cancelled, and can only be deleted.";
+        case RUNNING -> "The job is running; it can be deleted once it is done or cancelled.";
+        case PAUSED -> "The job is paused; it can be deleted once it is done or cancelled.";
+        case DONE -> "The job is done, and can only be deleted.";
+        case CANCELLED -> "The job was cancelled, and can only be deleted.";
       };
     }
   }

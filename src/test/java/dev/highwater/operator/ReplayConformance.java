@@ -216,7 +216,7 @@ public abstract class ReplayConformance extends OperatorConformance {
     JsonNode paused = awaitReplay(b, replay("'rate':16"), "paused");
 
     assertThat(paused.path("delivered").asInt()).isEqualTo(MANY);
-    assertThat(paused.path("note").asString()).contains("dead again", "sink one");
+    assertThat(paused.path("note").asString()).contains("dead letters again", "sink one");
   }
 
   @Test

@@ -250,6 +250,16 @@ public abstract class SelectionConformance extends OperatorConformance {
   }
 
   @Test
+  protected void aDiscardThatHasEndedIsNotCalledAReplay() {
+    define(UNSIGNED, "out");
+    JsonNode job = finish("'action':'discard','selection':{" + own + "}");
+
+    String path = "/api/v1/replays/" + job.path("id").asString();
+    assertThat(a.call("PATCH", path, "{\"state\":\"paused\"}").is(409).body())
+        .contains("The job is done");
+  }
+
+  @Test
   protected void anErasureFindsAWordWhereTheScriptChangesInTextWithoutSpaces() {
     define(UNSIGNED, "out");
     List<String> ann =

@@ -256,7 +256,7 @@ class ReplayServiceTest {
 
     ReplayStatus view = view(job);
     assertThat(view.job().state()).isEqualTo(State.PAUSED);
-    assertThat(view.job().note()).contains("dead again");
+    assertThat(view.job().note()).contains("dead letters again");
     assertThat(rig.replays.selfPaused()).containsExactly(view.job());
     assertThat(rig.attempts).hasSizeBetween(ReplayThrottle.MAX_CONSECUTIVE_DEAD, 64);
 

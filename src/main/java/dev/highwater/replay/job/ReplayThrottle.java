@@ -56,7 +56,7 @@ public final class ReplayThrottle {
   public static final int MAX_CONSECUTIVE_DEAD = 10;
 
   private static final String DEAD_AGAIN =
-      "the last " + MAX_CONSECUTIVE_DEAD + " deliveries that it made due are dead again";
+      "the last " + MAX_CONSECUTIVE_DEAD + " deliveries that it replayed became dead letters again";
 
   /** The pause reason of a job that cannot be routed. */
   public static final String SINK_GONE = "its source, or a sink of it, is not there any more";
