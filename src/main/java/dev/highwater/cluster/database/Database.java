@@ -231,12 +231,18 @@ public final class Database implements AutoCloseable {
     return connector.connect();
   }
 
-  /** Runs a long statement outside a transaction, on a connection of its own. */
+  /**
+   * Runs a long statement outside a transaction, on a connection of its own. Behind a pooler the
+   * timeouts of the role and the database stay, because other clients would inherit the session.
+   */
   public void executeWithoutTimeout(String sql) throws StoreException {
     try (Connection connection = connect();
         var statement = connection.createStatement()) {
       connection.setAutoCommit(true);
       connection.setNetworkTimeout(Runnable::run, 0);
+      if (PrimaryConnector.isDirect(connection)) {
+        statement.execute("SET statement_timeout = 0; SET lock_timeout = 0");
+      }
       statement.execute(sql);
     } catch (SQLException e) {
       throw new DatabaseException(e, false);

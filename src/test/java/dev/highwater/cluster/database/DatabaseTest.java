@@ -51,6 +51,19 @@ class DatabaseTest {
   }
 
   @Test
+  void aLongStatementIsFreeOfTheTimeoutsThatTheDatabaseSets() throws Exception {
+    server.execute("ALTER DATABASE " + server.name() + " SET statement_timeout = '1h'");
+    server.execute("ALTER DATABASE " + server.name() + " SET lock_timeout = '1h'");
+    try (var database = open(server.url())) {
+      database.executeWithoutTimeout(
+          "CREATE TABLE seen AS SELECT current_setting('statement_timeout') || ' '"
+              + " || current_setting('lock_timeout') AS timeouts");
+
+      assertThat(select(database, "timeouts FROM seen")).isEqualTo("0 0");
+    }
+  }
+
+  @Test
   void neverUsesAFormerPrimaryThatStillTakesWrites() throws Exception {
     try (var former = TestPostgres.startPrivate()) {
       String url = former.createDatabase().url();
