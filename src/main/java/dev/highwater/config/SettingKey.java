@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * names, and brackets around indexes.
  *
  * @param setting the setting that has the key or an entry with it; null if there is none
- * @param correction what to write for a name that has another case or other dashes; null if none
- *     has
+ * @param correction the problem of a name that has another case or other dashes; null if none has
  */
 public record SettingKey(
     String text, @Nullable SettingDescription setting, @Nullable String correction) {
@@ -50,7 +49,7 @@ public record SettingKey(
       candidates = setting == null ? List.of() : setting.fields();
       text.append(setting != null ? setting.name() : name.contains(".") ? part.group() : name);
       if (setting != null && !setting.name().equals(name)) {
-        correction = "write " + setting.name() + ", not " + name;
+        correction = "has one spelling; write " + setting.name() + ", not " + name;
       }
       String rest = written.substring(part.end());
       if (name.equals("parameters") && FORM_FIELD.matcher(rest).matches()) {
