@@ -553,7 +553,7 @@ public abstract class SinkConformance {
   }
 
   @Test
-  void rejectsUnknownSettingByName() {
+  void rejectsAnUnknownSettingWithoutQuotingIt() {
     Map<String, String> settings = new HashMap<>(receiver.settings(LONG_TIMEOUT));
     settings.put("no-such-setting", "canary-value");
     assertThatThrownBy(
@@ -561,9 +561,9 @@ public abstract class SinkConformance {
                 factory.create(
                     new SinkFactoryInput(new SourceRef("acme", "x"), "none", "main", settings)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("no-such-setting")
+        .hasMessageContainingAll("is not a setting of this type of sink", "timeout")
         .message()
-        .doesNotContain("canary-value");
+        .doesNotContain("no-such-setting", "canary-value");
   }
 
   final Receiver activeReceiver() {

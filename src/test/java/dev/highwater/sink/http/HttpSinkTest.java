@@ -550,7 +550,7 @@ class HttpSinkTest {
     String url = "http://127.0.0.1/";
 
     assertThat(sink(Map.of("url", url)).bounds()).isEqualTo(SinkAttemptBounds.DEFAULT);
-    assertThat(sink(Map.of("url", url, "maxConnections", "256")).bounds().maxConnections())
+    assertThat(sink(Map.of("url", url, "max-connections", "256")).bounds().maxConnections())
         .isEqualTo(256);
   }
 

@@ -89,8 +89,8 @@ class NatsSinkTest {
     try (var server = new NatsTestClient();
         var second = new BrokerProxy(server.address())) {
       Map<String, String> settings = settings(server, "subject", stream);
-      settings.put("url.0", settings.remove("url"));
-      settings.put("url.1", "nats://127.0.0.1:" + second.port());
+      settings.put("url[0]", settings.remove("url"));
+      settings.put("url[1]", "nats://127.0.0.1:" + second.port());
       try (Sink sink = sink(settings)) {
         assertThat(deliver(sink).detail())
             .isEqualTo("no stream matches the subject, or it has no leader");

@@ -120,8 +120,8 @@ class RabbitSinkTest {
 
   private Sink sinkWithSecond(BrokerProxy second, String... more) {
     Map<String, String> settings = settings(more);
-    settings.put("url.0", settings.remove("url"));
-    settings.put("url.1", "amqp://127.0.0.1:" + second.port());
+    settings.put("url[0]", settings.remove("url"));
+    settings.put("url[1]", "amqp://127.0.0.1:" + second.port());
     return factory.create(new SinkFactoryInput(SourceRef.of("s"), "none", "main", settings));
   }
 
