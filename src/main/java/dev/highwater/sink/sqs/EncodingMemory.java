@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class EncodingMemory {
   private static final int COPIES = 8;
+  private static final int PARTS = 4;
   private static final int UNCOUNTED_BYTES = 64 << 10;
 
   /** What Amazon's own queues take. */
@@ -21,8 +22,11 @@ final class EncodingMemory {
   private final long maxBodyBytes;
   private final BodyMemoryBudget budget;
 
-  /** The budget counts no more than a sink's share, so larger bodies also take turns. */
-  private final Semaphore overShare = new Semaphore(1, true);
+  /**
+   * The budget counts no more than a sink's share, so larger bodies take parts of the room for the
+   * largest one. One at a time would make a slow queue's timeouts add up.
+   */
+  private final Semaphore overShare = new Semaphore(PARTS, true);
 
   EncodingMemory(long heap) {
     this.maxBodyBytes = Math.max(ALWAYS_ALLOWED_BYTES, heap / 4 / COPIES);
@@ -49,26 +53,25 @@ final class EncodingMemory {
     if (bytes <= budget.bytesPerSink()) {
       return share.bytes().holding(bytes, sending);
     }
-    share.place().acquire();
-    try {
-      return inTurn(sending);
-    } finally {
-      share.place().release();
-    }
-  }
-
-  private DeliveryOutcome inTurn(BodyMemoryBudget.Sending sending) throws InterruptedException {
-    AtomicInteger crowdedOut = BodyMemoryBudget.CROWDED_OUT.orElse(new AtomicInteger());
-    crowdedOut.incrementAndGet();
-    try {
-      overShare.acquire();
-    } finally {
-      crowdedOut.decrementAndGet();
-    }
+    // Together, the parts are half of that room.
+    int parts = (int) Math.min(PARTS, Math.ceilDiv(2 * PARTS * bodyBytes, maxBodyBytes));
+    awaitTurn(share, parts);
     try {
       return sending.run();
     } finally {
-      overShare.release();
+      overShare.release(parts);
+    }
+  }
+
+  private void awaitTurn(Share share, int parts) throws InterruptedException {
+    AtomicInteger crowdedOut = BodyMemoryBudget.CROWDED_OUT.orElse(new AtomicInteger());
+    share.place().acquire();
+    crowdedOut.incrementAndGet();
+    try {
+      overShare.acquire(parts);
+    } finally {
+      crowdedOut.decrementAndGet();
+      share.place().release();
     }
   }
 }
