@@ -194,7 +194,7 @@ async function closeGap() {
   await untilChecked();
   assert.deepEqual(new Set(account.requested), new Set(stripe.events.slice(150)));
   await until('nothing is pending', async () => (await recoveryOf('stripe')).pending === 0);
-  assert.match(await highwater('status'), /default\/stripe: Compared with Stripe up to .*: nothing missing since /);
+  assert.match(await highwater('status', '--all'), /default\/stripe: Compared with Stripe up to .*: nothing missing since /);
   say('the automatic check asked Stripe for the 50 events of the gap, and for no other');
 }
 

@@ -130,7 +130,7 @@ class SlowDiskIT {
         .untilAsserted(() -> assertThat(disk.affectedCalls()).hasSizeGreaterThan(injected));
     List<Future<Reply>> responses = new ArrayList<>();
     long before = highwater.queue("appliedSeq");
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < 100; i++) {
       String id = sender.newLargeId();
       responses.add(sender.async(() -> sender.send(rig.hooks(), id, 1)));
       // Uploads that overlap compete for the byte limit, and any number of them may lose.
@@ -166,7 +166,7 @@ class SlowDiskIT {
         case Reply.None cutOff -> {}
       }
     }
-    System.out.println("SlowDiskIT: " + accepted + " of 300 large bodies were accepted");
+    System.out.println("SlowDiskIT: " + accepted + " of 100 large bodies were accepted");
     assertThat(accepted).isGreaterThan(20);
     rig.assertDeliveries();
   }

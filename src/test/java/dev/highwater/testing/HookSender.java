@@ -290,7 +290,7 @@ public final class HookSender implements AutoCloseable {
     var random = new SplittableRandom(seed ^ id.hashCode());
     int length =
         id.startsWith(LARGE)
-            ? 1024 * 1024
+            ? 3 * 1024 * 1024
             : random.nextInt(1, random.nextInt(8) == 0 ? 32_000 : 2_000);
     byte[] body = new byte[length];
     random.nextBytes(body);
