@@ -71,7 +71,7 @@ class CostlyWorkPoolTest {
   @Test
   void aSourceThatWaitsForItsTenantPassesTheBurstsOfTheOthers() throws Exception {
     var first = new CompletableFuture<Boolean>();
-    submit(SHOP, LARGE, () -> started.add(SHOP) && first.join());
+    var _ = submit(SHOP, LARGE, () -> started.add(SHOP) && first.join());
     submit(SHOP, LARGE);
     submit(MAIL, LARGE);
     submit(CHAT, LARGE);

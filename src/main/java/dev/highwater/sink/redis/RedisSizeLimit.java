@@ -1,6 +1,5 @@
 package dev.highwater.sink.redis;
 
-
 import dev.highwater.sink.DeadlineRunner;
 import dev.highwater.sink.DeliveryOutcome;
 import io.lettuce.core.protocol.CommandArgs;
