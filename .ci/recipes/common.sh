@@ -3,17 +3,6 @@
 
 export SERVER_ADDRESS=127.0.0.1 JDK_JAVA_OPTIONS=${quick_start[*]}
 
-# Programs and not functions, so that $! is the process that a page means to stop.
-mkdir "$work/bin"
-ln -s "${PYTHON:-/usr/bin/python3}" "$work/bin/python3"
-if [ -n "${LAUNCHER-}" ]; then
-  ln -s "$(cd "$root" && realpath -e "$LAUNCHER")" "$work/bin/highwater"
-else
-  printf '#!/usr/bin/env bash\nexec java -Xmx512m -jar %q "$@"\n' "$root/target/highwater.jar" >"$work/bin/highwater"
-  chmod +x "$work/bin/highwater"
-fi
-PATH=$work/bin:$PATH
-
 # Links the locked version of each package, so that a page's code finds only what the page has installed.
 npm() {
   local package

@@ -94,7 +94,7 @@ final class ProviderPage {
                         ? "export SINK_SECRET=\"whsec_$(openssl rand -base64 32)\"  # keep it for your application\n"
                         : "export " + variable + "='...'\n")
             .collect(joining());
-    blocks.add("```sh\n" + exports + "java -jar highwater.jar\n```");
+    blocks.add("```sh\n" + exports + "highwater\n```");
   }
 
   private String settings() {
@@ -183,7 +183,7 @@ final class ProviderPage {
       paragraph(
           "Highwater does not have %s private key, so it cannot send a test hook. Have %s send one, and watch it arrive:"
               .formatted(possessive(), sender));
-      blocks.add("```sh\njava -jar highwater.jar tail\n```");
+      blocks.add("```sh\nhighwater tail\n```");
       return;
     }
     List<String> samples = SampleEvents.of(type.name()).names();
