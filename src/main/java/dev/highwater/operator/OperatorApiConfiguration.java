@@ -10,6 +10,7 @@ import dev.highwater.operator.http.ReadBudgetFilter;
 import dev.highwater.operator.http.RequestBodyLimit;
 import dev.highwater.operator.search.FeedIndex;
 import dev.highwater.operator.search.HookFeed;
+import dev.highwater.operator.tenant.TenantGuard;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.ReadBudget;
 import dev.highwater.store.Store;
@@ -36,7 +37,8 @@ import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolv
   ApiSerializationSetup.class,
   ConsoleConfiguration.class,
   ControllerScan.class,
-  RequestBodyLimit.class
+  RequestBodyLimit.class,
+  TenantGuard.class
 })
 class OperatorApiConfiguration {
 

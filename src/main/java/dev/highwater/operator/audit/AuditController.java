@@ -3,8 +3,10 @@ package dev.highwater.operator.audit;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.store.StoreException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ final class AuditController {
   @OpenApiName("listAudit")
   @GetMapping("/api/v1/audit")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   ApiPage<AuditEntryView> list(
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
       @RequestParam(required = false) @Nullable String cursor)

@@ -7,8 +7,10 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
@@ -99,6 +101,7 @@ final class FailuresController {
   @OpenApiName("listFailures")
   @GetMapping
   @RequiresRole(value = Role.VIEWER, audited = true)
+  @ForTenants(TenantRule.NAMED)
   GroupList list(
       @PathVariable String tenant,
       @PathVariable String source,
@@ -131,6 +134,7 @@ final class FailuresController {
   @OpenApiName("retryFailures")
   @PostMapping("/{id}/retry")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   ProgressView retry(
       @PathVariable String tenant,
       @PathVariable String source,
@@ -145,6 +149,7 @@ final class FailuresController {
   @OpenApiName("giveUpFailures")
   @PostMapping("/{id}/give-up")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   ProgressView giveUp(
       @PathVariable String tenant,
       @PathVariable String source,

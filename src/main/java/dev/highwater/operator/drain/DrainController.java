@@ -7,8 +7,10 @@ import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.queue.WriteQueueStatus;
 import dev.highwater.store.StoreException;
 import java.time.Instant;
@@ -208,6 +210,7 @@ final class DrainController {
   @OpenApiName("getDrain")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   DrainView get(@RequestParam(required = false) @Nullable String member) throws StoreException {
     requireThisNode(member);
     return DrainView.of(inspector.inspect());
@@ -223,6 +226,7 @@ final class DrainController {
   @OpenApiName("beginDrain")
   @PostMapping
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.REFUSED)
   DrainView start(@RequestParam(required = false) @Nullable String member) throws StoreException {
     requireThisNode(member);
     throwIfRejected(drain.start());
@@ -237,6 +241,7 @@ final class DrainController {
   @OpenApiName("endDrain")
   @DeleteMapping
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.REFUSED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void cancel(@RequestParam(required = false) @Nullable String member) {
     requireThisNode(member);

@@ -14,8 +14,10 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.rules.expression.ExpressionInput;
@@ -152,6 +154,7 @@ final class AttemptsController {
   @OpenApiName("listAttempts")
   @GetMapping("/{id}/attempts")
   @RequiresRole(value = Role.VIEWER, audited = true)
+  @ForTenants(TenantRule.HOOK)
   AttemptList attempts(
       @PathVariable HookId id, @RequestParam(required = false) @Nullable String sink)
       throws StoreException {
@@ -201,6 +204,7 @@ final class AttemptsController {
   @OpenApiName("listSkippedSinks")
   @GetMapping("/{id}/skipped-sinks")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.HOOK)
   SkippedSinkList skippedSinks(@PathVariable HookId id) throws StoreException {
     return ReadBudget.briefly(() -> explainSkipped(id));
   }

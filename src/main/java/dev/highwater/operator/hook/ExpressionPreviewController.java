@@ -12,8 +12,10 @@ import dev.highwater.hook.HookId;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.rules.HookFilter;
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.rules.expression.Expression;
@@ -113,6 +115,7 @@ final class ExpressionPreviewController {
   @OpenApiName("previewExpressions")
   @PostMapping("/{id}/preview")
   @RequiresRole(value = Role.VIEWER, audited = true)
+  @ForTenants(TenantRule.HOOK)
   PreviewResult preview(@PathVariable HookId id, @RequestBody PreviewRequest request)
       throws StoreException {
     Expression when;

@@ -13,8 +13,10 @@ import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.search.FeedCursor;
 import dev.highwater.operator.search.HookFeed;
 import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.SourceDirectory;
@@ -87,6 +89,7 @@ final class FeedController {
   @OpenApiName("readFeed")
   @GetMapping("/api/v1/tenants/{tenant}/sources/{source}/feed")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   FeedPage read(
       @PathVariable String tenant,
       @PathVariable String source,

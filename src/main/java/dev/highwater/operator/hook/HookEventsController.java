@@ -8,8 +8,10 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookSearch;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.ReadBudget;
@@ -52,6 +54,7 @@ final class HookEventsController {
   @OpenApiName("listHookEvents")
   @GetMapping("/api/v1/hooks/{id}/events")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.HOOK)
   EventList list(@PathVariable HookId id) throws StoreException {
     EventRule.Events events = ReadBudget.briefly(() -> eventsOf(id));
     return new EventList(

@@ -11,8 +11,10 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookProgress;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.rules.expression.Envelope;
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.rules.expression.ExpressionException;
@@ -81,6 +83,7 @@ final class HookPartsController {
   @OpenApiName("listHookParts")
   @GetMapping("/api/v1/hooks/{id}/parts")
   @RequiresRole(value = Role.VIEWER, audited = true)
+  @ForTenants(TenantRule.HOOK)
   PartList list(@PathVariable HookId id, @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
     long from = Math.max(1, ApiPage.parseCursor(cursor, 1));

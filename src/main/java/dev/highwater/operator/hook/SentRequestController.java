@@ -17,8 +17,10 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.operator.sink.SinkDestination;
 import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.rules.expression.EnvelopeSource;
@@ -127,6 +129,7 @@ final class SentRequestController {
   @OpenApiName("getSentRequest")
   @GetMapping("/api/v1/hooks/{id}/request")
   @RequiresRole(value = Role.VIEWER, audited = true)
+  @ForTenants(TenantRule.HOOK)
   SentView request(
       @PathVariable HookId id,
       @RequestParam(required = false) @Nullable String sink,

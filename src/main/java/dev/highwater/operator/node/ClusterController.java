@@ -6,8 +6,10 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
 import dev.highwater.operator.peers.NodeReport;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.store.StoreException;
 import java.time.Instant;
 import java.util.List;
@@ -155,6 +157,7 @@ final class ClusterController {
   @OpenApiName("getCluster")
   @GetMapping("/api/v1/cluster")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   ClusterView cluster() {
     ClusterStatus status = requireCluster();
     ClusterStatus.Snapshot seen = status.database();
@@ -189,6 +192,7 @@ final class ClusterController {
   @OpenApiName("forgetMissingMember")
   @DeleteMapping("/api/v1/cluster/missing-members/{name}")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.REFUSED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void forget(@PathVariable String name) throws StoreException {
     requireCluster();
@@ -208,6 +212,7 @@ final class ClusterController {
   @OpenApiName("forgetMember")
   @DeleteMapping("/api/v1/cluster/members/{member}")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.REFUSED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void forgetMember(@PathVariable String member) throws StoreException {
     requireCluster();
@@ -226,6 +231,7 @@ final class ClusterController {
   @OpenApiName("forgetMemberByName")
   @DeleteMapping("/api/v1/cluster/members")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.REFUSED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void forgetByName(@RequestParam String name) throws StoreException {
     forgetMember(name);

@@ -4,8 +4,10 @@ import dev.highwater.hook.BasePath;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.Ssl;
@@ -46,6 +48,7 @@ final class NodeInfoController {
   @OpenApiName("nodeNode")
   @GetMapping("/api/v1/node")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.OPEN)
   NodeView node() {
     int configured = environment.getProperty("server.port", Integer.class, 8080);
     return new NodeView(

@@ -7,8 +7,10 @@ import dev.highwater.notification.NotificationStatus;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.PeerSettings;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -147,6 +149,7 @@ final class NotificationsController {
   @OpenApiName("getNotifications")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   StatusView get() {
     List<NotificationStatus> nodes = new ArrayList<>(List.of(notifications.status()));
     cluster.peers().reports().forEach(report -> nodes.add(report.notifications()));
@@ -164,6 +167,7 @@ final class NotificationsController {
   @OpenApiName("testNotifications")
   @PostMapping("/test")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.REFUSED)
   TestView test() {
     if (!notifications.hasTargets()) {
       throw ApiException.conflict(

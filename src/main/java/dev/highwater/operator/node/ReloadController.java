@@ -6,8 +6,10 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.PeerSettings;
 import dev.highwater.operator.peers.PeerSettings.PeerReports;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -101,6 +103,7 @@ final class ReloadController {
   @OpenApiName("getReload")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   ReloadView get() {
     return ReloadView.of(reloads.status(), cluster.peers());
   }

@@ -3,8 +3,10 @@ package dev.highwater.operator.node;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.queue.WriteQueueStatusReader;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,6 +29,7 @@ final class WriteQueueStatusController {
   @OpenApiName("queueQueue")
   @GetMapping("/api/v1/queue")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   WriteQueueStatusView queue() {
     return WriteQueueStatusView.of(queue, cluster.find().map(ClusterStatus::node).orElse(null));
   }

@@ -1,8 +1,10 @@
 package dev.highwater.operator.schema;
 
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.MediaType;
@@ -19,6 +21,7 @@ public final class OpenApiController {
   @OpenApiName("documentOpenApi")
   @GetMapping(path = "/api/openapi.json", produces = MediaType.APPLICATION_JSON_VALUE)
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.OPEN)
   Resource document() {
     return document;
   }

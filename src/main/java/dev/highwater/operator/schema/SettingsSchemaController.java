@@ -2,8 +2,10 @@ package dev.highwater.operator.schema;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.sample.SampleEventTypes;
 import dev.highwater.source.schema.SourceDescription;
 import java.util.List;
@@ -31,6 +33,7 @@ final class SettingsSchemaController {
   @OpenApiName("getSettingsSchema")
   @GetMapping(path = "/api/settings.schema.json", produces = MediaType.APPLICATION_JSON_VALUE)
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.OPEN)
   Resource schema() {
     return new ClassPathResource("dev/highwater/operator/settings.schema.json");
   }
@@ -42,6 +45,7 @@ final class SettingsSchemaController {
   @OpenApiName("getSourceForm")
   @GetMapping("/api/v1/source-form")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.OPEN)
   Object form() {
     return new SourceForm(SourceDescription.INSTANCE, SampleEventTypes.BY_PROVIDER);
   }

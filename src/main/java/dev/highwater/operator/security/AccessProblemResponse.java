@@ -48,6 +48,13 @@ record AccessProblemResponse(
           "The token grants no role.",
           "Its issuer is trusted, but its claims match no role in highwater.access.oidc.");
 
+  static final AccessProblemResponse WHOLE_NODE =
+      new AccessProblemResponse(
+          HttpServletResponse.SC_FORBIDDEN,
+          "forbidden",
+          "This concerns the whole node.",
+          "Your access is limited to some tenants.");
+
   static final AccessProblemResponse ISSUER_UNAVAILABLE =
       new AccessProblemResponse(
           HttpServletResponse.SC_SERVICE_UNAVAILABLE,

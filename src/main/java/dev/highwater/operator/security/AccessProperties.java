@@ -1,7 +1,13 @@
 package dev.highwater.operator.security;
 
+import static java.util.Collections.disjoint;
+
+import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -33,14 +39,36 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
    * @param role the role that it grants
    * @param hash the SHA-256 of the token, in hex
    * @param file a file that holds the token
+   * @param tenants limits a viewer or operator to these tenants
    */
-  record Token(@Nullable Role role, @Nullable String hash, @Nullable String file) {
+  record Token(
+      @Nullable Role role,
+      @Nullable String hash,
+      @Nullable String file,
+      @Nullable List<String> tenants) {
     /** Omits the hash, which may be the token itself by mistake. */
     @Override
     public String toString() {
       return "Token[" + role + "]";
     }
   }
+
+  static void checkTenant(String key, String tenant) {
+    if (!SourceRef.isName(tenant)) {
+      throw new IllegalArgumentException(key + " must be names of tenants: " + SourceRef.NAME_RULE);
+    }
+  }
+
+  /**
+   * The claim values that grant a role for one tenant.
+   *
+   * @param viewers claim values that grant the viewer role for this tenant
+   * @param operators claim values that grant the operator role for this tenant
+   */
+  record TenantGroups(@DefaultValue List<String> viewers, @DefaultValue List<String> operators) {}
+
+  /** A role, and the tenants for which it holds. */
+  record Grant(Role role, Tenants tenants) {}
 
   /**
    * An OpenID Connect issuer and the mapping from a claim to roles. Unlisted values grant no role.
@@ -54,6 +82,7 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
    * @param admins claim values that grant the admin role
    * @param splitRoles whether a claim that is text holds several values, separated by spaces;
    *     unless set, only {@code scope} and {@code scp} do
+   * @param tenants by tenant, the claim values that grant a role for that tenant alone
    */
   record Oidc(
       @DefaultValue("") String issuer,
@@ -62,7 +91,8 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
       @DefaultValue List<String> viewers,
       @DefaultValue List<String> operators,
       @DefaultValue List<String> admins,
-      @Nullable Boolean splitRoles) {
+      @Nullable Boolean splitRoles,
+      @DefaultValue Map<String, TenantGroups> tenants) {
     private static final String KEY = PREFIX + "oidc.";
     private static final Pattern ISSUER =
         Pattern.compile("https://[^\\s?#]+|http://(?:localhost|127\\.0\\.0\\.1|\\[::1])[^\\s?#]*");
@@ -71,7 +101,10 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
       viewers = List.copyOf(viewers);
       operators = List.copyOf(operators);
       admins = List.copyOf(admins);
-      boolean hasRoles = !(viewers.isEmpty() && operators.isEmpty() && admins.isEmpty());
+      tenants = Map.copyOf(tenants);
+      tenants.keySet().forEach(tenant -> checkTenant(KEY + "tenants", tenant));
+      boolean hasRoles =
+          !(viewers.isEmpty() && operators.isEmpty() && admins.isEmpty() && tenants.isEmpty());
       if (issuer.isEmpty()) {
         if (hasRoles) {
           throw new IllegalArgumentException(
@@ -86,6 +119,34 @@ record AccessProperties(@DefaultValue Map<String, Token> tokens, @DefaultValue O
         throw new IllegalArgumentException(
             KEY + "admins, operators or viewers must be set, or no token would grant a role");
       }
+    }
+
+    /**
+     * The highest role that the values grant for all tenants, or else the highest that they grant
+     * for some. A caller has one role, so it gets only the tenants that grant that one.
+     */
+    @Nullable Grant grantOf(Set<String> values) {
+      if (!disjoint(values, admins)) {
+        return new Grant(Role.ADMIN, Tenants.ALL);
+      }
+      if (!disjoint(values, operators)) {
+        return new Grant(Role.OPERATOR, Tenants.ALL);
+      }
+      if (!disjoint(values, viewers)) {
+        return new Grant(Role.VIEWER, Tenants.ALL);
+      }
+      Grant operator = grantOf(values, Role.OPERATOR, TenantGroups::operators);
+      return operator != null ? operator : grantOf(values, Role.VIEWER, TenantGroups::viewers);
+    }
+
+    private @Nullable Grant grantOf(
+        Set<String> values, Role role, Function<TenantGroups, List<String>> groups) {
+      List<String> names =
+          tenants.entrySet().stream()
+              .filter(tenant -> !disjoint(values, groups.apply(tenant.getValue())))
+              .map(Map.Entry::getKey)
+              .toList();
+      return names.isEmpty() ? null : new Grant(role, Tenants.of(names));
     }
 
     /** Some issuers send a user's only group as text, and its words may name other groups. */

@@ -49,10 +49,17 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
    *
    * @param role the minimum role; null if none is required
    * @param adminIf see {@link RequiresRole#adminIf}
+   * @param tenants what a caller gets who is limited to some tenants
    */
-  record Rule(Kind kind, HttpMethod method, String pattern, @Nullable Role role, String adminIf) {
+  record Rule(
+      Kind kind,
+      HttpMethod method,
+      String pattern,
+      @Nullable Role role,
+      String adminIf,
+      TenantRule tenants) {
     static Rule get(Kind kind, String pattern, @Nullable Role role) {
-      return new Rule(kind, GET, pattern, role, "");
+      return new Rule(kind, GET, pattern, role, "", TenantRule.REFUSED);
     }
 
     static Rule of(ApiRoute route) {
@@ -61,7 +68,14 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
         throw new IllegalStateException(route.handler() + " needs @RequiresRole");
       }
       Kind kind = declared.audited() ? Kind.SECRET : Kind.CALL;
-      return new Rule(kind, route.method(), route.path(), declared.value(), declared.adminIf());
+      ForTenants tenants = route.handler().getAnnotation(ForTenants.class);
+      return new Rule(
+          kind,
+          route.method(),
+          route.path(),
+          declared.value(),
+          declared.adminIf(),
+          tenants == null ? TenantRule.REFUSED : tenants.value());
     }
   }
 
@@ -109,7 +123,7 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
       if (compiled.rule.method().equals(listed) && compiled.path.matches(request)) {
         Rule rule = compiled.rule;
         return needsAdmin(rule, request)
-            ? new Rule(Kind.SECRET, listed, rule.pattern(), ADMIN, "")
+            ? new Rule(Kind.SECRET, listed, rule.pattern(), ADMIN, "", TenantRule.REFUSED)
             : rule;
       }
     }
@@ -129,18 +143,24 @@ final class AccessRules implements AuthorizationManager<HttpServletRequest> {
   @Override
   public AuthorizationResult authorize(
       Supplier<? extends @Nullable Authentication> authentication, HttpServletRequest request) {
-    Role needed = ruleFor(request).role();
+    Rule rule = ruleFor(request);
+    Role needed = rule.role();
     if (needed == null) {
       return new AuthorizationDecision(true);
     }
     AuthenticatedCaller caller = AuthenticatedCaller.of(authentication.get());
-    return new AuthorizationDecision(caller != null && caller.role().includes(needed));
+    return new AuthorizationDecision(
+        caller != null
+            && caller.role().includes(needed)
+            && (caller.tenants().isAll() || rule.tenants() != TenantRule.REFUSED));
   }
 
   /** The error for an authenticated caller that {@link #authorize} denied. */
   AccessProblemResponse refusal(HttpServletRequest request) {
     Role needed = ruleFor(request).role();
-    return AccessProblemResponse.insufficientRole(
-        needed == null ? ADMIN : needed, AuthenticatedCaller.current().role());
+    Role role = AuthenticatedCaller.current().role();
+    return needed != null && role.includes(needed)
+        ? AccessProblemResponse.WHOLE_NODE
+        : AccessProblemResponse.insufficientRole(needed == null ? ADMIN : needed, role);
   }
 }

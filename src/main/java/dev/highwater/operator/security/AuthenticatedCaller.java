@@ -1,5 +1,6 @@
 package dev.highwater.operator.security;
 
+import dev.highwater.hook.Tenants;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
@@ -11,10 +12,17 @@ import org.springframework.security.web.authentication.preauth.PreAuthenticatedA
  *
  * @param subject the OpenID Connect subject, which unlike the name is unique and not chosen by the
  *     user; null for other callers
+ * @param tenants all, unless a viewer or operator is limited to some
  */
-public record AuthenticatedCaller(String name, Role role, @Nullable String subject) {
+public record AuthenticatedCaller(
+    String name, Role role, @Nullable String subject, Tenants tenants) {
   AuthenticatedCaller(String name, Role role) {
-    this(name, role, null);
+    this(name, role, null, Tenants.ALL);
+  }
+
+  /** The tenants that the caller of this thread's request may see and change. */
+  public static Tenants currentTenants() {
+    return current().tenants();
   }
 
   /** The caller of this thread's request. */

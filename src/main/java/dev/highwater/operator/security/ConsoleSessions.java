@@ -10,10 +10,10 @@ import dev.highwater.operator.session.SignOuts;
 import dev.highwater.store.codec.SignOutsValue.SessionId;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ final class ConsoleSessions {
   private final AccessProperties.Oidc issuer;
   private final Duration lifetime;
   private final OidcClient client;
-  private final OidcTokenVerifier roles;
+
   private final SignOuts signOuts;
   private final ClusterClock clock;
 
@@ -36,13 +36,12 @@ final class ConsoleSessions {
       AccessProperties.Oidc issuer,
       Duration lifetime,
       OidcClient client,
-      OidcTokenVerifier roles,
       SignOuts signOuts,
       ClusterClock clock) {
     this.issuer = issuer;
     this.lifetime = lifetime;
     this.client = client;
-    this.roles = roles;
+
     this.signOuts = signOuts;
     this.clock = clock;
   }
@@ -93,17 +92,22 @@ final class ConsoleSessions {
     return clock.millis() + (sooner ? grant.lifetime() : MAX_RENEWAL_INTERVAL).toMillis();
   }
 
-  /** Keeps only the group that grants the role, since a user can have hundreds. */
+  /** Keeps only the groups that grant the role, since a user can have hundreds. */
   private User requireRole(User user) {
-    Role role = roles.roleOf(user.groups());
-    if (role == null) {
+    AccessProperties.Grant all = issuer.grantOf(user.groups());
+    if (all == null) {
       throw new OperatorAuthenticationException(AccessProblemResponse.noRole(whyNoRole(user)));
     }
-    Set<String> deciding =
-        user.groups().stream()
-            .filter(group -> roles.roleOf(Set.of(group)) == role)
-            .limit(1)
-            .collect(Collectors.toSet());
+    Set<String> deciding = new HashSet<>();
+    for (String group : user.groups()) {
+      AccessProperties.Grant one = issuer.grantOf(Set.of(group));
+      if (one != null
+          && one.role() == all.role()
+          && one.tenants().isAll() == all.tenants().isAll()
+          && !all.equals(issuer.grantOf(deciding))) {
+        deciding.add(group);
+      }
+    }
     return new User(user.subject(), user.name(), deciding, user.groupsInIdToken());
   }
 
@@ -126,12 +130,12 @@ final class ConsoleSessions {
   /** The session's user, or null if it has ended. The role follows the current settings. */
   @Nullable AuthenticatedCaller callerOf(ConsoleSession session) {
     User user = session.user();
-    Role role = roles.roleOf(user.groups());
-    return role == null
+    AccessProperties.Grant grant = issuer.grantOf(user.groups());
+    return grant == null
             || clock.millis() >= session.id().expiresAt()
             || signOuts.contains(session.id())
         ? null
-        : new AuthenticatedCaller(user.name(), role, user.subject());
+        : new AuthenticatedCaller(user.name(), grant.role(), user.subject(), grant.tenants());
   }
 
   /** Ends the session on every node. */

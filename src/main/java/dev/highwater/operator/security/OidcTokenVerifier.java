@@ -140,24 +140,16 @@ final class OidcTokenVerifier {
     return textsOf(claim(claims, settings.rolesClaim()));
   }
 
-  /** The highest role that one of the values grants. */
-  @Nullable Role roleOf(Set<String> claimValues) {
-    return containsAny(claimValues, settings.admins())
-        ? Role.ADMIN
-        : containsAny(claimValues, settings.operators())
-            ? Role.OPERATOR
-            : containsAny(claimValues, settings.viewers()) ? Role.VIEWER : null;
-  }
-
   private AuthenticatedCaller callerOf(Jwt jwt) {
-    Role role = roleOf(groupsIn(jwt.getClaims()));
-    if (role == null) {
+    AccessProperties.Grant grant = settings.grantOf(groupsIn(jwt.getClaims()));
+    if (grant == null) {
       throw new OperatorAuthenticationException(AccessProblemResponse.NO_ROLE);
     }
     return new AuthenticatedCaller(
         firstClaim(jwt, "preferred_username", "sub", "client_id", "azp"),
-        role,
-        firstClaim(jwt, "sub", "preferred_username", "client_id", "azp"));
+        grant.role(),
+        firstClaim(jwt, "sub", "preferred_username", "client_id", "azp"),
+        grant.tenants());
   }
 
   private static String firstClaim(Jwt jwt, String... names) {
@@ -166,10 +158,6 @@ final class OidcTokenVerifier {
         .filter(value -> value != null && !value.isBlank())
         .findFirst()
         .orElse("(unnamed)");
-  }
-
-  private static boolean containsAny(Set<String> claimValues, List<String> wanted) {
-    return wanted.stream().anyMatch(claimValues::contains);
   }
 
   /** Looks up a claim by its literal name, then as a dotted path. */

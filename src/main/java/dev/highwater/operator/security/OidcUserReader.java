@@ -39,7 +39,7 @@ final class OidcUserReader {
     sources.add(idClaims);
     sources.add(tokens.claimsOf(granted.getAccessToken().getValue()));
     Set<String> groups = groupsIn(sources);
-    if (tokens.roleOf(groups) == null) {
+    if (settings.grantOf(groups) == null) {
       sources.add(userInfo(subject, granted));
       groups = groupsIn(sources);
     } else if (name == null && nameIn(sources) == null) {
@@ -56,7 +56,7 @@ final class OidcUserReader {
               shown
                   + " has no role in Highwater, because the issuer says that the email address is not verified. Verify it there, or have the issuer send email_verified: true."));
     }
-    return new User(subject, shown, groups, tokens.roleOf(groupsIn(List.of(idClaims))) != null);
+    return new User(subject, shown, groups, settings.grantOf(groupsIn(List.of(idClaims))) != null);
   }
 
   private Set<String> groupsIn(List<Map<String, Object>> sources) {

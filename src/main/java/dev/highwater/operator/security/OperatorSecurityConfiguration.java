@@ -99,8 +99,7 @@ class OperatorSecurityConfiguration {
       String issuer = access.oidc().issuer();
       var client = new OidcClient(access.oidc(), signIn, oidc, outbound);
       var sessions =
-          new ConsoleSessions(
-              access.oidc(), signIn.sessionLifetime(), client, oidc, signOuts, clock);
+          new ConsoleSessions(access.oidc(), signIn.sessionLifetime(), client, signOuts, clock);
       var cookies = new SessionCookies(store.keyring(), issuer + " " + signIn.clientId());
       signOuts.activate();
       filters.add(new SignInFilter(issuer, client, sessions, cookies, clock));

@@ -3,6 +3,7 @@ package dev.highwater.operator.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.highwater.config.SecretFileDecoder;
+import dev.highwater.hook.Tenants;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -63,7 +64,24 @@ final class StaticTokenVerifier {
     if (find(hash) != null) {
       throw new IllegalArgumentException(key + " must not have the same token as another name");
     }
-    all.add(new HashedToken(new AuthenticatedCaller(name, token.role()), hash));
+    all.add(
+        new HashedToken(
+            new AuthenticatedCaller(name, token.role(), null, tenantsOf(key + ".tenants", token)),
+            hash));
+  }
+
+  private static Tenants tenantsOf(String key, AccessProperties.Token token) {
+    if (token.tenants() == null) {
+      return Tenants.ALL;
+    }
+    if (token.role() != Role.VIEWER && token.role() != Role.OPERATOR) {
+      throw new IllegalArgumentException(key + " is only for the roles viewer and operator");
+    }
+    if (token.tenants().isEmpty()) {
+      throw new IllegalArgumentException(key + " must not be empty; leave it out for all tenants");
+    }
+    token.tenants().forEach(tenant -> AccessProperties.checkTenant(key, tenant));
+    return Tenants.of(token.tenants());
   }
 
   private static byte[] hashOf(String key, AccessProperties.Token token) {

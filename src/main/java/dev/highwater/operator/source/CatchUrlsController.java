@@ -8,8 +8,10 @@ import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.http.UnconfirmedMembersHeader;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.catchurl.CatchUrlChangeResult;
@@ -76,6 +78,7 @@ final class CatchUrlsController {
   @OpenApiName("listCatchUrls")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   List<CatchUrlSummary> list(@PathVariable String tenant, @PathVariable String source) {
     return urls.list(existing(tenant, source)).stream().map(CatchUrlSummary::of).toList();
   }

@@ -4,8 +4,10 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.UnconfirmedMembersHeader;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.registry.RegistryChangeLock;
 import dev.highwater.source.registry.limit.TenantLimitChangeResult;
@@ -55,6 +57,7 @@ final class RateLimitController {
   @OpenApiName("getRateLimit")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   ResponseEntity<RateLimitView> get(@PathVariable String tenant) {
     TenantRateLimitOverrides.Stored stored = limits.read(tenant);
     if (stored == null) {

@@ -6,8 +6,10 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.replay.ReplayJobFilter;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
@@ -54,6 +56,7 @@ final class RollbackController {
   @OpenApiName("listRollbackObstacles")
   @GetMapping("/api/v1/rollback-obstacles")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   ApiPage<ObstacleView> list(@RequestParam String release) throws StoreException {
     FeatureLevel level = FeatureLevel.ofPreviousRelease(release);
     if (level == null) {

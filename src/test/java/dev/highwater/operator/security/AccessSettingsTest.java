@@ -34,8 +34,8 @@ class AccessSettingsTest {
     var tokens =
         new StaticTokenVerifier(
             Map.of(
-                "alice", new Token(Role.ADMIN, HASH, null),
-                "scraper", new Token(Role.METRICS, null, file.toString())));
+                "alice", new Token(Role.ADMIN, HASH, null, null),
+                "scraper", new Token(Role.METRICS, null, file.toString(), null)));
 
     assertThat(tokens.find(StaticTokenVerifier.hash(TOKEN)))
         .isEqualTo(new AuthenticatedCaller("alice", Role.ADMIN));
@@ -50,7 +50,8 @@ class AccessSettingsTest {
   void aTokenFileMayBeginWithAByteOrderMark(Charset charset) throws IOException {
     Path file = Files.writeString(home.resolve("token"), "\ufeff" + TOKEN + "\r\n", charset);
     var tokens =
-        new StaticTokenVerifier(Map.of("scraper", new Token(Role.METRICS, null, file.toString())));
+        new StaticTokenVerifier(
+            Map.of("scraper", new Token(Role.METRICS, null, file.toString(), null)));
 
     assertThat(tokens.find(StaticTokenVerifier.hash(TOKEN))).isNotNull();
   }
@@ -60,16 +61,19 @@ class AccessSettingsTest {
     Path shortOne = Files.writeString(home.resolve("short"), "hunter2");
 
     assertRefused(
-        "bob", new Token(Role.VIEWER, TOKEN, null), "tokens.bob.hash must be the SHA-256");
-    assertRefused("bob", new Token(Role.VIEWER, null, null), "tokens.bob must have either");
-    assertRefused("bob", new Token(Role.VIEWER, HASH, "x"), "tokens.bob must have either");
-    assertRefused("bob", new Token(null, HASH, null), "tokens.bob.role must be one of metrics,");
-    assertRefused("b b", new Token(Role.VIEWER, HASH, null), "must have a name of up to 64");
+        "bob", new Token(Role.VIEWER, TOKEN, null, null), "tokens.bob.hash must be the SHA-256");
+    assertRefused("bob", new Token(Role.VIEWER, null, null, null), "tokens.bob must have either");
+    assertRefused("bob", new Token(Role.VIEWER, HASH, "x", null), "tokens.bob must have either");
     assertRefused(
-        "bob", new Token(Role.VIEWER, null, shortOne.toString()), "at least 20 letters, digits");
+        "bob", new Token(null, HASH, null, null), "tokens.bob.role must be one of metrics,");
+    assertRefused("b b", new Token(Role.VIEWER, HASH, null, null), "must have a name of up to 64");
     assertRefused(
         "bob",
-        new Token(Role.VIEWER, null, home.resolve("gone").toString()),
+        new Token(Role.VIEWER, null, shortOne.toString(), null),
+        "at least 20 letters, digits");
+    assertRefused(
+        "bob",
+        new Token(Role.VIEWER, null, home.resolve("gone").toString(), null),
         "gone cannot be read: NoSuchFileException");
   }
 
@@ -87,8 +91,8 @@ class AccessSettingsTest {
             () ->
                 new StaticTokenVerifier(
                     Map.of(
-                        "alice", new Token(Role.ADMIN, HASH, null),
-                        "bob", new Token(Role.VIEWER, HASH, null))))
+                        "alice", new Token(Role.ADMIN, HASH, null, null),
+                        "bob", new Token(Role.VIEWER, HASH, null, null))))
         .hasMessageContaining("tokens.bob must not have the same token as another name");
   }
 
@@ -109,6 +113,6 @@ class AccessSettingsTest {
   }
 
   static Oidc oidc(String issuer, List<String> admins) {
-    return new Oidc(issuer, "", "roles", List.of(), List.of(), admins, null);
+    return new Oidc(issuer, "", "roles", List.of(), List.of(), admins, null, Map.of());
   }
 }

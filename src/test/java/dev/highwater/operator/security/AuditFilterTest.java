@@ -3,6 +3,7 @@ package dev.highwater.operator.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.hook.Tenants;
 import dev.highwater.operator.audit.AuditEntry;
 import dev.highwater.operator.http.ApiRoute;
 import jakarta.servlet.http.HttpServlet;
@@ -140,7 +141,7 @@ class AuditFilterTest {
   void anEntryCarriesTheOidcSubject() throws Exception {
     SecurityContextHolder.getContext()
         .setAuthentication(
-            new AuthenticatedCaller("alice", Role.OPERATOR, "4711").authentication());
+            new AuthenticatedCaller("alice", Role.OPERATOR, "4711", Tenants.ALL).authentication());
 
     call("POST", CHANGE, 202);
 

@@ -13,6 +13,7 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.SignedJWT;
+import dev.highwater.hook.Tenants;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.net.TestProxy;
 import dev.highwater.operator.security.AccessProperties.Oidc;
@@ -62,7 +63,8 @@ class OidcTokenVerifierTest {
             List.of(viewer),
             List.of("on-call"),
             List.of("/ops/admins"),
-            split),
+            split,
+            Map.of()),
         audience,
         OutboundProxy.NONE,
         nanoTime::get);
@@ -76,9 +78,9 @@ class OidcTokenVerifierTest {
   @Test
   void grantsTheHighestMatchingRole() {
     assertThat(tokens.find(issuer.token(in("staff", "/ops/admins", "choir"))))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.ADMIN, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.ADMIN, "4711", Tenants.ALL));
     assertThat(tokens.find(issuer.token(in("staff", "on-call"))))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711", Tenants.ALL));
   }
 
   @Test
@@ -87,7 +89,7 @@ class OidcTokenVerifierTest {
     var claims = Map.<String, Object>of(name, "staff", "preferred_username", "alice");
 
     assertThat(tokens("highwater", name).find(issuer.token(claims)))
-        .isEqualTo(new AuthenticatedCaller("alice", Role.VIEWER, "4711"));
+        .isEqualTo(new AuthenticatedCaller("alice", Role.VIEWER, "4711", Tenants.ALL));
   }
 
   @Test
@@ -98,7 +100,7 @@ class OidcTokenVerifierTest {
     assertThat(
             tokens("highwater", "resource_access.hooks.example.com.roles")
                 .find(issuer.token(claims)))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711", Tenants.ALL));
   }
 
   @Test
@@ -106,11 +108,11 @@ class OidcTokenVerifierTest {
     String token = issuer.token(Map.of("groups", "Sales on-call"));
 
     assertThat(tokens("highwater", "groups", "Sales on-call", null).find(token))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711", Tenants.ALL));
     assertThatThrownBy(() -> tokens("highwater", "groups", "staff", null).find(token))
         .isInstanceOf(OperatorAuthenticationException.class);
     assertThat(tokens("highwater", "groups", "All staff", true).find(token))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711", Tenants.ALL));
   }
 
   @Test
@@ -123,9 +125,9 @@ class OidcTokenVerifierTest {
             "/ops/admins", Map.of("roles", List.of("none")));
 
     assertThat(tokens("highwater", name).find(issuer.token(Map.of(name, roles))))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711", Tenants.ALL));
     assertThat(tokens("highwater", name).find(issuer.token(Map.of(name, List.of(roles)))))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711", Tenants.ALL));
   }
 
   @Test
@@ -225,7 +227,7 @@ class OidcTokenVerifierTest {
     String token = issuer.token(Map.of(claim, "openid on-call"));
 
     assertThat(tokens("highwater", claim).find(token))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.OPERATOR, "4711", Tenants.ALL));
     assertThatThrownBy(() -> tokens("highwater", claim, "staff", false).find(token))
         .isInstanceOf(OperatorAuthenticationException.class);
   }
@@ -235,7 +237,7 @@ class OidcTokenVerifierTest {
     var byEmail = tokens("highwater", "email", "a@b.example", null);
 
     assertThat(byEmail.find(issuer.token(Map.of("email", "a@b.example", "email_verified", true))))
-        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711"));
+        .isEqualTo(new AuthenticatedCaller("4711", Role.VIEWER, "4711", Tenants.ALL));
     // Amazon Cognito sends it as text.
     for (Object unverified : List.of(false, "false")) {
       String token = issuer.token(Map.of("email", "a@b.example", "email_verified", unverified));
@@ -249,7 +251,7 @@ class OidcTokenVerifierTest {
     claims.put("client_id", "deployer");
 
     assertThat(tokens.find(issuer.token(claims)))
-        .isEqualTo(new AuthenticatedCaller("deployer", Role.VIEWER, "deployer"));
+        .isEqualTo(new AuthenticatedCaller("deployer", Role.VIEWER, "deployer", Tenants.ALL));
   }
 
   @Test

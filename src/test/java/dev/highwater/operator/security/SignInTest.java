@@ -86,7 +86,8 @@ class SignInTest {
             List.of("readers"),
             List.of("on-call", "a@b.example"),
             List.of(),
-            null);
+            null,
+            Map.of());
     var settings = new SignInProperties("highwater", secret, List.of(), Map.of(), hours(8));
     bearerTokens =
         new OidcTokenVerifier(
@@ -504,7 +505,7 @@ class SignInTest {
     var oidc = AccessSettingsTest.oidc(issuer.uri(), List.of("ops"));
     var withAudience =
         new AccessProperties.Oidc(
-            issuer.uri(), "api", "roles", List.of(), List.of(), List.of("ops"), null);
+            issuer.uri(), "api", "roles", List.of(), List.of(), List.of("ops"), null, Map.of());
     var scriptsOnly = new SignInProperties("", "", List.of(), Map.of(), hours(1));
     var console = new SignInProperties("console", "", List.of(), Map.of(), hours(1));
 
