@@ -94,7 +94,7 @@ class SignInTest {
             oidc, settings.audienceOf(oidc), OutboundProxy.NONE, System::nanoTime);
     var client = new OidcClient(oidc, settings, bearerTokens, OutboundProxy.NONE);
     var signOuts = new LocalSignOuts(_ -> CompletableFuture.completedFuture(false));
-    var sessions = new ConsoleSessions(oidc, hours(8), client, bearerTokens, signOuts, clock);
+    var sessions = new ConsoleSessions(oidc, hours(8), client, signOuts, clock);
     var cookies =
         new SessionCookies(new Keyring(IntStream.of(keys).mapToObj(SignInTest::key).toList()), "c");
     signInFilter = new SignInFilter(issuer.uri(), client, sessions, cookies, clock);
