@@ -5,6 +5,7 @@ import dev.highwater.config.HeapShares.Use;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.dispatch.AttemptObserver;
 import dev.highwater.dispatch.DeliveryGate;
+import dev.highwater.dispatch.DestinationService;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchWritePathAccess;
 import dev.highwater.dispatch.Dispatcher;
@@ -248,6 +249,12 @@ class DeliveryConfiguration {
   @Bean
   SinkPauseService sinkHolds(Dispatcher dispatcher, SinkPauseService.Committer committer) {
     return new SinkPauseService(dispatcher.stats(), committer);
+  }
+
+  @Bean
+  DestinationService destinationService(
+      SourceDirectory sources, Dispatcher dispatcher, DestinationService.Committer committer) {
+    return new DestinationService(sources, dispatcher, committer);
   }
 
   @Bean

@@ -78,13 +78,13 @@ final class EgressRules {
   EgressPolicySelector selector(ConfiguredSources configured) {
     return new EgressPolicySelector() {
       @Override
-      public EgressPolicy policyFor(SourceRef source) {
+      public EgressPolicy policyFor(@Nullable SourceRef source) {
         return policy(isOperatorDefined(source));
       }
 
       @Override
-      public boolean isOperatorDefined(SourceRef source) {
-        return configured.isOperatorDefined(source);
+      public boolean isOperatorDefined(@Nullable SourceRef source) {
+        return source == null || configured.isOperatorDefined(source);
       }
     };
   }
@@ -93,12 +93,12 @@ final class EgressRules {
   EgressPolicySelector selectorForOperator() {
     return new EgressPolicySelector() {
       @Override
-      public EgressPolicy policyFor(SourceRef source) {
+      public EgressPolicy policyFor(@Nullable SourceRef source) {
         return policy(true);
       }
 
       @Override
-      public boolean isOperatorDefined(SourceRef source) {
+      public boolean isOperatorDefined(@Nullable SourceRef source) {
         return true;
       }
     };

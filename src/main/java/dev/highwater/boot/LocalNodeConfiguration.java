@@ -1,6 +1,7 @@
 package dev.highwater.boot;
 
 import dev.highwater.dispatch.DeliveryGate;
+import dev.highwater.dispatch.DestinationService;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.LocalDeliveryGate;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
@@ -114,6 +115,12 @@ class LocalNodeConfiguration {
   SinkPauseService.Committer pauseCommitter(
       WriterService writer, WriteQueueStatusReader queue, SinkIds sinkIds, Dispatcher dispatcher) {
     return SinkPauseService.local(writer, queue, sinkIds, dispatcher);
+  }
+
+  @Bean
+  DestinationService.Committer destinationPauseCommitter(
+      WriterService writer, WriteQueueStatusReader queue, Dispatcher dispatcher) {
+    return DestinationService.local(writer, queue, dispatcher);
   }
 
   @Bean

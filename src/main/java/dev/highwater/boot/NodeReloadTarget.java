@@ -15,8 +15,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
- * Reloads sources, notifications and the egress policies, with the checks and error messages of a
- * start.
+ * Reloads sources, destinations, notifications and the egress policies, with the checks and error
+ * messages of a start.
  */
 record NodeReloadTarget(
     Environment startup,
@@ -42,6 +42,7 @@ record NodeReloadTarget(
         EgressRules.preview(
             policies,
             () -> {
+              dispatcher.validate(next.destinations().values());
               if (configuredChanged) {
                 // A Kafka sink cannot enforce a policy, and must fail the reload as it would a
                 // start.

@@ -163,10 +163,9 @@ public final class OfflineSettingsValidator implements AutoCloseable {
             "Highwater",
             egress.keyServerPolicy(OutboundProxy.NONE),
             OutboundProxy.NONE);
-    List<Source> all =
+    ConfiguredSources configured =
         DeliveryConfiguration.readSources(
-                ConfiguredSources.none(), settings, settings, calls, new WatchedFiles())
-            .all();
+            ConfiguredSources.none(), settings, settings, calls, new WatchedFiles());
     boolean hasClaims = bind(binder, ClaimCheckProperties.class).externalUrl() != null;
     var inflated = new BodyMemoryBudget(new HeapShares(ANY_HEAP).of(Use.INFLATED_BODIES));
     List<SinkFactory> factories =
@@ -175,8 +174,8 @@ public final class OfflineSettingsValidator implements AutoCloseable {
             .<SinkFactory>map(
                 factory -> new ClaimCheckSinkFactory(factory, hasClaims ? _ -> null : null))
             .toList();
-    SinkValidator.validate(bind(binder, DispatchProperties.class), factories, all);
-    sources = all;
+    SinkValidator.validate(bind(binder, DispatchProperties.class), factories, configured);
+    sources = configured.all();
   }
 
   @Override

@@ -47,6 +47,9 @@ record ResolvingSinkEgressCheck(
         policy.equals(EgressPolicy.ANY)
             ? List.of()
             : source.sinks().stream()
+                // A stored source neither chooses nor may learn the address of a destination.
+                .filter(
+                    sink -> sink.destination() == null || selector.isOperatorDefined(source.ref()))
                 .flatMap(sink -> destinationsOf(sink, policy))
                 .distinct()
                 .limit(MAX_HOSTS)

@@ -23,7 +23,8 @@ public record SettingLocator(ConfigurableEnvironment environment) {
   private static final Pattern OF_SINK =
       Pattern.compile("sink ([\\w-]+) of source ([\\w-]+)/([\\w-]+):? ");
   private static final Pattern LOCATED = Pattern.compile(", line \\d+\\)");
-  private static final Pattern IN_SOURCE = Pattern.compile("(.*\\.sources\\.[^.]+.*)[.\\[].*");
+  private static final Pattern IN_SOURCE =
+      Pattern.compile("(.*\\.(?:sources|destinations)\\.[^.]+.*)[.\\[].*");
 
   /** Appends the file and line of the key with which the error starts, unless it has an origin. */
   public String locate(String error) {

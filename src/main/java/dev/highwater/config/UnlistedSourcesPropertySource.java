@@ -25,7 +25,8 @@ import org.springframework.core.env.PropertySource;
 public final class UnlistedSourcesPropertySource
     extends EnumerablePropertySource<OriginTrackedMapPropertySource>
     implements OriginLookup<String>, PropertySourceInfo {
-  private static final List<String> PREFIXES = List.of("highwater.sources.", "highwater.tenants.");
+  private static final List<String> PREFIXES =
+      List.of("highwater.sources.", "highwater.tenants.", "highwater.destinations.");
 
   private final String[] listed;
   private final Map<String, Object> hidden;

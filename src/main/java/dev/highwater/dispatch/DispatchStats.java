@@ -2,6 +2,7 @@ package dev.highwater.dispatch;
 
 import dev.highwater.hook.SourceRef;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,9 @@ public final class DispatchStats {
 
   /** Sinks that a reload removed. */
   private final Set<SinkStats> kept = ConcurrentHashMap.newKeySet();
+
+  /** Also those that were removed, which are few. */
+  private final Map<String, DestinationStats> destinations = new ConcurrentHashMap<>();
 
   private volatile int unwritten;
 
@@ -98,6 +102,16 @@ public final class DispatchStats {
     } else {
       sinks.put(source, List.copyOf(all));
     }
+  }
+
+  DestinationStats destination(String name) {
+    return destinations.computeIfAbsent(name, DestinationStats::new);
+  }
+
+  Stream<String> pausedDestinations() {
+    return destinations.values().stream()
+        .filter(destination -> destination.pausedSince().isPresent())
+        .map(DestinationStats::name);
   }
 
   boolean isKept(SinkStats sink) {

@@ -15,8 +15,10 @@ import dev.highwater.queue.NewlyDueCount;
 import dev.highwater.queue.command.ErasedDelivery;
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.sink.SinkFactory;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.LiveMemberCount;
 import dev.highwater.source.Source;
+import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
@@ -30,6 +32,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -175,6 +178,7 @@ public final class Dispatcher implements DurableMarkListener, MonitoredTask {
     if (!started.compareAndSet(false, true)) {
       throw new IllegalStateException("the dispatcher was already started");
     }
+    validate(sources.destinations().values());
     List<SinksAwaitingInstall> prepared =
         instanceFactory.prepareAll(sources.all(), sources::isStored);
     List<byte[]> oldBreakers;
@@ -232,6 +236,8 @@ public final class Dispatcher implements DurableMarkListener, MonitoredTask {
     savedCounts.load(queue.marks().get().durableSeq());
     counters.load(store);
     lanes.initPaused(SinkPauseService.read(store));
+    DestinationService.readPauses(store)
+        .forEach(pause -> lanes.setPaused(pause.getKey(), pause.getValue()));
     prepared.forEach(lanes::install);
     Set<Integer> orphans = lanes.orphans();
     if (!orphans.isEmpty()) {
@@ -254,6 +260,15 @@ public final class Dispatcher implements DurableMarkListener, MonitoredTask {
                 .find(source.ref(), sink)
                 .filter(old -> old.unmetNeeds().contains(need))
                 .isPresent());
+  }
+
+  /**
+   * Checks destinations, whether or not a sink names them. Thread-safe.
+   *
+   * @throws SourceConfigurationException at the first invalid setting
+   */
+  public void validate(Collection<DestinationDefinition> destinations) {
+    destinations.forEach(instanceFactory::validate);
   }
 
   /** Like {@link #prepare}, but a sink that needs what this node lacks only fails its attempts. */
@@ -367,6 +382,12 @@ public final class Dispatcher implements DurableMarkListener, MonitoredTask {
   /** Applies a durable pause or resume. Running attempts finish. Thread-safe. */
   public void setPaused(int sinkId, boolean paused) {
     lanes.setPaused(sinkId, paused);
+    wake();
+  }
+
+  /** The same for a destination; {@code since} is empty for a resume. */
+  public void setPaused(String destination, OptionalLong since) {
+    lanes.setPaused(destination, since);
     wake();
   }
 

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -123,6 +124,11 @@ final class LaneRegistry {
             need ->
                 log.error("Sink {} may not deliver hooks on this node: {}", sinkInstance, need));
     lane.stats().unmetNeeds(sinkInstance.unmetNeeds());
+    String destination = sinkInstance.definition().destination();
+    lane.stats()
+        .destination(
+            destination == null ? null : stats.destination(destination),
+            sinkInstance.definition().lacksDestination());
     // Post the change before publishing the lane, or an early wakeup would treat it as removed.
     postChange(lane, new PendingLaneUpdate.Open(sinkInstance));
     if (known == null) {
@@ -220,6 +226,15 @@ final class LaneRegistry {
       lane.stats().paused(paused);
       signal(lane);
     }
+  }
+
+  /** Applies a durable pause or resume of a destination. */
+  synchronized void setPaused(String destination, OptionalLong since) {
+    DestinationStats shared = stats.destination(destination);
+    shared.pausedSince(since);
+    byId.values().stream()
+        .filter(lane -> shared.equals(lane.stats().destination()))
+        .forEach(this::signal);
   }
 
   synchronized void post(SourceRef source, String sink, Consumer<LaneMailbox> message) {

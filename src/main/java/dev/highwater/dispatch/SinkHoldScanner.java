@@ -157,22 +157,22 @@ public final class SinkHoldScanner {
   }
 
   private static boolean mayHold(SinkStats sink) {
-    return sink.isPaused() || ((sink.isSerial() || sink.isKeyed()) && sink.pending() > 0);
+    return sink.isPausedItself() || ((sink.isSerial() || sink.isKeyed()) && sink.pending() > 0);
   }
 
   private boolean mayHaveChanged(SinkStats sink) {
     Reading last = readings.get(sink);
     return last == null
-        || last.paused() != sink.isPaused()
+        || last.paused() != sink.isPausedItself()
         || last.hasFailingHead()
-        || (sink.hasParkedBehindRetries() && !sink.isPaused())
+        || (sink.hasParkedBehindRetries() && !sink.isPausedItself())
         || last.failed() != sink.failed()
         || round - last.round() >= ROUNDS_BETWEEN_READS;
   }
 
   private Reading read(SinkStats sink) throws StoreException {
     long failed = sink.failed();
-    boolean paused = sink.isPaused();
+    boolean paused = sink.isPausedItself();
     int id = sinkIds.idOf(sink.source(), sink.sink());
     try (StoreHandle handle = store.acquire()) {
       if (paused) {

@@ -11,18 +11,23 @@ import dev.highwater.dispatch.key.OrderRule;
 import dev.highwater.dispatch.transform.ExpressionSink;
 import dev.highwater.dispatch.transform.TransformCompiler;
 import dev.highwater.hook.Hook;
+import dev.highwater.hook.SignatureRenewer;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.redaction.SecretLocations;
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.sink.BodyMemoryBudget;
 import dev.highwater.sink.EventReader;
+import dev.highwater.sink.ProviderSignature;
 import dev.highwater.sink.Sink;
 import dev.highwater.sink.SinkFactory;
 import dev.highwater.sink.SinkFactoryInput;
 import dev.highwater.sink.UnusableBundleException;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.HeapBodyLimit;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
+import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.task.CostlyWorkPool;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -111,6 +116,38 @@ final class SinkInstanceFactory {
     return new SinksAwaitingInstall(source.ref(), sinkInstances);
   }
 
+  /** Creates and closes a sink of the destination, as for a source that restricts nothing. */
+  void validate(DestinationDefinition destination) {
+    String key = DestinationDefinition.KEY + "." + destination.name();
+    SinkFactory factory = factories.get(destination.type());
+    if (factory == null) {
+      List<String> types = new ArrayList<>(factories.keySet());
+      types.removeAll(DestinationDefinition.REFUSED_TYPES);
+      throw new SourceConfigurationException(
+          key + ".type", "is not known; use one of " + String.join(", ", types));
+    }
+    var renewable =
+        new ProviderSignature(SignatureRenewer.none(), SecretLocations.NONE, null, null);
+    try {
+      factory
+          .create(
+              new SinkFactoryInput(
+                  SourceRef.of(destination.name()),
+                  "none",
+                  destination.name(),
+                  destination.common(),
+                  destination.settings(),
+                  _ -> null,
+                  renewable,
+                  EventReader.NONE,
+                  SinkFactoryInput.REFUSE,
+                  destination.name()))
+          .close();
+    } catch (IllegalArgumentException e) {
+      throw SourceConfigurationException.below(key, e);
+    }
+  }
+
   private void warnOfLargeBodies(Source source) {
     if (HeapBodyLimit.PROCESS.lowers(source.maxBody())) {
       log.warn(HeapBodyLimit.PROCESS.warningFor(source));
@@ -137,6 +174,14 @@ final class SinkInstanceFactory {
 
   private SinkInstance create(
       Source source, SinkDefinition definition, BiPredicate<String, String> isTolerated) {
+    if (definition.lacksDestination()) {
+      return new SinkInstance(
+          source.ref(),
+          definition,
+          SinkInstance.SourceTraits.of(source, definition),
+          Sink.failing("the sink's destination is not available on this node"),
+          SinkPolicies.of(definition.common(), source));
+    }
     SinkFactory factory = factories.get(definition.type());
     if (factory == null) {
       throw new InvalidSinkException(
@@ -167,7 +212,8 @@ final class SinkInstanceFactory {
                   SinkFactoryInput.REFUSE.accept(need);
                 }
                 unmetNeeds.add(need);
-              });
+              },
+              definition.destination());
       eventFieldsLackedBy(source, definition).forEach(input.unmetNeeds());
       Sink sink = createOrStandIn(factory, input);
       // Only events that pass the filter may supersede others, even if its rules are no

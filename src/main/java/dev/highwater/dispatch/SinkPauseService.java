@@ -90,7 +90,7 @@ public final class SinkPauseService {
     return (sink, paused) -> {
       lock.lock();
       try {
-        if (sink.isPaused() == paused) {
+        if (sink.isPausedItself() == paused) {
           return new Outcome.Done();
         }
         int sinkId = sinkIds.idOf(sink.source(), sink.sink());

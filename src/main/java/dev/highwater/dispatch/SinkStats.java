@@ -45,6 +45,8 @@ public final class SinkStats {
   private volatile boolean triedOneHook;
   private volatile boolean triedOvertakenHooks;
   private volatile boolean paused;
+  private volatile @Nullable DestinationStats destination;
+  private volatile boolean lacksDestination;
   private volatile boolean serial;
   private volatile boolean keyed;
   private volatile long longestWait;
@@ -256,8 +258,32 @@ public final class SinkStats {
     failingSince = value ? Math.min(failingSince, stamp) : NONE;
   }
 
-  /** Whether an operator paused the sink; see {@link SinkPauseService}. */
+  /** Whether an operator paused the sink or its destination. */
   public boolean isPaused() {
+    DestinationStats shared = destination;
+    return paused || (shared != null && shared.pausedSince().isPresent());
+  }
+
+  /** Null unless the sink names a destination. */
+  public @Nullable DestinationStats destination() {
+    return destination;
+  }
+
+  /**
+   * Whether its hooks wait because this node lacks its destination, that does not list its tenant,
+   * or their settings contradict each other.
+   */
+  public boolean lacksDestination() {
+    return lacksDestination;
+  }
+
+  void destination(@Nullable DestinationStats shared, boolean isLacking) {
+    destination = shared;
+    lacksDestination = isLacking;
+  }
+
+  /** Whether an operator paused this very sink; see {@link SinkPauseService}. */
+  public boolean isPausedItself() {
     return paused;
   }
 

@@ -2,7 +2,7 @@ package dev.highwater.dispatch;
 
 import dev.highwater.rules.expression.EnvelopeSource;
 import dev.highwater.sink.SinkFactory;
-import dev.highwater.source.Source;
+import dev.highwater.source.SourceDirectory;
 import java.util.Collection;
 
 /** Validates sinks where there is no dispatcher, by creating and closing them. */
@@ -11,8 +11,9 @@ public final class SinkValidator {
 
   /** Throws as {@link Dispatcher#prepare} does. */
   public static void validate(
-      DispatchProperties limits, Collection<SinkFactory> factories, Collection<Source> sources) {
+      DispatchProperties limits, Collection<SinkFactory> factories, SourceDirectory sources) {
     var instances = new SinkInstanceFactory(limits.maxBytes(), factories, EnvelopeSource.NONE);
-    sources.forEach(source -> instances.prepare(source).close());
+    sources.destinations().values().forEach(instances::validate);
+    sources.all().forEach(source -> instances.prepare(source).close());
   }
 }

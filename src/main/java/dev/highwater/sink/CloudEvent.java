@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attributes context attributes and extensions, without a transport prefix; printable ASCII
  * @param contentType the provider's {@code content-type}, one char per byte; null if absent or if
- *     it would announce a structured event with an empty payload
+ *     it would announce a structured event with an empty payload, or to a destination
  * @param headers the other forwarded headers, lower-cased, repeats joined by commas. {@link
  *     #HEADER_PREFIX} keeps a provider from setting broker controls such as {@code Nats-Rollup} or
  *     {@code CC}.
@@ -62,8 +62,11 @@ public record CloudEvent(
     Map<String, String> headers = ForwardedHeaderSelector.joined(hook.headers());
     byte[] body = claim == null ? hook.body() : new byte[0];
     String contentType = headers.remove(CONTENT_TYPE);
-    if (body.length == 0 && contentType != null && isStructured(contentType)) {
+    if ((body.length == 0 || spec.destination() != null)
+        && contentType != null
+        && isStructured(contentType)) {
       // Consumers would ignore the attributes, dataref among them, and parse the empty payload.
+      // At a shared destination, they would take the source from what a tenant has sent.
       headers.put(CONTENT_TYPE, contentType);
       putIfItFits(attributes, "datacontenttype", contentType);
       contentType = null;

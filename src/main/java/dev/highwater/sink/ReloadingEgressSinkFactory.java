@@ -48,7 +48,7 @@ public record ReloadingEgressSinkFactory(SinkFactory factory, EgressPolicySelect
       this.factory = factory;
       this.egress = egress;
       this.spec = spec;
-      this.operatorDefined = egress.isOperatorDefined(spec.source());
+      this.operatorDefined = egress.isOperatorDefined(spec.owner());
       this.current = open();
       this.bounds = current.sink.bounds();
     }
@@ -56,7 +56,7 @@ public record ReloadingEgressSinkFactory(SinkFactory factory, EgressPolicySelect
     /** Reads the policy first, so that a reload in between is noticed at the next attempt. */
     private Transport open() {
       return new Transport(
-          egress.policyFor(spec.source()), factory.create(spec), new AtomicInteger(1));
+          egress.policyFor(spec.owner()), factory.create(spec), new AtomicInteger(1));
     }
 
     @Override
@@ -72,7 +72,7 @@ public record ReloadingEgressSinkFactory(SinkFactory factory, EgressPolicySelect
     private Transport acquire() {
       lock.lock();
       try {
-        if (!closed && !egress.policyFor(spec.source()).equals(current.policy) && hasSameOrigin()) {
+        if (!closed && !egress.policyFor(spec.owner()).equals(current.policy) && hasSameOrigin()) {
           Transport unused = SettingFlaws.tolerating(this::open);
           if (hasSameOrigin()) {
             Transport next = unused;
@@ -90,7 +90,7 @@ public record ReloadingEgressSinkFactory(SinkFactory factory, EgressPolicySelect
 
     /** During a reload, the name can belong to a configured source, whose rights are not ours. */
     private boolean hasSameOrigin() {
-      return egress.isOperatorDefined(spec.source()) == operatorDefined;
+      return egress.isOperatorDefined(spec.owner()) == operatorDefined;
     }
 
     @Override

@@ -15,6 +15,19 @@ public interface Sink extends AutoCloseable {
    */
   DeliveryOutcome deliver(DeliveryAttempt attempt) throws InterruptedException;
 
+  /** Stands in for a sink that cannot be created. The reason must hold no secret. */
+  static Sink failing(String reason) {
+    return new Sink() {
+      @Override
+      public DeliveryOutcome deliver(DeliveryAttempt attempt) {
+        return DeliveryOutcome.Transient.unsent(reason);
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
   /** The timeout and connection limit that this sink was created with. */
   default SinkAttemptBounds bounds() {
     return SinkAttemptBounds.DEFAULT;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderValue returns a hook's ordering key or null, so that a broker can preserve the order
  * @param unmetNeeds is told what the settings need and this node lacks, in words that hold no
  *     secret. It may refuse the sink by throwing
+ * @param destination the name of the destination from which the settings come, or null
  */
 public record SinkFactoryInput(
     SourceRef source,
@@ -27,7 +28,8 @@ public record SinkFactoryInput(
     Function<Hook.Content, @Nullable String> orderValue,
     ProviderSignature providerSignature,
     EventReader events,
-    Consumer<String> unmetNeeds) {
+    Consumer<String> unmetNeeds,
+    @Nullable String destination) {
   /** The {@link #unmetNeeds} of settings that are not stored yet. */
   public static final Consumer<String> REFUSE =
       need -> {
@@ -52,7 +54,8 @@ public record SinkFactoryInput(
         orderValue,
         providerSignature,
         EventReader.NONE,
-        REFUSE);
+        REFUSE,
+        null);
   }
 
   /**
@@ -81,9 +84,19 @@ public record SinkFactoryInput(
     this(source, sourceType, name, settings, hook -> null);
   }
 
+  /**
+   * The source whose rights decide which addresses and credentials the sink may use. Null for the
+   * operator's, who wrote the settings of a destination.
+   */
+  public @Nullable SourceRef owner() {
+    return destination == null ? source : null;
+  }
+
   /** A name for threads and broker clients, made of letters, digits, dashes and dots. */
   public String label() {
-    return source.tenant() + "-" + source.name() + "-" + name;
+    return destination != null
+        ? "destination-" + destination
+        : source.tenant() + "-" + source.name() + "-" + name;
   }
 
   /** Omits the settings, which may be secrets. */

@@ -33,11 +33,12 @@ public final class TlsBundles {
    * Returns a supplier of the bundle's current version. Call it before each connection to pick up
    * reloads; it does no I/O.
    *
+   * @param source null for a destination, which may use any bundle
    * @throws UnusableBundleException if the bundle is unknown or not allowed for the source; the
    *     message starts with {@code ssl-bundle}
    */
-  public Bundle of(SourceRef source, String name) {
-    if (!mayUse.test(source, name)) {
+  public Bundle of(@Nullable SourceRef source, String name) {
+    if (source != null && !mayUse.test(source, name)) {
       throw new UnusableBundleException(
           "ssl-bundle is not allowed for stored sources; add it to "
               + "highwater.egress.stored-sources.ssl-bundles");
@@ -72,7 +73,7 @@ public final class TlsBundles {
   }
 
   /** Like {@link #of}, for an optional setting; returns null if it is not set. */
-  public @Nullable Bundle optional(SourceRef source, @Nullable String name) {
+  public @Nullable Bundle optional(@Nullable SourceRef source, @Nullable String name) {
     return name == null ? null : of(source, name);
   }
 }

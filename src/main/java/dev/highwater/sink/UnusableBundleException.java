@@ -11,16 +11,6 @@ public final class UnusableBundleException extends IllegalArgumentException {
 
   /** Stands in for the sink, so that its hooks wait and its source's other sinks go on. */
   public Sink asFailingSink() {
-    return new FailingSink(DeliveryOutcome.Transient.unsent(String.valueOf(getMessage())));
-  }
-
-  private record FailingSink(DeliveryOutcome outcome) implements Sink {
-    @Override
-    public DeliveryOutcome deliver(DeliveryAttempt attempt) {
-      return outcome;
-    }
-
-    @Override
-    public void close() {}
+    return Sink.failing(String.valueOf(getMessage()));
   }
 }

@@ -1,11 +1,13 @@
 package dev.highwater.source;
 
+import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.Setting;
 import dev.highwater.rules.FilterRuleSettings;
 import dev.highwater.rules.HookFilter;
 import dev.highwater.sink.CommonSinkSettings;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A source's sink as configured. Only the sink type interprets the settings.
@@ -15,13 +17,19 @@ import java.util.Map;
  * @param filter compiled from {@code common}
  * @param settings the type's own, flattened as in a properties file ({@code secrets[0]}); may hold
  *     secrets
+ * @param destination the name of the destination that gave it its type and settings, or null
  */
 public record SinkDefinition(
     String name,
     String type,
     HookFilter filter,
     CommonSinkSettings common,
-    Map<String, String> settings) {
+    Map<String, String> settings,
+    @Nullable String destination) {
+
+  /** The type of a sink that waits for its destination. */
+  public static final String UNAVAILABLE = "unavailable";
+
   /** The settings without which the others mean nothing. */
   public record Identity(
       @Setting(
@@ -29,7 +37,14 @@ public record SinkDefinition(
               help = "Lower-case letters, digits and hyphens. It identifies the sink's backlog.",
               required = true)
           String name,
-      @Setting(title = "Sink type", help = "The transport.", required = true) String type) {}
+      @Setting(title = "Sink type", help = "The transport.", required = true) @Nullable String type,
+      @Setting(
+              title = "Destination",
+              help =
+                  "An entry of `highwater.destinations`, in place of the type, address,"
+                      + " credentials, retries and limits.",
+              since = FeatureLevel.SAFE_DEFAULTS)
+          @Nullable String destination) {}
 
   /**
    * Creates a sink from all its settings except name and type.
@@ -40,7 +55,17 @@ public record SinkDefinition(
     Map<String, String> own = new HashMap<>(settings);
     var common = CommonSinkSettings.takeFrom(own);
     return new SinkDefinition(
-        name, type, FilterRuleSettings.compile(common.filter()), common, Map.copyOf(own));
+        name, type, FilterRuleSettings.compile(common.filter()), common, Map.copyOf(own), null);
+  }
+
+  /** Returns this sink as it waits for a destination that it cannot use on this node. */
+  public SinkDefinition waitingFor(String missing) {
+    return new SinkDefinition(name, UNAVAILABLE, filter, common, Map.of(), missing);
+  }
+
+  /** Whether its hooks are accepted but not delivered; see {@link #waitingFor}. */
+  public boolean lacksDestination() {
+    return destination != null && type.equals(UNAVAILABLE);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.highwater.source;
 
+import dev.highwater.config.InvalidSettingException.UnknownKeyException;
 import dev.highwater.config.SettingsErrorMasker;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,16 @@ public final class SourceConfigurationException extends RuntimeException {
     super(shown + ": " + problem, cause);
     this.key = shown;
     this.problem = problem;
+  }
+
+  /** Takes an error whose message starts with a key that is relative to {@code parent}. */
+  public static SourceConfigurationException below(String parent, IllegalArgumentException error) {
+    String[] parts = String.valueOf(error.getMessage()).split(" ", 2);
+    // The cause of any other error may quote a secret.
+    return new SourceConfigurationException(
+        parent + "." + parts[0],
+        parts[parts.length - 1],
+        error instanceof UnknownKeyException ? error : null);
   }
 
   /** The full key, as in a properties file. */

@@ -172,6 +172,11 @@ public interface SourceDirectory {
     return source == null ? SecretLocations.NONE : source.secretLocations();
   }
 
+  /** The destinations of the settings, by name. */
+  default Map<String, DestinationDefinition> destinations() {
+    return Map.of();
+  }
+
   /** Returns all sources, ordered by tenant and name. */
   Collection<Source> all();
 }

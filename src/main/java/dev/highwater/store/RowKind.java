@@ -58,6 +58,7 @@ public enum RowKind {
   AUDIT(DEFAULT, "a"),
   BREAKER(DEFAULT, "b"),
   SINK_HOLD(DEFAULT, "h"),
+  DESTINATION_PAUSE(DEFAULT, "d"),
   REPLAY_JOB(DEFAULT, "j"),
   REPLAY_TALLY(DEFAULT, "p"),
   /** How far a replay has come at each of its sinks. */

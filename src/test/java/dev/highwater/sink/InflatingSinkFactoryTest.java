@@ -238,7 +238,8 @@ class InflatingSinkFactoryTest {
             _ -> null,
             ProviderSignature.NONE,
             EventReader.NONE,
-            unmet::add);
+            unmet::add,
+            null);
 
     try (Sink sink = new InflatingSinkFactory(new RecordingSinkFactory(), budget).create(spec)) {
       assertThat(unmet).singleElement().asString().contains("-Xmx");

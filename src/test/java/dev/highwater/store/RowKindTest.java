@@ -81,7 +81,7 @@ class RowKindTest {
             Map.entry(
                 "default",
                 """
-                AUDIT=a BREAKER=b CATCH_URL=c ERASED_EVENT=ge MARKER=m: \
+                AUDIT=a BREAKER=b CATCH_URL=c DESTINATION_PAUSE=d ERASED_EVENT=ge MARKER=m: \
                 RECOVERY_DISMISSAL=gx RECOVERY_PROGRESS=gp RECOVERY_REQUEST=gr RECOVERY_STATE=gs \
                 RECOVERY_UNLISTED=gu \
                 REMOVED_SINKS=t REPLAY_JOB=j REPLAY_PROGRESS=r REPLAY_TALLY=p \
@@ -213,6 +213,7 @@ class RowKindTest {
               LeaveProgressValue.key());
       case AUDIT -> List.of(AuditValue.key(1), new AuditIndexKey(1, 2, 3).encode());
       case BREAKER -> List.of(MetadataKeyCodec.breaker(1));
+      case DESTINATION_PAUSE -> List.of(MetadataKeyCodec.destinationPause("app"));
       case SINK_HOLD -> List.of(MetadataKeyCodec.sinkHold(1));
       case REPLAY_PROGRESS -> List.of(MetadataKeyCodec.replayProgress(ID));
       case REPLAY_JOB -> List.of(MetadataKeyCodec.replayJob(ID));

@@ -39,7 +39,7 @@ record MisleadingVariableDetector(ConfigurableEnvironment environment, SettingNa
     }
     String entry = nameOf(steps.subList(0, end));
     int length = end + 1;
-    return !entry.matches("highwater\\.(sources|tenants)\\..*")
+    return !entry.matches("highwater\\.(sources|tenants|destinations)\\..*")
         && written.equals(asVariable(nameOf(steps).replace('-', '_')))
         && !entry.contains("-")
         && (end == 0

@@ -66,7 +66,7 @@ public final class UnknownSettingsCheck
           "HIGHWATER_MEMORY",
           "HIGHWATER_VERSION");
 
-  private static final Set<String> BOUND_STRICTLY = Set.of("sources", "tenants");
+  private static final Set<String> BOUND_STRICTLY = Set.of("sources", "tenants", "destinations");
   private static final String NO_VALUE = " has settings below it and no value of its own";
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{\\s*(HIGHWATER_\\w+)");
   private static final Pattern SERVICE_LINK =

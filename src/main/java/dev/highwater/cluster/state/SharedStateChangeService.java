@@ -8,6 +8,8 @@ import dev.highwater.cluster.member.MemberFeatureLevels;
 import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.state.SharedStateMapper.LocalItem;
 import dev.highwater.config.FeatureLevel;
+import dev.highwater.dispatch.DestinationService;
+import dev.highwater.dispatch.DestinationStats;
 import dev.highwater.dispatch.SinkPauseService;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.IngestErrorCode;
@@ -42,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * Commits operators' changes to sources, catch URLs, limits and pauses for the cluster.
  * Thread-safe.
  */
-final class SharedStateChangeService implements RegistryReplicator, SinkPauseService.Committer {
+final class SharedStateChangeService
+    implements RegistryReplicator, SinkPauseService.Committer, DestinationService.Committer {
   private static final Logger log = LoggerFactory.getLogger(SharedStateChangeService.class);
   private static final int MAX_COUNTED_DELIVERIES = 1_000;
 
@@ -192,7 +195,15 @@ final class SharedStateChangeService implements RegistryReplicator, SinkPauseSer
 
   @Override
   public SinkPauseService.Outcome setPaused(SinkStats sink, boolean paused) {
-    SharedStateKey key = SinkPauseMapper.keyOf(sink.source(), sink.sink());
+    return setPaused(SinkPauseMapper.keyOf(sink.source(), sink.sink()), paused);
+  }
+
+  @Override
+  public SinkPauseService.Outcome setPaused(DestinationStats destination, boolean paused) {
+    return setPaused(DestinationPauseMapper.keyOf(destination.name()), paused);
+  }
+
+  private SinkPauseService.Outcome setPaused(SharedStateKey key, boolean paused) {
     try {
       commitInScope(
           key.scope(),

@@ -50,6 +50,7 @@ class SharedStateConfiguration {
             new CatchUrlMapper(catchUrls),
             new TenantLimitMapper(limits),
             new SinkPauseMapper(dispatcher),
+            new DestinationPauseMapper(dispatcher),
             new ClaimKeyMapper(claimKeys)));
   }
 

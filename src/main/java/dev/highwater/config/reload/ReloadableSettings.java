@@ -24,13 +24,13 @@ import org.springframework.core.env.PropertySource;
 final class ReloadableSettings {
   private static final Pattern RELOADABLE =
       Pattern.compile(
-          "highwater\\.(sources|tenants|notifications"
+          "highwater\\.(sources|tenants|destinations|notifications"
               + "|egress\\.(stored|configured)[-_]?sources\\.(allow|deny|others))([.\\[].*)?");
   private static final Pattern SINK = Pattern.compile("(.*?\\.sinks)\\[\\d+]");
   private static final Pattern OLDER_SECRET = Pattern.compile("(.*\\.secrets\\[)[1-9]]");
   private static final Pattern SEPARATOR = Pattern.compile("[.\\[]");
   private static final Pattern COLLECTION =
-      Pattern.compile("highwater(\\.tenants\\.[^.]+)?(\\.sources|\\.tenants)?");
+      Pattern.compile("highwater(\\.tenants\\.[^.]+)?(\\.sources|\\.tenants|\\.destinations)?");
 
   /** Non-empty values. Sinks go by name, so that reordering them removes nothing. */
   private final NavigableMap<String, String> values = new TreeMap<>();

@@ -128,6 +128,10 @@ public final class SinkInstance {
     return definition.name();
   }
 
+  public SinkDefinition definition() {
+    return definition;
+  }
+
   public Sink sink() {
     return sink;
   }

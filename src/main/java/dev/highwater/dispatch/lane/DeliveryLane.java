@@ -197,7 +197,7 @@ public final class DeliveryLane implements OrderedLane {
    * Whether nothing but the breaker, the rate limit and its order keeps the lane from delivering.
    */
   public boolean isActive() {
-    return !stats.isPaused() && isActiveOrPaused();
+    return !stats.isPaused() && !stats.lacksDestination() && isActiveOrPaused();
   }
 
   public boolean isActiveOrPaused() {

@@ -142,7 +142,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     var signer = new RequestSigner(settings, spec.providerSignature());
     var success = new SuccessRule(spec.source(), settings.success());
     URI url = settings.target();
-    EgressPolicy policy = egress.policyFor(spec.source());
+    EgressPolicy policy = egress.policyFor(spec.owner());
     var to =
         new Destination(
             spec.label(),
@@ -151,7 +151,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
             settings.connectTimeout(),
             settings.maxConnections(),
             withFixedHost(policy, settings),
-            tls(spec.source(), settings.sslBundle()));
+            tls(spec.owner(), settings.sslBundle()));
     return new HttpSink(
         spec.source(),
         settings,
@@ -232,7 +232,8 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     return new OAuth2TokenClient(key.request(), userAgent, transports.create(to), clock);
   }
 
-  private Supplier<DefaultClientTlsStrategy> tls(SourceRef source, @Nullable String name) {
+  private Supplier<DefaultClientTlsStrategy> tls(
+      @Nullable SourceRef source, @Nullable String name) {
     if (name == null) {
       return tls;
     }

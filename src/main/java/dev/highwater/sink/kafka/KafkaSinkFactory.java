@@ -51,14 +51,14 @@ final class KafkaSinkFactory implements SinkFactory {
   @Override
   public Sink create(SinkFactoryInput spec) {
     KafkaSinkSettings settings = SinkSettingsBinder.bind(KafkaSinkSettings.class, spec.settings());
-    if (egress.isOperatorDefined(spec.source())
-        && !egress.policyFor(spec.source()).equals(EgressPolicy.ANY)) {
+    if (egress.isOperatorDefined(spec.owner())
+        && !egress.policyFor(spec.owner()).equals(EgressPolicy.ANY)) {
       throw new IllegalArgumentException(
           "type kafka cannot enforce highwater.egress.configured-sources: its client "
               + "connects to any broker the cluster advertises; set others: all and no allow or"
               + " deny list there");
     }
-    if (!egress.isOperatorDefined(spec.source())) {
+    if (!egress.isOperatorDefined(spec.owner())) {
       // The client offers no way to check an advertised address before it connects.
       throw new IllegalArgumentException(
           "type kafka is only for sources of the configuration file: its client connects "

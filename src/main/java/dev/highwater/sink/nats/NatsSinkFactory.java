@@ -75,7 +75,7 @@ public final class NatsSinkFactory implements SinkFactory {
     NatsSinkSettings settings = SinkSettingsBinder.bind(NatsSinkSettings.class, spec.settings());
     NatsConnectionKey key =
         settings.endpoint(
-            egress.policyFor(spec.source()), bundles.optional(spec.source(), settings.sslBundle()));
+            egress.policyFor(spec.owner()), bundles.optional(spec.owner(), settings.sslBundle()));
     return new NatsSink(
         spec,
         settings,

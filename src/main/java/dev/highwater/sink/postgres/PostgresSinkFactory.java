@@ -60,14 +60,14 @@ public final class PostgresSinkFactory implements SinkFactory, CertificateProbe 
   @Override
   public Sink create(SinkFactoryInput spec) {
     var settings = SinkSettingsBinder.bind(PostgresSinkSettings.class, spec.settings());
-    boolean isConfigured = egress.isOperatorDefined(spec.source());
+    boolean isConfigured = egress.isOperatorDefined(spec.owner());
     if (!isConfigured && !settings.statesTls()) {
       requirePrivateHosts(spec.name(), PostgresUrl.parse(settings.url()).hosts());
     }
     PostgresEndpoint endpoint =
         settings.endpoint(
-            egress.policyFor(spec.source()),
-            bundles.optional(spec.source(), settings.sslBundle()),
+            egress.policyFor(spec.owner()),
+            bundles.optional(spec.owner(), settings.sslBundle()),
             isConfigured ? isPublic : PostgresEndpoint.NOWHERE);
     return new PostgresSink(spec, settings.timeout(), connections.join(endpoint));
   }

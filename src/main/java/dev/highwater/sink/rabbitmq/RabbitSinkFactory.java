@@ -71,7 +71,7 @@ public final class RabbitSinkFactory implements SinkFactory {
         SinkSettingsBinder.bind(RabbitSinkSettings.class, spec.settings());
     RabbitConnectionKey key =
         settings.endpoint(
-            egress.policyFor(spec.source()), bundles.optional(spec.source(), settings.sslBundle()));
+            egress.policyFor(spec.owner()), bundles.optional(spec.owner(), settings.sslBundle()));
     return new RabbitSink(
         spec,
         settings,

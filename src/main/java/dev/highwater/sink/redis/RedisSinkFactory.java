@@ -39,7 +39,7 @@ public final class RedisSinkFactory implements SinkFactory {
     RedisSinkSettings settings = SinkSettingsBinder.bind(RedisSinkSettings.class, spec.settings());
     RedisConnectionKey endpoint =
         settings.endpoint(
-            egress.policyFor(spec.source()), bundles.optional(spec.source(), settings.sslBundle()));
+            egress.policyFor(spec.owner()), bundles.optional(spec.owner(), settings.sslBundle()));
     return new RedisSink(spec, settings, endpoint.hasFailover(), connections.join(endpoint));
   }
 }

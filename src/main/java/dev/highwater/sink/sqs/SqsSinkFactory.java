@@ -50,8 +50,8 @@ final class SqsSinkFactory implements SinkFactory {
   @Override
   public Sink create(SinkFactoryInput spec) {
     SqsSinkSettings settings = SinkSettingsBinder.bind(SqsSinkSettings.class, spec.settings());
-    EgressPolicy policy = egress.policyFor(spec.source());
-    if (!egress.isOperatorDefined(spec.source())) {
+    EgressPolicy policy = egress.policyFor(spec.owner());
+    if (!egress.isOperatorDefined(spec.owner())) {
       settings.checkForStoredSource();
     }
     return new SqsSink(

@@ -3,8 +3,10 @@ package dev.highwater.source.config;
 import dev.highwater.config.UnreadableSecretException;
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.RateLimit;
+import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.SourceDirectory;
@@ -20,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The validated sources of the configuration. Any thread may read; a reload replaces them all at
- * once.
+ * The validated sources and destinations of the configuration. Any thread may read; a reload
+ * replaces them all at once.
  */
 public final class ConfiguredSources implements SourceDirectory {
   private static final String SOURCES = "highwater.sources";
@@ -71,8 +73,13 @@ public final class ConfiguredSources implements SourceDirectory {
   private record Snapshot(
       Map<String, Map<String, Built>> byTenantAndName,
       List<Source> all,
-      Map<String, RateLimit> tenantLimits) {
-    Snapshot(Map<String, Map<String, Built>> byTenantAndName, Map<String, RateLimit> tenantLimits) {
+      Map<String, RateLimit> tenantLimits,
+      Map<String, DestinationDefinition> destinations) {
+
+    Snapshot(
+        Map<String, Map<String, Built>> byTenantAndName,
+        Map<String, RateLimit> tenantLimits,
+        Map<String, DestinationDefinition> destinations) {
       this(
           byTenantAndName,
           byTenantAndName.values().stream()
@@ -82,7 +89,8 @@ public final class ConfiguredSources implements SourceDirectory {
                   Comparator.comparing((Source source) -> source.ref().tenant())
                       .thenComparing(source -> source.ref().name()))
               .toList(),
-          Map.copyOf(tenantLimits));
+          Map.copyOf(tenantLimits),
+          Map.copyOf(destinations));
     }
 
     @Nullable Built find(String tenant, String name) {
@@ -96,7 +104,7 @@ public final class ConfiguredSources implements SourceDirectory {
   }
 
   public static ConfiguredSources none() {
-    return new ConfiguredSources(new Snapshot(Map.of(), Map.of()));
+    return new ConfiguredSources(new Snapshot(Map.of(), Map.of(), Map.of()));
   }
 
   /** For sources whose secret files need not be watched. */
@@ -117,10 +125,18 @@ public final class ConfiguredSources implements SourceDirectory {
       boolean allowLogOnly,
       ProviderClientFactory calls,
       WatchedFiles files) {
+    var parser =
+        new SinkDefinitionParser(allowLogOnly, SecretReader.forConfiguration(files::resolveSecret));
+    Map<String, DestinationDefinition> destinations = new HashMap<>();
+    properties
+        .destinations()
+        .forEach((name, settings) -> destinations.put(name, parser.destination(name, settings)));
     Builder factory =
         (key, ref, settings, tenantLimit) -> {
           Built before = snapshot.find(ref.tenant(), ref.name());
-          if (before != null && before.isCurrent(settings, tenantLimit, files)) {
+          if (before != null
+              && before.isCurrent(settings, tenantLimit, files)
+              && !isAffected(before.source(), destinations)) {
             return before;
           }
           List<Secret> secrets = new ArrayList<>();
@@ -133,7 +149,7 @@ public final class ConfiguredSources implements SourceDirectory {
                   });
           Source source =
               new SourceFactory(allowLogOnly, reader, calls)
-                  .create(key, ref, settings, tenantLimit);
+                  .create(key, ref, settings, tenantLimit, destinations::get);
           return new Built(source, settings, List.copyOf(secrets));
         };
     Map<String, Map<String, Built>> sources = new HashMap<>();
@@ -162,7 +178,7 @@ public final class ConfiguredSources implements SourceDirectory {
               }
               add(key + ".sources", tenant, of.sources(), limit, factory, sources);
             });
-    return new ConfiguredSources(new Snapshot(sources, limits));
+    return new ConfiguredSources(new Snapshot(sources, limits, destinations));
   }
 
   private static @Nullable RateLimit limitOf(
@@ -205,6 +221,19 @@ public final class ConfiguredSources implements SourceDirectory {
   @Override
   public List<Source> all() {
     return snapshot.all();
+  }
+
+  @Override
+  public Map<String, DestinationDefinition> destinations() {
+    return snapshot.destinations();
+  }
+
+  /** Whether a destination that the source names is different, or missing, among the others. */
+  public boolean isAffected(Source source, Map<String, DestinationDefinition> others) {
+    return source.sinks().stream()
+        .map(SinkDefinition::destination)
+        .anyMatch(
+            name -> name != null && !Objects.equals(destinations().get(name), others.get(name)));
   }
 
   /** Returns the tenant's configured rate limit, or null. */

@@ -154,7 +154,8 @@ final class MethodsParser {
           key, "would drop the body of a hook that is no GET; set " + transform);
     }
     // A log sink delivers nowhere, and a pulled item always has the query.
-    if (sink.type().equals("log")
+    if (sink.lacksDestination()
+        || sink.type().equals("log")
         || sink.type().equals("pull")
         || (sink.type().equals("http") && !sink.has("forward"))
         || sink.settings().entrySet().stream().anyMatch(MethodsParser::forwardsQuery)

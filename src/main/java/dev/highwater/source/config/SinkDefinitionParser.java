@@ -2,7 +2,6 @@ package dev.highwater.source.config;
 
 import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.ExactBinder;
-import dev.highwater.config.InvalidSettingException.UnknownKeyException;
 import dev.highwater.config.SecretResolver;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
@@ -11,6 +10,7 @@ import dev.highwater.config.SettingValueParser;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkTypes;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.SourceConfigurationException;
 import java.util.ArrayList;
@@ -19,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates a source's {@code sinks} list and resolves its secrets. Type-specific keys pass
- * through.
+ * Validates a source's {@code sinks} list, or a destination, and resolves its secrets.
+ * Type-specific keys pass through.
  */
 final class SinkDefinitionParser {
   private static final int MAX_SINKS = 64;
@@ -46,9 +49,13 @@ final class SinkDefinitionParser {
   /**
    * Parses the list configured at {@code key}.
    *
+   * @param destinations returns the one of that name if the source may use it, or else null
    * @throws SourceConfigurationException at the first error
    */
-  List<SinkDefinition> of(String key, List<Map<String, String>> configured) {
+  List<SinkDefinition> of(
+      String key,
+      List<Map<String, String>> configured,
+      Function<String, @Nullable DestinationDefinition> destinations) {
     if (configured.isEmpty() || configured.size() > MAX_SINKS) {
       throw new SourceConfigurationException(
           key, "a source needs 1 to " + MAX_SINKS + " sinks, not " + configured.size());
@@ -57,7 +64,8 @@ final class SinkDefinitionParser {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < configured.size(); i++) {
       String sinkKey = key + "[" + i + "]";
-      SinkDefinition sink = sink(sinkKey, configured.get(i));
+      Map<String, String> settings = new TreeMap<>(configured.get(i));
+      SinkDefinition sink = withKey(sinkKey, () -> sink(sinkKey, settings, destinations));
       if (!names.add(sink.name())) {
         throw new SourceConfigurationException(
             sinkKey + ".name", "is the name of another sink here");
@@ -75,36 +83,113 @@ final class SinkDefinitionParser {
     return List.copyOf(sinks);
   }
 
-  private SinkDefinition sink(String key, Map<String, String> configured) {
-    Map<String, String> settings = new TreeMap<>(configured);
-    try {
-      var identity = ExactBinder.take(SinkDefinition.Identity.class, settings);
-      String name = name(key + ".name", identity.name());
-      String type = name(key + ".type", SettingValueParser.keyword(identity.type()));
-      settings.replaceAll(
-          (setting, value) -> {
-            SettingDescription declared = describe(type, setting);
-            if (isReadAsSecret(declared, setting, value)) {
-              return secrets.read(key + "." + setting, value);
-            }
-            // A stored sink sends the text itself.
-            if (declared != null
-                && declared.lenient()
-                && SecretResolver.namesFile(value)
-                && !SettingFlaws.tolerates(key + "." + setting, NO_FILE)) {
-              throw new SourceConfigurationException(key + "." + setting, NO_FILE);
-            }
-            return value;
-          });
-      return SinkDefinition.of(name, type, settings);
-    } catch (IllegalArgumentException e) {
-      String message = String.valueOf(e.getMessage());
-      int end = message.indexOf(' ');
-      // The cause of any other error may quote a secret.
+  private SinkDefinition sink(
+      String key,
+      Map<String, String> settings,
+      Function<String, @Nullable DestinationDefinition> destinations) {
+    var identity = ExactBinder.take(SinkDefinition.Identity.class, settings);
+    String name = name(key + ".name", identity.name());
+    if (identity.destination() == null) {
+      if (identity.type() == null) {
+        throw new SourceConfigurationException(key + ".type", "is required");
+      }
+      return ofType(key, name, identity.type(), settings);
+    }
+    String wanted = name(key + ".destination", identity.destination());
+    String misplaced = identity.type() == null ? firstKey(settings, false) : "type";
+    if (misplaced != null) {
       throw new SourceConfigurationException(
-          key + "." + message.substring(0, end),
-          message.substring(end + 1),
-          e instanceof UnknownKeyException ? e : null);
+          key + "." + misplaced,
+          "cannot be set beside destination, which has the type, address, credentials, retries"
+              + " and limits; such a sink takes only name, "
+              + String.join(", ", new TreeSet<>(DestinationDefinition.OF_SINK)));
+    }
+    SinkDefinition sink = ofType(key, name, SinkDefinition.UNAVAILABLE, settings);
+    DestinationDefinition destination = destinations.apply(wanted);
+    if (destination != null) {
+      return destination.complete(sink);
+    }
+    if (SettingFlaws.isLoadingStoredSource()) {
+      return sink.waitingFor(wanted);
+    }
+    // One text for both causes, so that a tenant does not learn the names of other destinations.
+    throw new SourceConfigurationException(
+        key + ".destination",
+        "is not in "
+            + DestinationDefinition.KEY
+            + (secrets.isForConfiguration()
+                ? "; correct the name, or add it there"
+                : " on this node, or its tenants list neither this tenant nor \"*\""));
+  }
+
+  /**
+   * Parses an entry of {@code highwater.destinations}.
+   *
+   * @throws SourceConfigurationException at the first error
+   */
+  DestinationDefinition destination(String name, Map<String, String> configured) {
+    String key = DestinationDefinition.KEY + "." + name;
+    return withKey(key, () -> destination(key, name(key, name), new TreeMap<>(configured)));
+  }
+
+  private DestinationDefinition destination(String key, String name, Map<String, String> settings) {
+    // An empty list is flattened to an empty text.
+    settings.remove("tenants", "");
+    var identity = ExactBinder.take(DestinationDefinition.Identity.class, settings);
+    for (String tenant : identity.tenants()) {
+      if (!tenant.equals(DestinationDefinition.ALL_TENANTS)) {
+        name(key + ".tenants", tenant);
+      }
+    }
+    String misplaced = firstKey(settings, true);
+    if (misplaced != null) {
+      throw new SourceConfigurationException(
+          key + "." + misplaced, "belongs to a sink; move it to those that name this destination");
+    }
+    SinkDefinition sink = ofType(key, name, identity.type(), settings);
+    if (DestinationDefinition.REFUSED_TYPES.contains(sink.type())) {
+      throw new SourceConfigurationException(
+          key + ".type", "cannot be pull or log, which have no address; set it on each sink");
+    }
+    return new DestinationDefinition(
+        name, sink.type(), identity.tenants(), sink.common(), sink.settings());
+  }
+
+  /** The first key that is, or is not, one of those that a sink keeps beside a destination. */
+  private static @Nullable String firstKey(Map<String, String> settings, boolean ofSink) {
+    return settings.keySet().stream()
+        .filter(key -> DestinationDefinition.OF_SINK.contains(key.split("[.\\[]", 2)[0]) == ofSink)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private SinkDefinition ofType(
+      String key, String name, String writtenType, Map<String, String> settings) {
+    String type = name(key + ".type", SettingValueParser.keyword(writtenType));
+    settings.replaceAll(
+        (setting, value) -> {
+          SettingDescription declared = describe(type, setting);
+          if (isReadAsSecret(declared, setting, value)) {
+            return secrets.read(key + "." + setting, value);
+          }
+          // A stored sink sends the text itself.
+          if (declared != null
+              && declared.lenient()
+              && SecretResolver.namesFile(value)
+              && !SettingFlaws.tolerates(key + "." + setting, NO_FILE)) {
+            throw new SourceConfigurationException(key + "." + setting, NO_FILE);
+          }
+          return value;
+        });
+    return SinkDefinition.of(name, type, settings);
+  }
+
+  /** Puts {@code key} before the relative key with which an error starts. */
+  private static <T> T withKey(String key, Supplier<T> parse) {
+    try {
+      return parse.get();
+    } catch (IllegalArgumentException e) {
+      throw SourceConfigurationException.below(key, e);
     }
   }
 

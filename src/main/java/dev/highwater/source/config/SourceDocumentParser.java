@@ -3,6 +3,7 @@ package dev.highwater.source.config;
 import dev.highwater.config.ExactBinder;
 import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.Source;
@@ -40,6 +41,12 @@ public final class SourceDocumentParser {
     this.noCertificatesReason = noCertificatesReason;
   }
 
+  /** Builds a source on a node without destinations. */
+  public Source create(
+      SourceRef ref, Map<String, Object> document, @Nullable RateLimit tenantLimit) {
+    return create(ref, document, tenantLimit, Map.of());
+  }
+
   /**
    * Builds a source.
    *
@@ -48,7 +55,10 @@ public final class SourceDocumentParser {
    * @throws SourceConfigurationException at the first error, with a key relative to the document
    */
   public Source create(
-      SourceRef ref, Map<String, Object> document, @Nullable RateLimit tenantLimit) {
+      SourceRef ref,
+      Map<String, Object> document,
+      @Nullable RateLimit tenantLimit,
+      Map<String, DestinationDefinition> destinations) {
     if (!SettingFlaws.isLoadingStoredSource()
         && document.keySet().stream().anyMatch(key -> ExactBinder.isBelow(key, "settings"))) {
       throw new SourceConfigurationException(
@@ -66,7 +76,15 @@ public final class SourceDocumentParser {
       if (noCertificatesReason != null && !properties.clientCertificates().isEmpty()) {
         throw new SourceConfigurationException(ROOT + ".client-certificates", noCertificatesReason);
       }
-      return factory.create(ROOT, ref, properties, tenantLimit);
+      return factory.create(
+          ROOT,
+          ref,
+          properties,
+          tenantLimit,
+          name -> {
+            DestinationDefinition found = destinations.get(name);
+            return found != null && found.allows(ref.tenant()) ? found : null;
+          });
     } catch (SourceConfigurationException e) {
       throw new SourceConfigurationException(withoutRoot(e.key()), e.problem(), e.getCause());
     }

@@ -9,6 +9,7 @@ import dev.highwater.redaction.ConfiguredSecrets;
 import dev.highwater.source.BodyPathMissCounters;
 import dev.highwater.source.DedupeKeyExtractor;
 import dev.highwater.source.DedupeRule;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.Provider;
 import dev.highwater.source.ProviderClientFactory;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +60,15 @@ final class SourceFactory {
    * Creates a source.
    *
    * @param key its full setting name
+   * @param destinations returns the one of that name if the source may use it, or else null
    * @throws SourceConfigurationException at the first error
    */
   Source create(
-      String key, SourceRef ref, SourceProperties bound, @Nullable RateLimit tenantLimit) {
+      String key,
+      SourceRef ref,
+      SourceProperties bound,
+      @Nullable RateLimit tenantLimit,
+      Function<String, @Nullable DestinationDefinition> destinations) {
     SourceProperties properties = complete(key, bound, reader);
     Provider provider = provider(key, properties);
     ProviderSignatureSchemes signing = provider.signing();
@@ -91,7 +98,7 @@ final class SourceFactory {
             : properties.maxBody().toBytes();
     SuccessResponse success = success(key + ".response", provider, properties.response());
     List<IpAddressRange> allowFrom = allowFrom(key + ".allow-from", properties.allowFrom());
-    List<SinkDefinition> definitions = sinks.of(key + ".sinks", properties.sinks());
+    List<SinkDefinition> definitions = sinks.of(key + ".sinks", properties.sinks(), destinations);
     SplitRule split = SplitRuleParser.of(key + ".split", provider, properties.split());
     EventRule events = EventRuleParser.of(key, provider, properties, dedupe, verifier, split);
     if (properties.split() == null || properties.split().isBlank()) {

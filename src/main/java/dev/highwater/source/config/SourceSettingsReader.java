@@ -13,6 +13,7 @@ import dev.highwater.config.SettingValueParser;
 import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkTypes;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.SourceConfigurationException;
 import java.time.Duration;
@@ -30,10 +31,10 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Collects the settings of one source or rate limit for {@link ExactBinder}. Releases before 2.0
- * bound them with Spring's binder, so a stored source may have any spelling that Spring takes. Here
- * it gets today's. In a file or an API write, each such {@linkplain SettingFlaws flaw} throws a
- * {@link SourceConfigurationException}. Single use, not thread-safe.
+ * Collects the settings of one source, destination or rate limit for {@link ExactBinder}. Releases
+ * before 2.0 bound them with Spring's binder, so a stored source may have any spelling that Spring
+ * takes. Here it gets today's. In a file or an API write, each such {@linkplain SettingFlaws flaw}
+ * throws a {@link SourceConfigurationException}. Single use, not thread-safe.
  */
 final class SourceSettingsReader<T extends Record> {
   /** A name has the same spelling and kind in every type of sink that has it. */
@@ -49,9 +50,12 @@ final class SourceSettingsReader<T extends Record> {
           .map(one -> one.name().equals("sinks") ? one.withFields(OF_SINKS) : one)
           .toList();
 
+  private static final List<SettingDescription> OF_DESTINATION =
+      Stream.concat(DestinationDefinition.describe().stream(), OF_SINKS.stream()).toList();
+
   private static final Pattern MAP_AS_LIST =
       Pattern.compile(
-          "(?s)(sinks\\[\\d+]\\.(?:(?:transform\\.)?headers|oauth2\\.parameters))(\\[0].*|\\..*\\[0])");
+          "(?s)((?:sinks\\[\\d+]\\.)?(?:(?:transform\\.)?headers|oauth2\\.parameters))(\\[0].*|\\..*\\[0])");
 
   /** Spring skips an unknown name that it takes for an index, such as "rate-limit.burst". */
   private static final Pattern SKIPPED =
@@ -87,6 +91,9 @@ final class SourceSettingsReader<T extends Record> {
 
   /** Reads a key that is relative to a record of this type. */
   static SettingKey keyOf(Class<?> type, String written) {
+    if (type == DestinationDefinition.class) {
+      return SettingKey.of(OF_DESTINATION, written);
+    }
     var settings = type == SourceProperties.class ? OF_SOURCE : DeclaredSettings.describe(type);
     SettingKey key = SettingKey.of(settings, written);
     // A sink of a document may have a name with dots, such as "retry.attempts".
@@ -146,6 +153,11 @@ final class SourceSettingsReader<T extends Record> {
       boolean isStored = SettingFlaws.isLoadingStoredSource();
       put(name, setting != null && isStored ? asWrittenToday(name, setting, value) : value);
     }
+  }
+
+  /** Returns the settings unbound, for a destination, whose type binds them later. */
+  Map<String, String> flat() {
+    return settings;
   }
 
   /** Returns the record without its defaults, which {@link SourceFactory} applies. */

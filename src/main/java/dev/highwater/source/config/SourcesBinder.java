@@ -9,6 +9,7 @@ import dev.highwater.config.SettingKey;
 import dev.highwater.config.SettingOrigin;
 import dev.highwater.config.SettingsErrorMasker;
 import dev.highwater.config.UnlistedSourcesPropertySource;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.SourceConfigurationException;
 import dev.highwater.source.config.SourcesProperties.TenantProperties;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +34,17 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * on its own, in linear time. Single use, not thread-safe.
  */
 final class SourcesBinder {
+  private static final String NAME = "\\.[^.\\[]++|\\.?\\[[^]]++]";
+
+  /** The groups are the name, which may be missing, and the rest. */
+  private static final Pattern DESTINATION_KEY =
+      Pattern.compile("(?is)highwater\\.destinations(?![^.\\[])(%s)?(.*)".formatted(NAME));
+
   /** The groups are the tenant, the source and the rest. Each may be missing. */
   private static final Pattern KEY =
       Pattern.compile(
           "(?is)highwater(?=\\.(?:sources|tenants)(?![^.\\[]))(?:\\.tenants(%1$s)?)?(?:\\.sources(?![^.\\[])(%1$s)?)?(.*)"
-              .formatted("\\.[^.\\[]++|\\.?\\[[^]]++]"));
+              .formatted(NAME));
 
   /**
    * One value.
@@ -60,6 +68,8 @@ final class SourcesBinder {
 
   /** By tenant and source. The tenant is empty for the default one, the source for a limit. */
   private final Map<String, Map<String, List<Written>>> tenants = new LinkedHashMap<>();
+
+  private final Map<String, List<Written>> destinations = new LinkedHashMap<>();
 
   /** Thousands of sources share a few keys. */
   private final Map<String, SettingKey> keys = new HashMap<>();
@@ -92,7 +102,17 @@ final class SourcesBinder {
         others.put(tenant.getKey(), new TenantProperties(limit, sources));
       }
     }
-    return new SourcesProperties(ofDefault, others);
+    Map<String, Map<String, String>> flat = new LinkedHashMap<>();
+    destinations.forEach(
+        (name, all) ->
+            flat.put(
+                name,
+                read(
+                    DestinationDefinition.KEY + "." + name,
+                    DestinationDefinition.class,
+                    all,
+                    SourceSettingsReader::flat)));
+    return new SourcesProperties(ofDefault, others, flat);
   }
 
   /** A tenant's settings without its sources. */
@@ -105,10 +125,12 @@ final class SourcesBinder {
       if (source instanceof SystemEnvironmentPropertySource == ofVariables) {
         for (String name : source.getPropertyNames()) {
           boolean hasWords = ofVariables && !name.contains(".");
-          Matcher key =
-              KEY.matcher(hasWords ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name);
+          String dotted = hasWords ? name.toLowerCase(Locale.ROOT).replace('_', '.') : name;
+          Matcher key = KEY.matcher(dotted);
           if (key.matches()) {
             collect(source, name, key, hasWords);
+          } else if (key.usePattern(DESTINATION_KEY).matches()) {
+            collectDestination(source, name, key, hasWords);
           }
         }
       }
@@ -146,6 +168,24 @@ final class SourcesBinder {
         .add(new Written(from, name, key));
   }
 
+  private void collectDestination(
+      PropertySource<?> from, String name, Matcher parts, boolean hasWords) {
+    String destination = nameIn(parts.group(1));
+    if (destination.isEmpty() && "".equals(from.getProperty(name))) {
+      return; // An empty map.
+    }
+    if (destination.isEmpty() || parts.group(2).isEmpty()) {
+      throw new SourceConfigurationException(name, "must be a map of names and their settings");
+    }
+    SettingKey key = SourceSettingsReader.keyOf(DestinationDefinition.class, parts.group(2));
+    destinations
+        .computeIfAbsent(
+            hasWords ? meant(destinations, destination) : destination, _ -> new ArrayList<>())
+        .add(
+            new Written(
+                from, name, hasWords ? new SettingKey(key.text(), key.setting(), null) : key));
+  }
+
   private static String nameIn(@Nullable String part) {
     Matcher name = SettingKey.PART.matcher(part == null ? "" : part);
     return name.find() ? SettingKey.nameIn(name) : "";
@@ -159,6 +199,11 @@ final class SourcesBinder {
   }
 
   private <T extends Record> T bind(String root, Class<T> type, List<Written> all) {
+    return read(root, type, all, SourceSettingsReader::bind);
+  }
+
+  private <T extends Record, R> R read(
+      String root, Class<T> type, List<Written> all, Function<SourceSettingsReader<T>, R> result) {
     var reader = new SourceSettingsReader<>(root, type);
     Map<Written, String> values = new LinkedHashMap<>();
     for (Written written : inEffect(root, all)) {
@@ -171,7 +216,7 @@ final class SourcesBinder {
       }
     }
     values.forEach((written, value) -> reader.add(written.key(), value));
-    T bound = reader.bind();
+    R bound = result.apply(reader);
     boolean isBasic = bound instanceof SourceProperties source && "basic".equals(source.type());
     values.forEach(
         (written, value) ->

@@ -13,11 +13,13 @@ import org.springframework.core.env.Environment;
  *
  * @param sources the sources of the tenant {@code default}, by name
  * @param tenants the other tenants, by name
+ * @param destinations the settings of each destination, flattened as in a properties file
  */
 @ConfigurationProperties("highwater")
 public record SourcesProperties(
     @DefaultValue Map<String, SourceProperties> sources,
-    @DefaultValue Map<String, TenantProperties> tenants) {
+    @DefaultValue Map<String, TenantProperties> tenants,
+    @DefaultValue Map<String, Map<String, String>> destinations) {
 
   /**
    * The settings of one tenant.
@@ -30,7 +32,7 @@ public record SourcesProperties(
       @DefaultValue Map<String, SourceProperties> sources) {}
 
   /**
-   * Reads {@code highwater.sources} and {@code highwater.tenants}.
+   * Reads {@code highwater.sources}, {@code highwater.tenants} and {@code highwater.destinations}.
    *
    * @throws SourceConfigurationException for an unknown key or a value of the wrong type
    */

@@ -2,6 +2,7 @@ package dev.highwater.source.registry;
 
 import dev.highwater.hook.SourceRef;
 import dev.highwater.redaction.SecretIndex;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -182,6 +183,11 @@ public final class CombinedSourceDirectory implements SourceDirectory {
   @Override
   public Collection<Source> all() {
     return sorted.obtain();
+  }
+
+  @Override
+  public Map<String, DestinationDefinition> destinations() {
+    return configured.destinations();
   }
 
   private void changed() {

@@ -124,18 +124,23 @@ public final class ConfiguredSourceReloader {
           names(added), names(byExistence.getOrDefault(true, List.of())), names(removed));
     }
 
-    /** A stored source carries its tenant's limit, and may have been hidden by a configured one. */
+    /**
+     * A stored source carries its tenant's limit and its destinations, and may have been hidden by
+     * a configured one.
+     */
     private void rebuildIfAffected(SourceRef ref, Entry entry) {
       RateLimit limit = next.limitOf(ref.tenant());
       boolean affected =
           directory.isConfigured(ref)
               ? next.find(ref) == null
-              : entry.source() != null && !Objects.equals(limit, running.limitOf(ref.tenant()));
+              : entry.source() != null
+                  && (!Objects.equals(limit, running.limitOf(ref.tenant()))
+                      || running.isAffected(entry.source(), next.destinations()));
       if (!affected) {
         return;
       }
       try {
-        PreparedSource source = storedSources.create(ref, entry.document(), limit);
+        PreparedSource source = storedSources.create(ref, entry.document(), next);
         prepared.add(source);
         rebuilt.put(
             ref,

@@ -7,6 +7,7 @@ import dev.highwater.config.FeatureLevel;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.sink.CommonSinkSettings;
 import dev.highwater.sink.SinkTypes;
+import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.config.SourceProperties;
 import dev.highwater.source.registry.document.DocumentSettings;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ public record GatedSetting(
   private static final List<GatedSetting> ALL =
       Stream.of(
               declaredIn("", DeclaredSettings.describe(SourceProperties.class)),
+              declaredIn("sinks.", DeclaredSettings.describe(SinkDefinition.Identity.class)),
               declaredIn("sinks.", DeclaredSettings.describe(CommonSinkSettings.class)),
               SinkTypes.ALL.stream().flatMap(type -> declaredIn("sinks.", type.fields())),
               Stream.of(

@@ -2,6 +2,7 @@ package dev.highwater.source.registry;
 
 import dev.highwater.config.SettingFlaws;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceConfigurationException;
@@ -13,6 +14,7 @@ import dev.highwater.source.registry.document.SourceDocument.InvalidDocumentExce
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,17 +79,36 @@ final class StoredSourceFactory {
    * @throws InvalidDocumentException if the document is invalid; the message has no secrets
    */
   PreparedSource create(SourceRef ref, byte[] json) throws InvalidDocumentException {
-    return create(ref, json, configured.limitOf(ref.tenant()));
+    return create(ref, json, configured);
   }
 
-  PreparedSource create(SourceRef ref, byte[] json, @Nullable RateLimit tenantLimit)
+  /**
+   * The same under these settings. An edit of a destination can contradict a source that names it.
+   * Its hooks must still be accepted, so its sinks then wait as for a missing destination.
+   */
+  PreparedSource create(SourceRef ref, byte[] json, ConfiguredSources settings)
+      throws InvalidDocumentException {
+    RateLimit limit = settings.limitOf(ref.tenant());
+    try {
+      return create(ref, json, limit, settings.destinations(), List.of());
+    } catch (InvalidDocumentException e) {
+      return create(ref, json, limit, Map.of(), List.of(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private PreparedSource create(
+      SourceRef ref,
+      byte[] json,
+      @Nullable RateLimit tenantLimit,
+      Map<String, DestinationDefinition> destinations,
+      List<String> knownFlaws)
       throws InvalidDocumentException {
     SourceDocument document = SourceDocument.parse(json);
-    Set<String> flaws = new LinkedHashSet<>();
+    Set<String> flaws = new LinkedHashSet<>(knownFlaws);
     return SettingFlaws.collect(
         (key, problem) -> flaws.add(SourceDocumentParser.withoutRoot(key) + ": " + problem),
         () -> {
-          Source source = parse(ref, document, tenantLimit);
+          Source source = parse(ref, document, tenantLimit, destinations);
           return new PreparedSource(source, prepare(source, sinks::prepareStored), flaws);
         });
   }
@@ -95,14 +116,19 @@ final class StoredSourceFactory {
   /** Also refuses the mistakes with which a source that is already stored must still load. */
   PreparedSource createToSave(SourceRef ref, byte[] json) throws InvalidDocumentException {
     SourceDocument document = SourceDocument.parse(json);
-    Source source = parse(ref, document, configured.limitOf(ref.tenant()));
+    Source source =
+        parse(ref, document, configured.limitOf(ref.tenant()), configured.destinations());
     return new PreparedSource(source, prepare(source, sinks::prepare));
   }
 
-  private Source parse(SourceRef ref, SourceDocument document, @Nullable RateLimit tenantLimit)
+  private Source parse(
+      SourceRef ref,
+      SourceDocument document,
+      @Nullable RateLimit tenantLimit,
+      Map<String, DestinationDefinition> destinations)
       throws InvalidDocumentException {
     try {
-      return documents.create(ref, document.flat(), tenantLimit);
+      return documents.create(ref, document.flat(), tenantLimit, destinations);
     } catch (SourceConfigurationException e) {
       throw new InvalidDocumentException(e.key(), e.problem());
     }

@@ -131,10 +131,16 @@ public final class StoredSourceService {
       guard.checkSettings();
       byte[] document =
           merged.equals(submitted) ? json : merged.equals(current) ? stored : merged.toJson();
+      var destinations = directory.destinations();
       try (PreparedSource candidate = factory.createToSave(ref, document)) {
         guard.checkReaders(former == null ? null : former.source(), candidate.source());
+        // A reload that changed a destination meanwhile has not seen this source, so start again.
         return serializer.runExclusively(
-            () -> put(candidate, document, expected, deadLetter), Refused::new);
+            () ->
+                destinations.equals(directory.destinations())
+                    ? put(candidate, document, expected, deadLetter)
+                    : put(ref, sent, expected, deadLetter),
+            Refused::new);
       }
     } catch (InvalidDocumentException e) {
       return e.invalid();
@@ -375,7 +381,11 @@ public final class StoredSourceService {
     document.put(
         "sinks",
         source.sinks().stream()
-            .map(sink -> Map.of("name", sink.name(), "type", sink.type()))
+            .map(
+                sink ->
+                    sink.destination() == null
+                        ? Map.of("name", sink.name(), "type", sink.type())
+                        : Map.of("name", sink.name(), "destination", sink.destination()))
             .toList());
     return new SourceView(source.ref(), false, 0, 0, 0, document, null, null);
   }

@@ -189,6 +189,20 @@ public final class MetadataKeyCodec {
     return sinkId;
   }
 
+  /** Present while an operator has paused the destination; the value is the start time. */
+  public static byte[] destinationPause(String name) {
+    return ByteWriter.key(RowKind.DESTINATION_PAUSE, 65).shortText(name).toBytes();
+  }
+
+  /** The name in a key that {@link #destinationPause} made. */
+  public static String destinationOfPause(byte[] key) {
+    var reader =
+        ByteReader.key("the key of a paused destination", key).expect(RowKind.DESTINATION_PAUSE);
+    String name = reader.shortText();
+    reader.expectEnd();
+    return name;
+  }
+
   /** The sink in a key that {@link #breaker} made. */
   public static int sinkOfBreaker(byte[] key) {
     var reader = ByteReader.key("the key of a breaker", key);

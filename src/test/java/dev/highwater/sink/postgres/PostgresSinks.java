@@ -55,7 +55,8 @@ final class PostgresSinks {
                 _ -> null,
                 ProviderSignature.NONE,
                 events,
-                SinkFactoryInput.REFUSE));
+                SinkFactoryInput.REFUSE,
+                null));
   }
 
   static DeliveryAttempt attempt(int seq, String body) {

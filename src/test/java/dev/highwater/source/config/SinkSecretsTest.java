@@ -51,7 +51,7 @@ class SinkSecretsTest {
   private @Nullable String read(SecretReader reader, String type, String key) {
     var sink = Map.of("name", "a", "type", type, key, "file:" + directory.resolve("secret"));
     return new SinkDefinitionParser(true, reader)
-        .of("sinks", List.of(sink))
+        .of("sinks", List.of(sink), _ -> null)
         .getFirst()
         .settings()
         .get(key);

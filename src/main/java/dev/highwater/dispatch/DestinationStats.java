@@ -1,0 +1,40 @@
+package dev.highwater.dispatch;
+
+import java.util.OptionalLong;
+
+/**
+ * The state that a destination's sinks share on this node. Any thread may read. Times are on the
+ * writer's clock.
+ */
+public final class DestinationStats {
+
+  private final String name;
+  private volatile OptionalLong pausedSince = OptionalLong.empty();
+  private volatile OptionalLong downSince = OptionalLong.empty();
+
+  DestinationStats(String name) {
+    this.name = name;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** Empty unless an operator has paused the destination. */
+  public OptionalLong pausedSince() {
+    return pausedSince;
+  }
+
+  void pausedSince(OptionalLong stamp) {
+    pausedSince = stamp;
+  }
+
+  /** Empty unless several of its sinks meet an outage, and none has had a response since. */
+  public OptionalLong downSince() {
+    return downSince;
+  }
+
+  public void downSince(OptionalLong stamp) {
+    downSince = stamp;
+  }
+}
