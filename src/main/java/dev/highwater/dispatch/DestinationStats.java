@@ -1,6 +1,7 @@
 package dev.highwater.dispatch;
 
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The state that a destination's sinks share on this node. Any thread may read. Times are on the
@@ -9,6 +10,7 @@ import java.util.OptionalLong;
 public final class DestinationStats {
 
   private final String name;
+  private final LongAdder delivered = new LongAdder();
   private volatile OptionalLong pausedSince = OptionalLong.empty();
   private volatile OptionalLong downSince = OptionalLong.empty();
 
@@ -18,6 +20,15 @@ public final class DestinationStats {
 
   public String name() {
     return name;
+  }
+
+  /** The hooks that it has accepted since startup. A sink's count includes skipped ones. */
+  public long delivered() {
+    return delivered.sum();
+  }
+
+  public void countDelivered() {
+    delivered.increment();
   }
 
   /** Empty unless an operator has paused the destination. */

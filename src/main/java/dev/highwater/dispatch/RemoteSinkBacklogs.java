@@ -16,6 +16,11 @@ public interface RemoteSinkBacklogs {
     return local;
   }
 
+  /** The peers' sum of {@link DestinationStats#delivered}, which falls when one of them stops. */
+  default long deliveredTo(String destination) {
+    return 0;
+  }
+
   /** The sum over all sinks, including those that this node lacks. */
   default SinkBacklog total() {
     return SinkBacklog.EMPTY;

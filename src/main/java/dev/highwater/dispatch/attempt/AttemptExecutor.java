@@ -105,6 +105,10 @@ public final class AttemptExecutor {
 
   private void observe(Completion completion, long nanos) {
     DeliveryLane lane = completion.row.lane();
+    var destination = lane.stats().destination();
+    if (destination != null && completion.outcome() instanceof DeliveryOutcome.Delivered) {
+      destination.countDelivered();
+    }
     try {
       observer.attemptEnded(lane.source(), lane.name(), completion.outcome(), nanos);
     } catch (RuntimeException | Error e) {
