@@ -49,6 +49,7 @@ public final class CliRunner {
             .addSubcommand(new StatusCommand(clock))
             .addSubcommand(new TailCommand(clock))
             .addSubcommand(new ListenCommand(clock))
+            .addSubcommand(new SendCommand())
             .addSubcommand(new PullCommand(clock))
             .addSubcommand(new SearchCommand(clock))
             .addSubcommand(new ExportCommand(clock))

@@ -167,10 +167,19 @@ final class HookForwarder implements AutoCloseable {
     return new BasicHeader(name, new String(value, StandardCharsets.ISO_8859_1));
   }
 
-  /** Sends an item of the feed once. */
-  Outcome send(JsonNode hook, byte[] body) {
+  /** The URL that an item of the feed is sent to, as the application sees it. */
+  String urlOf(JsonNode hook) {
+    return url.getScheme() + "://" + url.getRawAuthority() + targetOf(hook);
+  }
+
+  /**
+   * Sends an item of the feed once.
+   *
+   * @param signature the node's target and headers for a signed copy, or a missing node
+   */
+  Outcome send(JsonNode hook, byte[] body, JsonNode signature) {
     var request = new HttpUriRequestBase(hook.path("method").asString(), url);
-    request.setPath(targetOf(hook));
+    request.setPath(signature.path("target").asString(targetOf(hook)));
     for (JsonNode header : hook.path("headers")) {
       String name = header.path("name").asString();
       // Some servers read any punctuation in a name as a hyphen.
@@ -179,6 +188,10 @@ final class HookForwarder implements AutoCloseable {
           .matches()) {
         request.addHeader(name, header.path("value").asString());
       }
+    }
+    for (JsonNode header : signature.path("headers")) {
+      request.removeHeaders(header.path("name").asString());
+      request.addHeader(header.path("name").asString(), header.path("value").asString());
     }
     // The developer's token must not vouch for a forgery that the source only flagged.
     if (!hook.path("verification").asString().equals("failed")) {

@@ -1,11 +1,13 @@
 package dev.highwater.cli;
 
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +43,8 @@ final class ListenCommand implements Callable<Integer> {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_REMEMBERED_IDS = 100_000;
   private static final int NOT_FOUND = 404;
-  private static final Set<Integer> PERMANENT_STATUSES = Set.of(400, 401, 403, NOT_FOUND);
+  private static final int CONFLICT = 409;
+  private static final Set<Integer> PERMANENT_STATUSES = Set.of(400, 401, 403, NOT_FOUND, CONFLICT);
 
   private final Clock clock;
 
@@ -83,6 +86,12 @@ final class ListenCommand implements Callable<Integer> {
   private List<Header> headers = List.of();
 
   @Option(
+      names = "--secret",
+      paramLabel = "SECRET",
+      description = "Sign each copy with this secret of your own, as the provider would.")
+  private @Nullable String secret;
+
+  @Option(
       names = "--exact",
       description =
           "Do not mask a secret in the body, such as a clientState. Needs the role admin.")
@@ -97,19 +106,21 @@ final class ListenCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    var feed =
-        new ApiQuery(
-            "/api/v1/tenants/" + source.tenant() + "/sources/" + source.source() + "/feed");
+    ApiQuery feed = route("feed");
     headers.forEach(header -> explainedHeaders.add(header.getName().toLowerCase(Locale.ROOT)));
     // Not retried, so that a wrong address fails at once.
     JsonNode page = node.get(feed.with("since", since));
-    out.note(
-        "Forwarding hooks of "
-            + source
-            + " to "
-            + HookForwarder.shown(application)
-            + ". Stop with Ctrl-C.");
     try (var forwarder = new HookForwarder(application, headers, clock)) {
+      if (secret != null) {
+        // Fails now, and not at the first hook, if the secret cannot sign.
+        sign(route("signature"), secret, forwarder.urlOf(MissingNode.getInstance()));
+      }
+      out.note(
+          "Forwarding hooks of "
+              + source
+              + " to "
+              + HookForwarder.shown(application)
+              + ". Stop with Ctrl-C.");
       while (!out.hasFailed()) {
         for (JsonNode hook : page.path("items")) {
           if (isNew(hook.path("id").asString()) && isWanted(hook)) {
@@ -126,6 +137,31 @@ final class ListenCommand implements Callable<Integer> {
     } catch (CancellationException e) {
       return 0;
     }
+  }
+
+  private ApiQuery route(String name) {
+    return new ApiQuery(
+        "/api/v1/tenants/" + source.tenant() + "/sources/" + source.source() + "/" + name);
+  }
+
+  private JsonNode sign(ApiQuery route, String key, String url) {
+    if (key.isEmpty()) {
+      throw new ApiClientException("--secret is empty.");
+    }
+    String encoded = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
+    List<String> signing = List.of("Highwater-Secret", encoded, "Highwater-Url", url);
+    return node.call("GET", route.target(), new byte[0], signing);
+  }
+
+  /** Is missing if the copy keeps the provider's signature. */
+  private JsonNode signatureOf(JsonNode hook, String url) {
+    String key = secret;
+    if (key == null) {
+      return MissingNode.getInstance();
+    }
+    ApiQuery route =
+        route("signature").with("hook", hook.path("id").asString()).with("exact", exact);
+    return withRetries(() -> sign(route, key, url));
   }
 
   private boolean isNew(String id) {
@@ -176,17 +212,21 @@ final class ListenCommand implements Callable<Integer> {
     if (body == null) {
       return;
     }
-    for (JsonNode name : hook.path("withheldHeaders")) {
-      if (explainedHeaders.add(name.asString())) {
-        out.note(
-            "The node withholds "
-                + name.asString()
-                + ". If the application needs it, add --header.");
-      }
-    }
     for (boolean first = true; ; first = false) {
+      JsonNode signature;
+      try {
+        // For each attempt, since a signature expires while the application is down.
+        signature = signatureOf(hook, forwarder.urlOf(hook));
+      } catch (ApiClientException e) {
+        if (e.status() != NOT_FOUND && e.status() != CONFLICT) {
+          throw e;
+        }
+        out.note("Skipped hook " + hook.path("id").asString() + ". " + e.getMessage());
+        return;
+      }
+      noteWithheldHeaders(hook, signature);
       long start = System.nanoTime();
-      switch (forwarder.send(hook, body)) {
+      switch (forwarder.send(hook, body, signature)) {
         case HookForwarder.Responded(int status, String text, _) -> {
           long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
           report(
@@ -208,6 +248,20 @@ final class ListenCommand implements Callable<Integer> {
           }
           pause();
         }
+      }
+    }
+  }
+
+  private void noteWithheldHeaders(JsonNode hook, JsonNode signature) {
+    for (JsonNode header : signature.path("headers")) {
+      explainedHeaders.add(header.path("name").asString().toLowerCase(Locale.ROOT));
+    }
+    for (JsonNode name : hook.path("withheldHeaders")) {
+      if (explainedHeaders.add(name.asString())) {
+        out.note(
+            "The node withholds "
+                + name.asString()
+                + ". If the application needs it, add --header.");
       }
     }
   }

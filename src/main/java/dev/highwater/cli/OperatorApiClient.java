@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -138,7 +139,18 @@ final class OperatorApiClient {
       request.method(method, BodyPublishers.ofString(body));
       request.header("Content-Type", "application/json");
     }
-    Response response = readAll(send(request.build(), timeout));
+    return call(request.build(), timeout);
+  }
+
+  /** Sends a body as it is, with headers as alternating names and values. */
+  JsonNode call(String method, String path, byte[] body, List<String> headers) {
+    HttpRequest.Builder request = request(path).headers(headers.toArray(String[]::new));
+    return call(request.method(method, BodyPublishers.ofByteArray(body)).build(), TIMEOUT);
+  }
+
+  private JsonNode call(HttpRequest request, Duration timeout) {
+    String method = request.method();
+    Response response = readAll(send(request, timeout));
     if (response.statusCode() >= 300) {
       ApiClientException error = errorFor(response.statusCode(), response.text());
       boolean isFromProxy =

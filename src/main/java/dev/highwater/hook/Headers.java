@@ -16,6 +16,9 @@ public final class Headers {
   /** Marks a hook that Highwater sent to itself. Like all its own headers, it is not forwarded. */
   public static final String TEST_HOOK = "highwater-test";
 
+  /** In the response to such a hook, how many parts were duplicates, or {@code all}. */
+  public static final String TEST_DUPLICATES = "highwater-duplicates";
+
   private static final int ORDINARY_COUNT = 100;
 
   /** Estimated: two strings and an entry in a map or list. */

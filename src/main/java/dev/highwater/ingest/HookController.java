@@ -84,6 +84,7 @@ final class HookController implements HttpRequestHandler {
     switch (result.reply()) {
       case AcceptedResponse accepted -> {
         reportArrival(source, accepted, request);
+        reportDuplicates(accepted, request, response);
         send(accepted, response);
       }
       case HandshakeResponse handshake -> send(handshake, response);
@@ -139,6 +140,17 @@ final class HookController implements HttpRequestHandler {
     boolean endsSilence = source.expectEvery() != null && !isTest && isVerified(outcome, request);
     arrivals.arrived(source.ref(), outcome, endsSilence);
     reportFurtherParts(source, reply);
+  }
+
+  /** The response that a provider expects may not tell the sender of a test hook. */
+  private static void reportDuplicates(
+      AcceptedResponse reply, HttpServletRequest request, HttpServletResponse response) {
+    boolean isDuplicate = reply.accepted() instanceof IntakeResult.Duplicate;
+    if ((isDuplicate || reply.duplicateParts() > 0)
+        && request.getHeader(Headers.TEST_HOOK) != null) {
+      response.setHeader(
+          Headers.TEST_DUPLICATES, isDuplicate ? "all" : Integer.toString(reply.duplicateParts()));
+    }
   }
 
   private static boolean isVerified(Kind outcome, HttpServletRequest request) {

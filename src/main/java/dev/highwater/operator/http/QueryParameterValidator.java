@@ -25,7 +25,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
  * Rejects unknown and malformed query parameters, and a body that is sent in their place. A
  * misspelt or ignored filter would otherwise list or delete everything.
  */
-final class QueryParameterValidator implements HandlerInterceptor {
+public final class QueryParameterValidator implements HandlerInterceptor {
   /** Parameters whose values must be valid names. */
   private static final Set<String> NAMES = Set.of("tenant", "source", "sink");
 
@@ -56,6 +56,11 @@ final class QueryParameterValidator implements HandlerInterceptor {
     boolean hasFilters = names.contains("source");
     boolean takesNoBody =
         hasFilters || (!names.isEmpty() && BODILESS.contains(request.getMethod()));
+    if (method.hasMethodAnnotation(ReadsRawBody.class)) {
+      // Once the stream is taken, Tomcat reads no parameters from it.
+      request.getInputStream();
+      takesNoBody = false;
+    }
     if (takesNoBody || request.getQueryString() != null) {
       checkParameters(request, method, names, hasFilters);
     }
@@ -95,12 +100,16 @@ final class QueryParameterValidator implements HandlerInterceptor {
 
   private static void requireNoBody(HttpServletRequest request, String parameters)
       throws IOException {
-    byte[] start = request.getInputStream().readNBytes(MAX_EMPTY_BODY_BYTES + 1);
-    if (start.length > MAX_EMPTY_BODY_BYTES
-        || !EMPTY_BODY.matcher(new String(start, ISO_8859_1)).matches()) {
+    if (!isEmptyBody(request.getInputStream().readNBytes(MAX_EMPTY_BODY_BYTES + 1))) {
       throw ApiException.invalid(
           "This operation takes no body; put " + parameters + " in the URL's query.");
     }
+  }
+
+  /** Whether a body is what clients send in place of none. */
+  public static boolean isEmptyBody(byte[] body) {
+    return body.length <= MAX_EMPTY_BODY_BYTES
+        && EMPTY_BODY.matcher(new String(body, ISO_8859_1)).matches();
   }
 
   private static Map<String, String[]> parametersOf(HttpServletRequest request) {

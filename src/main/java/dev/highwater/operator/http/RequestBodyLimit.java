@@ -45,13 +45,18 @@ public final class RequestBodyLimit extends RequestBodyAdviceAdapter {
       Type type,
       Class<? extends HttpMessageConverter<?>> converter)
       throws IOException {
-    byte[] body = message.getBody().readNBytes(MAX_BYTES + 1);
+    return new Buffered(message.getHeaders(), read(message.getBody()));
+  }
+
+  /** Reads a whole body within the limit. */
+  public static byte[] read(InputStream in) throws IOException {
+    byte[] body = in.readNBytes(MAX_BYTES + 1);
     if (body.length > MAX_BYTES) {
       throw new ApiException(
           HttpStatus.CONTENT_TOO_LARGE,
           "payload_too_large",
           "The request body is larger than " + MAX_BYTES / 1024 + " KiB.");
     }
-    return new Buffered(message.getHeaders(), body);
+    return body;
   }
 }

@@ -6,9 +6,14 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.http.ReadsRawBody;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.security.AuditedParameters;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.EventRule;
 import dev.highwater.source.Source;
@@ -17,19 +22,21 @@ import dev.highwater.source.sample.SampleEvents;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SampleEvent;
 import dev.highwater.source.signature.UnverifiedRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -71,9 +78,16 @@ final class TestHookController {
    * @param status the HTTP status; 2xx if accepted
    * @param id the hook's id, if one was stored
    * @param detail why it was rejected
+   * @param duplicate whether it repeats the hook with that id, so that nothing is delivered
+   * @param duplicateParts how many parts were duplicates, if it was split and others were not
    */
   @OpenApiName("TestHook.Result")
-  record Result(int status, @Nullable String id, @Nullable String detail) {}
+  record Result(
+      int status,
+      @Nullable String id,
+      @Nullable String detail,
+      boolean duplicate,
+      @Nullable Integer duplicateParts) {}
 
   /**
    * Whether a test hook can be sent.
@@ -88,6 +102,7 @@ final class TestHookController {
   @OpenApiName("checkTestHook")
   @GetMapping("/api/v1/tenants/{tenant}/sources/{source}/test")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   Availability check(@PathVariable String tenant, @PathVariable String source) {
     Source found = find(tenant, source);
     try {
@@ -102,24 +117,45 @@ final class TestHookController {
   }
 
   /**
-   * Sends a test hook, signed as the source's provider would sign it.
+   * Sends a test hook, signed as the source's provider would sign it. An admin can give its body as
+   * the request's, up to 512 KiB, and each of its headers as {@code Highwater-Header: Name: value}.
    *
    * @param sample one of the source's samples; by default, a small event of the type highwater.test
    */
   @OpenApiName("sendTestHook")
   @PostMapping("/api/v1/tenants/{tenant}/sources/{source}/test")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
+  @ReadsRawBody
   Result send(
       @PathVariable String tenant,
       @PathVariable String source,
-      @RequestParam(required = false) @Nullable String sample) {
+      @RequestParam(required = false) @Nullable String sample,
+      HttpServletRequest request)
+      throws IOException {
+    OwnTestHook own = OwnTestHook.of(request);
+    if (own != null && AuthenticatedCaller.current().role() != Role.ADMIN) {
+      throw new ApiException(
+          HttpStatus.FORBIDDEN,
+          "forbidden",
+          "A hook with your own body or headers can forge any event, so it requires the role admin.");
+    }
     PublicPortClient port = publicPort();
-    HttpResponse<String> response = port.send(sign(find(tenant, source), port, sample));
+    Source found = find(tenant, source);
+    HttpResponse<String> response =
+        port.send(own == null ? sign(found, port, sample) : signOwn(found, port, sample, own));
+    String id = response.headers().firstValue("webhook-id").orElse(null);
+    if (own != null) {
+      AuditedParameters.set(request, "own=true" + (id == null ? "" : "&hook=" + id));
+    }
+    String duplicates = response.headers().firstValue(Headers.TEST_DUPLICATES).orElse("");
     JsonNode json = read(response.body());
     return new Result(
         response.statusCode(),
-        response.headers().firstValue("webhook-id").orElse(null),
-        response.statusCode() < 300 ? null : json.path("detail").asString(response.body()));
+        id,
+        response.statusCode() < 300 ? null : json.path("detail").asString(response.body()),
+        duplicates.equals("all"),
+        duplicates.matches("\\d+") ? Integer.valueOf(duplicates) : null);
   }
 
   private PublicPortClient publicPort() {
@@ -134,16 +170,50 @@ final class TestHookController {
     return found;
   }
 
-  private UnverifiedRequest sign(Source source, PublicPortClient port, @Nullable String name) {
+  private String targetOf(Source source, PublicPortClient port) {
     if (port.needsClientCertificate()) {
       throw ApiException.conflict(
           "The public port requires a client certificate, which Highwater does not have.");
     }
     SourceRef ref = source.ref();
     String token = catchUrls.testTokenOf(source);
-    String target =
-        BasePath.of(environment::getProperty)
-            + (token == null ? "/webhooks/" + ref.tenant() + "/" + ref.name() : "/in/" + token);
+    return BasePath.of(environment::getProperty)
+        + (token == null ? "/webhooks/" + ref.tenant() + "/" + ref.name() : "/in/" + token);
+  }
+
+  private UnverifiedRequest signOwn(
+      Source source, PublicPortClient port, @Nullable String sample, OwnTestHook own) {
+    if (own.body().length > 0 && sample != null) {
+      throw ApiException.invalid("Give a sample or a body, not both.");
+    }
+    String method = source.methods().contains("POST") ? "POST" : Collections.min(source.methods());
+    UnverifiedRequest plain =
+        own.body().length == 0
+            ? sign(source, port, sample)
+            : new UnverifiedRequest(
+                method, targetOf(source, port), Headers.none(), own.body(), clock.millis());
+    String id = "test-" + UUID.randomUUID();
+    Headers headers = withEventHeaders(own.over(plain.headers()), source.events(), id);
+    UnverifiedRequest unsigned = plain.withHeaders(headers);
+    RequestVerifier verifier = source.verifier().strict();
+    UnverifiedRequest signed = verifier.signAsIs(unsigned, id, null);
+    // A request may need no signature, or have its proof in the body. One that fails is not sent,
+    // because the source might quarantine or flag it, and respond as if all were well.
+    UnverifiedRequest sent = signed == null ? unsigned : signed;
+    if (verifier.verify(sent) instanceof RequestVerifier.Failed(var reason)) {
+      throw ApiException.conflict(
+          signed == null
+              ? "The node cannot sign this body for a source of type "
+                  + source.type()
+                  + ": it has no shared secret, or its signature is inside the body."
+              : "The signed hook would not verify. "
+                  + Objects.toString(verifier.explain(sent, reason), ""));
+    }
+    return sent;
+  }
+
+  private UnverifiedRequest sign(Source source, PublicPortClient port, @Nullable String name) {
+    String target = targetOf(source, port);
     String id = "test-" + UUID.randomUUID();
     if (name != null && !name.isEmpty()) {
       return signSample(source, name, target, id);
@@ -203,14 +273,13 @@ final class TestHookController {
 
   /** Adds the unsigned headers in which the provider names an event, such as X-GitHub-Event. */
   private static Headers withEventHeaders(Headers signed, EventRule events, String id) {
-    Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    signed.forEach(all::put);
-    events.idHeaders().stream().limit(1).forEach(name -> all.putIfAbsent(name, id));
-    events.typeHeaders().stream().limit(1).forEach(name -> all.putIfAbsent(name, "highwater.test"));
-    return Headers.of(
-        all.entrySet().stream()
-            .flatMap(header -> Stream.of(header.getKey(), header.getValue()))
-            .toArray(String[]::new));
+    return withDefault(
+        withDefault(signed, events.idHeaders(), id), events.typeHeaders(), "highwater.test");
+  }
+
+  private static Headers withDefault(Headers headers, Collection<String> names, String value) {
+    String name = names.stream().findFirst().orElse(null);
+    return name == null || headers.first(name) != null ? headers : headers.plus(name, value);
   }
 
   private static JsonNode read(String body) {

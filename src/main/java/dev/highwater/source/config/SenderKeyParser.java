@@ -33,7 +33,11 @@ final class SenderKeyParser {
             keys.size(),
             "a shared secret (" + format.expected() + "), not a public key or zeros only");
       }
-      keys.add(new SharedSenderKey(algorithm, bytes));
+      keys.add(
+          new SharedSenderKey(
+              algorithm,
+              bytes,
+              other -> sharedKeys(formKey, form, algorithm, List.of(other)).getFirst()));
     }
     return keys;
   }

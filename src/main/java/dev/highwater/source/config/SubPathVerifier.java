@@ -3,6 +3,7 @@ package dev.highwater.source.config;
 import dev.highwater.hook.HookPath;
 import dev.highwater.hook.SignatureRenewer;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.source.signature.OwnSecret;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SampleEvent;
 import dev.highwater.source.signature.SecretHeadersAndParameters;
@@ -59,6 +60,12 @@ record SubPathVerifier(
       return null;
     }
     return forUrl.apply(url);
+  }
+
+  @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    return base.signAsIs(request, id, own);
   }
 
   @Override

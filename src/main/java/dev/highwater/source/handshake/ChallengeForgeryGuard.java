@@ -1,6 +1,7 @@
 package dev.highwater.source.handshake;
 
 import dev.highwater.hook.SignatureRenewer;
+import dev.highwater.source.signature.OwnSecret;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SampleEvent;
 import dev.highwater.source.signature.SecretHeadersAndParameters;
@@ -32,6 +33,12 @@ final class ChallengeForgeryGuard implements RequestVerifier {
   @Override
   public @Nullable UnverifiedRequest sign(SampleEvent event, String target, String id, long now) {
     return verifier.sign(event, target, id, now);
+  }
+
+  @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    return verifier.signAsIs(request, id, own);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.highwater.source.handshake;
 
 import dev.highwater.hook.SignatureRenewer;
 import dev.highwater.redaction.SecretLocations;
+import dev.highwater.source.signature.OwnSecret;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SampleEvent;
 import dev.highwater.source.signature.SecretHeadersAndParameters;
@@ -42,6 +43,12 @@ record TokenHidingVerifier(RequestVerifier verifier, SecretHeadersAndParameters 
             own.signatureHeaders(),
             own.prefixes(),
             own.reusableSignatures()));
+  }
+
+  @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    return verifier.signAsIs(request, id, own);
   }
 
   @Override

@@ -26,6 +26,12 @@ final class ClientCertificateVerifier implements RequestVerifier {
   }
 
   @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    return signature.signAsIs(request, id, own);
+  }
+
+  @Override
   public SignatureRenewer renewer() {
     return signature.renewer();
   }

@@ -4,6 +4,7 @@ import dev.highwater.hook.SignatureRenewer;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.redaction.SecretLocations;
 import dev.highwater.source.signature.scheme.SchemeVerifier;
+import dev.highwater.source.signature.scheme.SignatureLocation;
 import dev.highwater.source.signature.scheme.SignatureScheme;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** Verifies a request with the first scheme whose signature it carries. */
 final class MultiSchemeVerifier implements RequestVerifier {
   /** A variant and its verifier. */
-  record Candidate(ProviderSignatureSchemes.Variant variant, SchemeVerifier verifier) {}
+  record Candidate(ProviderSignatureSchemes.Variant variant, SchemeVerifier verifier) {
+    private @Nullable UnverifiedRequest signAsIs(UnverifiedRequest request, String id) {
+      UnverifiedRequest signed =
+          variant.scheme().canSignAsIs() ? verifier.signAsIs(variant.when(), request, id) : null;
+      return signed != null && variant.appliesTo(signed) ? signed : null;
+    }
+  }
 
   private final List<Candidate> candidates;
   private final SigningInputs inputs;
@@ -82,6 +89,37 @@ final class MultiSchemeVerifier implements RequestVerifier {
   @Override
   public @Nullable UnverifiedRequest sign(SampleEvent event, String target, String id, long now) {
     return signed(event, target, id, now);
+  }
+
+  /** Replaces each signature that the request has, since a consumer may check any of them. */
+  @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    if (candidates.stream().noneMatch(one -> one.variant().scheme().canSignAsIs())) {
+      return null;
+    }
+    UnverifiedRequest signed = null;
+    List<Candidate> signers = own == null ? candidates : candidatesWith(own);
+    Set<SignatureLocation> replaced = new HashSet<>();
+    for (Candidate signer : signers) {
+      if (signer.variant().appliesTo(request)
+          && replaced.add(signer.variant().scheme().location())) {
+        UnverifiedRequest next = signer.signAsIs(signed == null ? request : signed, id);
+        signed = next == null ? signed : next;
+      }
+    }
+    for (int i = 0; signed == null && i < signers.size(); i++) {
+      signed = signers.get(i).signAsIs(request, id);
+    }
+    return signed;
+  }
+
+  private List<Candidate> candidatesWith(OwnSecret own) {
+    return ProviderSignatureSchemes.candidatesOf(
+        candidates.stream().map(Candidate::variant).toList(),
+        List.of(own.secret()),
+        null,
+        own.url());
   }
 
   private @Nullable UnverifiedRequest signed(

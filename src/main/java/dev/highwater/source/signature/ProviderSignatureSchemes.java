@@ -173,6 +173,18 @@ public record ProviderSignatureSchemes(
     if (!verifies()) {
       return new AcceptAllVerifier();
     }
+    return new MultiSchemeVerifier(
+        candidatesOf(variants, secrets, tolerance, externalUrl),
+        new SigningInputs(
+            List.of(variants, Optional.ofNullable(tolerance), Optional.ofNullable(externalUrl)),
+            List.copyOf(secrets)));
+  }
+
+  static List<MultiSchemeVerifier.Candidate> candidatesOf(
+      List<Variant> variants,
+      List<String> secrets,
+      @Nullable Duration tolerance,
+      @Nullable URI externalUrl) {
     List<MultiSchemeVerifier.Candidate> verifiers = new ArrayList<>();
     boolean[] usable = new boolean[secrets.size()];
     boolean takesWhsec =
@@ -193,10 +205,6 @@ public record ProviderSignatureSchemes(
         throw new InvalidSecretException(i, VerificationKeys.expected(variants));
       }
     }
-    return new MultiSchemeVerifier(
-        verifiers,
-        new SigningInputs(
-            List.of(variants, Optional.ofNullable(tolerance), Optional.ofNullable(externalUrl)),
-            List.copyOf(secrets)));
+    return verifiers;
   }
 }

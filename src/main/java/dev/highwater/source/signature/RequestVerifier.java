@@ -67,6 +67,20 @@ public interface RequestVerifier {
     return null;
   }
 
+  /**
+   * Signs a request for the time of its arrival, and leaves its body as it is. Call it on {@link
+   * #strict}.
+   *
+   * @param id the value of any signed header that the request lacks
+   * @param own null for the source's secret and URL
+   * @return null if that takes a private key or a change of the body
+   * @throws InvalidSecretException if {@code own} has the wrong format
+   */
+  default @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    return null;
+  }
+
   /** Returns what signs this source's hooks again for delivery. */
   default SignatureRenewer renewer() {
     return SignatureRenewer.none();

@@ -77,6 +77,10 @@ public record UnverifiedRequest(
     return new UnverifiedRequest(method, other, headers, body, receivedAt, certificate, view);
   }
 
+  public UnverifiedRequest withHeaders(Headers other) {
+    return new UnverifiedRequest(method, target, other, body, receivedAt, certificate);
+  }
+
   /** Omits headers and body. */
   @Override
   public String toString() {

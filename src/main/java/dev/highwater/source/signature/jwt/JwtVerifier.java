@@ -7,6 +7,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.source.signature.OwnSecret;
 import dev.highwater.source.signature.RejectedSignatureException;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SecretHeadersAndParameters;
@@ -25,6 +26,7 @@ import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +120,24 @@ public final class JwtVerifier implements RequestVerifier {
   public @Nullable UnverifiedRequest sample(String target, String id, long now) {
     SharedSenderKey key = keys.signingKey();
     return key == null ? null : TestTokenSigner.sign(format, required, key, target, id, now);
+  }
+
+  @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
+    SharedSenderKey key = keys.signingKey();
+    if (key == null) {
+      return null;
+    }
+    Map<String, Object> claims = required.example();
+    if (own != null) {
+      key = key.withSecret(own.secret());
+      // The source's URL may be a catch URL, which is a secret.
+      claims.computeIfPresent(
+          "aud",
+          (_, audience) -> audience.toString().contains("/") ? own.url().toString() : audience);
+    }
+    return TestTokenSigner.signAsIs(format, claims, key, request, id);
   }
 
   private SignedToken acceptableToken(UnverifiedRequest request) throws RejectedSignatureException {

@@ -3,6 +3,7 @@ package dev.highwater.source.signature.key;
 import com.nimbusds.jose.JWSAlgorithm;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +12,22 @@ import org.jspecify.annotations.Nullable;
 public final class SharedSenderKey implements SenderKey {
   private final JWSAlgorithm algorithm;
   private final SecretKeySpec key;
+  private final Function<String, SharedSenderKey> reader;
 
-  /** Creates a key for HS256, HS384 or HS512. */
-  public SharedSenderKey(JWSAlgorithm algorithm, byte[] secret) {
+  /**
+   * Creates a key for HS256, HS384 or HS512.
+   *
+   * @param reader makes a key of the same algorithm from another secret in the same format
+   */
+  public SharedSenderKey(
+      JWSAlgorithm algorithm, byte[] secret, Function<String, SharedSenderKey> reader) {
+    this.reader = reader;
     this.algorithm = algorithm;
     this.key = new SecretKeySpec(secret, algorithm.getName().replace("HS", "HmacSHA"));
+  }
+
+  public SharedSenderKey withSecret(String other) {
+    return reader.apply(other);
   }
 
   public JWSAlgorithm algorithm() {

@@ -6,6 +6,7 @@ import dev.highwater.hook.Headers;
 import dev.highwater.hook.SignatureRenewer;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.VerificationStatus;
+import dev.highwater.source.signature.OwnSecret;
 import dev.highwater.source.signature.RejectedSignatureException;
 import dev.highwater.source.signature.RequestVerifier;
 import dev.highwater.source.signature.SecretHeadersAndParameters;
@@ -179,13 +180,19 @@ public final class MessageSignatureVerifier implements RequestVerifier {
 
   @Override
   public @Nullable UnverifiedRequest sample(String target, String id, long now) {
+    byte[] body =
+        ("{\"type\":\"highwater.test\",\"id\":\"" + id + "\"}").getBytes(StandardCharsets.US_ASCII);
+    Headers headers = Headers.of("Content-Type", "application/json");
+    return signAsIs(new UnverifiedRequest("POST", target, headers, body, now), id, null);
+  }
+
+  @Override
+  public @Nullable UnverifiedRequest signAsIs(
+      UnverifiedRequest request, String id, @Nullable OwnSecret own) {
     if (sharedKeys.isEmpty()) {
       return null;
     }
-    byte[] body =
-        ("{\"type\":\"highwater.test\",\"id\":\"" + id + "\"}").getBytes(StandardCharsets.US_ASCII);
-    Headers headers =
-        Headers.of("Content-Type", "application/json", "Content-Digest", ContentDigest.of(body));
+    Headers headers = request.headers().with("Content-Digest", ContentDigest.of(request.body()));
     Set<String> covered =
         new LinkedHashSet<>(List.of("@method", "@target-uri", ContentDigest.HEADER));
     for (String name : policy.components()) {
@@ -199,29 +206,27 @@ public final class MessageSignatureVerifier implements RequestVerifier {
         "(\""
             + String.join("\" \"", covered)
             + "\");created="
-            + now / 1000
+            + request.receivedAt() / 1000
             + (policy.tag() == null ? "" : ";tag=" + StringItem.valueOf(policy.tag()).serialize());
     var sent =
-        new UnverifiedRequest(
-            "POST",
-            target,
-            headers.with("Content-Length", Integer.toString(body.length)),
-            body,
-            now);
+        request.withHeaders(
+            headers.with("Content-Length", Integer.toString(request.body().length)));
+    SharedSenderKey key =
+        own == null ? sharedKeys.getFirst() : sharedKeys.getFirst().withSecret(own.secret());
+    TargetUri url =
+        own == null
+            ? externalUrl.resolve(source, sent)
+            : TargetUri.of(own.url()).withQueryOf(sent.target());
     try {
-      byte[] signature =
-          sharedKeys
-              .getFirst()
-              .sign(
-                  new SignatureBase(sent, externalUrl.resolve(source, sent))
-                      .of(Parser.parseInnerList(input)));
+      byte[] signature = key.sign(new SignatureBase(sent, url).of(Parser.parseInnerList(input)));
       headers =
           headers
               .with("Signature-Input", "test=" + input)
               .with("Signature", "test=" + ByteSequenceItem.valueOf(signature).serialize());
-      return new UnverifiedRequest("POST", target, headers, body, now);
+      return request.withHeaders(headers);
     } catch (RejectedSignatureException e) {
-      throw new IllegalStateException("a test hook lacks a required component", e);
+      // A given header that must be signed is not ASCII.
+      return null;
     }
   }
 }

@@ -31,9 +31,12 @@ record TargetUri(String scheme, String authority, String path, @Nullable String 
   TargetUri resolve(SourceRef source, UnverifiedRequest request) {
     String subPath = HookPath.of(source, request.target()).subPath();
     String whole = subPath.isEmpty() ? path : path.replaceFirst("/$", "") + subPath;
-    int mark = request.target().indexOf('?');
-    return new TargetUri(
-        scheme, authority, whole, mark < 0 ? null : request.target().substring(mark + 1));
+    return new TargetUri(scheme, authority, whole, null).withQueryOf(request.target());
+  }
+
+  TargetUri withQueryOf(String target) {
+    int mark = target.indexOf('?');
+    return new TargetUri(scheme, authority, path, mark < 0 ? null : target.substring(mark + 1));
   }
 
   String pathAndQuery() {

@@ -126,6 +126,12 @@ public final class SchemeVerifier {
     return sample == null || check(sample) != null ? null : sample;
   }
 
+  /** Returns the request with a signature of its unchanged body, or null if there can be none. */
+  public @Nullable UnverifiedRequest signAsIs(
+      SchemeCondition when, UnverifiedRequest request, String id) {
+    return new TestHookSigner(scheme, when, request, id).signedWith(keys, urls.getFirst());
+  }
+
   /** The scheme, with the source's tolerance. */
   public SignatureScheme scheme() {
     return scheme;

@@ -132,6 +132,13 @@ public record SignatureScheme(
     return checks.stream().anyMatch(check -> check.algorithm() == SignatureAlgorithm.TOKEN);
   }
 
+  /** Whether a secret can sign a request without a change of its body. */
+  public boolean canSignAsIs() {
+    return !(location instanceof SignatureLocation.Field)
+        && items == null
+        && checks.stream().anyMatch(check -> !check.algorithm().hasPublicKey());
+  }
+
   /** Has no effect on a scheme without a timestamp. */
   public SignatureScheme withTolerance(Duration tolerance) {
     return timestamp == null

@@ -9,17 +9,19 @@ import dev.highwater.source.signature.scheme.SignedContentTemplate.Part;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Builds and signs a test hook, as the inverse of {@link SchemeVerifier}, which must check the
- * result. Single-use; not thread-safe.
+ * Builds and signs a test hook, or signs a given request, as the inverse of {@link SchemeVerifier}.
+ * Single-use; not thread-safe.
  */
 final class TestHookSigner {
   private static final JsonMapper JSON = JsonMapper.shared();
@@ -29,9 +31,12 @@ final class TestHookSigner {
   private final @Nullable SampleEvent event;
   private final String id;
   private final long now;
-  private final List<String> headers = new ArrayList<>();
   private final Map<String, Object> body = new LinkedHashMap<>();
+  private Headers headers = Headers.none();
   private String target;
+
+  /** If set, its body is sent, and what is put into {@link #body} is not. */
+  private @Nullable UnverifiedRequest given;
 
   /** Prepares a test hook with a unique {@code id}, dated {@code now} in Unix milliseconds. */
   TestHookSigner(
@@ -49,6 +54,12 @@ final class TestHookSigner {
     this.now = now;
   }
 
+  /** Prepares to sign a request without changing its body. */
+  TestHookSigner(SignatureScheme scheme, SchemeCondition when, UnverifiedRequest given, String id) {
+    this(scheme, when, null, given.target(), id, given.receivedAt());
+    this.given = given;
+  }
+
   /** Signs with the first key that can. Returns null for public keys and unsupported schemes. */
   @Nullable UnverifiedRequest signedWith(List<VerificationKeys> keys, @Nullable URI externalUrl) {
     for (VerificationKeys keySet : keys) {
@@ -64,7 +75,7 @@ final class TestHookSigner {
 
   private @Nullable UnverifiedRequest signedWith(
       AcceptedSignatureType check, VerificationKey key, @Nullable URI externalUrl) {
-    headers.clear();
+    headers = given == null ? Headers.none() : given.headers();
     body.clear();
     if (event == null) {
       body.put("type", "highwater.test");
@@ -83,10 +94,16 @@ final class TestHookSigner {
         case Part.Header(String name) -> addIfAbsent(name, id);
         case Part.Field(BodyPath field) -> putField(field, id);
         case Part.SortedForm any -> form = true;
+        // A provider that has a digest for other bodies signs a form's fields instead.
+        case Part.BodyDigest(String name)
+            when given != null && !SignedFormParameters.isForm(given) ->
+            putParameter(name, SignatureEncoding.HEX.encode(given.view().sha256()));
         default -> {}
       }
     }
-    add("Content-Type", form ? "application/x-www-form-urlencoded" : "application/json");
+    if (given == null) {
+      add("Content-Type", form ? "application/x-www-form-urlencoded" : "application/json");
+    }
     List<SignedContentPart> pieces = scheme.signed().fill(request(form), time, externalUrl);
     String text =
         pieces == null
@@ -98,8 +115,7 @@ final class TestHookSigner {
     switch (scheme.location()) {
       case SignatureLocation.Header(String name) -> add(name, text);
       case SignatureLocation.Headers(List<String> names) -> add(names.getFirst(), text);
-      case SignatureLocation.Query(String name) ->
-          target += (target.contains("?") ? "&" : "?") + name + "=" + encode(text);
+      case SignatureLocation.Query(String name) -> putParameter(name, text);
       case SignatureLocation.Field(List<BodyPath> fields) -> putField(fields.getFirst(), text);
     }
     if (scheme.items() != null) {
@@ -117,9 +133,15 @@ final class TestHookSigner {
   private String putTimestamp(TimestampRule rule) {
     String time = rule.write(now);
     switch (rule.location()) {
-      case TimestampRule.Location.Header(String name) -> add(name, time);
+      case TimestampRule.Location.Header(String name) -> {
+        time = rule.rewrite(headers.first(name), now);
+        add(name, time);
+      }
       case TimestampRule.Location.Entry entry -> {}
       case TimestampRule.Location.Field(BodyPath field) -> {
+        if (given != null) {
+          return Objects.requireNonNullElse(field.read(given.view()), time);
+        }
         // A sample event has it already, and as a number.
         if (event == null) {
           putField(field, time);
@@ -131,14 +153,23 @@ final class TestHookSigner {
 
   /** A signed header may be the timestamp's, and must not occur twice. */
   private void addIfAbsent(String name, String value) {
-    if (Headers.of(headers.toArray(String[]::new)).first(name) == null) {
+    if (headers.first(name) == null) {
       add(name, value);
     }
   }
 
   private void add(String name, String value) {
-    headers.add(name);
-    headers.add(HeaderCharsetConverter.fromText(value));
+    headers = headers.with(name, HeaderCharsetConverter.fromText(value));
+  }
+
+  private void putParameter(String name, String value) {
+    String parameter = name + "=" + encode(value);
+    Matcher existing =
+        Pattern.compile("(?<=[?&])" + Pattern.quote(name) + "=[^&]*").matcher(target);
+    target =
+        existing.find()
+            ? existing.replaceFirst(Matcher.quoteReplacement(parameter))
+            : target + (target.contains("?") ? "&" : "?") + parameter;
   }
 
   @SuppressWarnings("unchecked") // Only this method puts maps into the body.
@@ -168,8 +199,10 @@ final class TestHookSigner {
   }
 
   private UnverifiedRequest request(boolean form) {
+    if (given != null) {
+      return new UnverifiedRequest(given.method(), target, headers, given.body(), now);
+    }
     byte[] bytes = form ? bodyAsForm() : JSON.writeValueAsBytes(body);
-    return new UnverifiedRequest(
-        "POST", target, Headers.of(headers.toArray(String[]::new)), bytes, now);
+    return new UnverifiedRequest("POST", target, headers, bytes, now);
   }
 }

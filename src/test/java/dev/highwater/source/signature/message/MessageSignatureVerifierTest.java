@@ -4,6 +4,7 @@ import static dev.highwater.source.config.YamlSource.post;
 import static dev.highwater.source.config.YamlSource.verdict;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.nimbusds.jose.JWSAlgorithm;
 import dev.highwater.hook.Headers;
@@ -189,7 +190,7 @@ class MessageSignatureVerifierTest {
     String input = "(" + component + ")" + parameters;
     String base = component + ": " + value + "\n\"@signature-params\": " + input;
     byte[] signature =
-        new SharedSenderKey(JWSAlgorithm.HS256, "s3cret".getBytes(UTF_8))
+        new SharedSenderKey(JWSAlgorithm.HS256, "s3cret".getBytes(UTF_8), _ -> fail())
             .sign(base.getBytes(UTF_8));
     return post(
         BODY,
