@@ -47,7 +47,7 @@ management:
         include: health, prometheus
   endpoint:
     health:
-      show-details: always
+      show-details: when-authorized
       probes:
         enabled: true
         add-additional-paths: true

@@ -8,9 +8,12 @@ import dev.highwater.config.reload.ReloadTarget;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.notification.NotificationService;
+import dev.highwater.operator.security.StaticTokenVerifier;
 import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.config.ConfiguredSources;
 import dev.highwater.source.registry.ConfiguredSourceReloader;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -25,12 +28,17 @@ record NodeReloadTarget(
     ConfiguredSourceReloader sources,
     EgressRules egress,
     Dispatcher dispatcher,
-    NotificationService notifications)
+    NotificationService notifications,
+    StaticTokenVerifier tokens)
     implements ReloadTarget {
 
   @Override
   public Prepared prepare(ConfigurableEnvironment settings, WatchedFiles files) {
     UnknownSettingsCheck.checkReloaded(settings);
+    // A revocation must not wait for a confirmation, or for a flaw elsewhere to be fixed.
+    tokens.reload(
+        Binder.get(settings, BindingConfiguration.bindHandler(settings, BindHandler.DEFAULT)),
+        files);
     Runnable notificationChange =
         notifications.prepare(NotificationConfiguration.bind(settings), files);
     EgressRules.Policies before = egress.current();

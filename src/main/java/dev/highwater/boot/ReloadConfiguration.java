@@ -6,6 +6,7 @@ import dev.highwater.config.reload.ReloadProperties;
 import dev.highwater.config.reload.ReloadService;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.notification.NotificationService;
+import dev.highwater.operator.security.StaticTokenVerifier;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.source.ProviderClientFactory;
 import dev.highwater.source.config.ConfiguredSources;
@@ -41,10 +42,11 @@ class ReloadConfiguration {
       EgressRules egress,
       Dispatcher dispatcher,
       NotificationService notifications,
+      StaticTokenVerifier tokens,
       InstantSource wallClock) {
     var target =
         new NodeReloadTarget(
-            environment, calls, running, sources, egress, dispatcher, notifications);
+            environment, calls, running, sources, egress, dispatcher, notifications, tokens);
     return new ReloadService(
         nodeName(environment), properties, environment, files, target, wallClock);
   }

@@ -5,6 +5,7 @@ import dev.highwater.body.PathSteps;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.queue.admission.QuarantineQuota;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -72,7 +73,9 @@ public final class OfferedSecretMonitor {
     List<QuarantineRow> newest =
         rows == 0
             ? List.of()
-            : quarantine.list(source.tenant(), source.name(), Long.MAX_VALUE, MAX_ROWS).rows();
+            : quarantine
+                .list(Tenants.of(List.of(source.tenant())), source.name(), Long.MAX_VALUE, MAX_ROWS)
+                .rows();
     List<HookId> waiting = new ArrayList<>();
     boolean hasOthers = rows > MAX_ROWS;
     for (QuarantineRow row : newest) {

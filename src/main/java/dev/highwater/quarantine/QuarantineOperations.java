@@ -4,14 +4,15 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.QuarantineHead;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.store.StoreException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator can do with quarantined requests, on one node or in a cluster. Thread-safe. */
 public interface QuarantineOperations {
-  /** Lists entries below a seq, newest first. A null tenant or source matches all. */
-  QuarantinePage list(@Nullable String tenant, @Nullable String source, long below, int limit)
+  /** Lists entries below a seq, newest first. A null source matches all. */
+  QuarantinePage list(Tenants tenants, @Nullable String source, long below, int limit)
       throws StoreException;
 
   /** Reads a complete entry, or returns null if there is none. */

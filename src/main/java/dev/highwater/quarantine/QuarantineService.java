@@ -4,6 +4,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.QuarantineHead;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.queue.WriterService;
 import dev.highwater.queue.admission.BacklogLimit;
@@ -91,14 +92,13 @@ public final class QuarantineService implements QuarantineOperations {
     return list(List.of(source), below, limit);
   }
 
-  /** Lists entries across sources. A null tenant or source matches all. */
+  /** Lists entries across sources. A null source matches all. */
   @Override
-  public QuarantinePage list(
-      @Nullable String tenant, @Nullable String source, long below, int limit)
+  public QuarantinePage list(Tenants tenants, @Nullable String source, long below, int limit)
       throws StoreException {
     List<SourceRef> wanted =
         quota.sources().stream()
-            .filter(ref -> tenant == null || tenant.equals(ref.tenant()))
+            .filter(ref -> tenants.includes(ref.tenant()))
             .filter(ref -> source == null || source.equals(ref.name()))
             .toList();
     return list(wanted, below, limit);

@@ -3,7 +3,9 @@ package dev.highwater.source;
 import dev.highwater.body.masking.MaskedBody;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookPart;
+import dev.highwater.hook.SinkScope;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.redaction.ConfiguredSecrets;
 import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.redaction.RequestTokens;
@@ -11,6 +13,8 @@ import dev.highwater.redaction.SecretIndex;
 import dev.highwater.redaction.SecretLocations;
 import dev.highwater.redaction.TokenMasker;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -175,6 +179,21 @@ public interface SourceDirectory {
   /** The destinations of the settings, by name. */
   default Map<String, DestinationDefinition> destinations() {
     return Map.of();
+  }
+
+  /** The sinks that deliver to a destination, or all if it is null. */
+  default SinkScope scopeOf(@Nullable String destination) {
+    if (destination == null) {
+      return SinkScope.ALL;
+    }
+    Map<SourceRef, Set<String>> sinks = new HashMap<>();
+    for (Source source : all()) {
+      source.sinks().stream()
+          .filter(sink -> destination.equals(sink.destination()))
+          .forEach(
+              sink -> sinks.computeIfAbsent(source.ref(), _ -> new HashSet<>()).add(sink.name()));
+    }
+    return new SinkScope(Tenants.ALL, sinks);
   }
 
   /** Returns all sources, ordered by tenant and name. */

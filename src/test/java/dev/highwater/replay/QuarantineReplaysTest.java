@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.State;
+import dev.highwater.hook.Tenants;
 import dev.highwater.hook.VerificationStatus;
 import dev.highwater.source.config.SourceFixture;
 import dev.highwater.store.StoreException;
@@ -178,7 +179,7 @@ class QuarantineReplaysTest {
   }
 
   private int waiting() throws StoreException {
-    return rig.quarantine.list(null, null, Long.MAX_VALUE, 100).rows().size();
+    return rig.quarantine.list(Tenants.ALL, null, Long.MAX_VALUE, 100).rows().size();
   }
 
   private ReplayStatus view(HookId job) {

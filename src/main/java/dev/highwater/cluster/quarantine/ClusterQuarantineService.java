@@ -14,6 +14,7 @@ import dev.highwater.hook.QuarantineEntry;
 import dev.highwater.hook.QuarantineHead;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.hook.UndeliveredRemoval;
 import dev.highwater.hook.UndeliveredRemoval.Reason;
 import dev.highwater.quarantine.QuarantineOperations;
@@ -83,24 +84,23 @@ public final class ClusterQuarantineService implements QuarantineOperations, Rep
   }
 
   @Override
-  public QuarantinePage list(
-      @Nullable String tenant, @Nullable String source, long below, int limit)
+  public QuarantinePage list(Tenants tenants, @Nullable String source, long below, int limit)
       throws StoreException {
-    if ((tenant != null && !SourceRef.isName(tenant))
-        || (source != null && !SourceRef.isName(source))) {
+    if (source != null && !SourceRef.isName(source)) {
       return new QuarantinePage(List.of(), OptionalLong.empty());
     }
+    boolean isOneSource = tenants.only() != null && source != null;
     String filter =
-        tenant != null && source != null
+        isOneSource
             ? BY_SOURCE
-            : "released_as IS NULL AND tenant = coalesce(?, tenant) AND source = coalesce(?, source)";
+            : "released_as IS NULL AND (tenant = ANY (?::text[])) IS NOT FALSE AND source = coalesce(?, source)";
     List<QuarantineRow> rows =
         database.read(
             transaction ->
                 QuarantineTable.rows(
                     transaction,
                     filter + " AND seq < ? ORDER BY seq DESC LIMIT ?",
-                    tenant,
+                    isOneSource ? tenants.only() : tenants.toArray(),
                     source,
                     below,
                     limit));

@@ -76,12 +76,12 @@ final class RejectionTable {
   static List<Rejection> list(Transaction transaction, RejectionQuery query) throws SQLException {
     return transaction.query(
         """
-        SELECT r.* FROM hw_rejection r, (VALUES (?::text, ?::text, ?::text)) q (tenant, source, reason)
-        WHERE (last_at, id) < (?, ?) AND (q.tenant IS NULL OR q.tenant = r.tenant)
+        SELECT r.* FROM hw_rejection r, (VALUES (?::text[], ?::text, ?::text)) q (tenants, source, reason)
+        WHERE (last_at, id) < (?, ?) AND (q.tenants IS NULL OR r.tenant = ANY (q.tenants))
           AND (q.source IS NULL OR q.source = r.source) AND (q.reason IS NULL OR q.reason IN (r.reason, code))
         ORDER BY last_at DESC, id DESC LIMIT ?""",
         RejectionTable::read,
-        query.tenant(),
+        query.tenants().toArray(),
         query.source(),
         query.reason(),
         query.beforeAt(),

@@ -39,7 +39,8 @@ final class DeadLetterQueries {
           SELECT d.*, s.number FROM (
             SELECT path,
               ('x' || left(encode(sha256(convert_to(path, 'UTF8')), 'hex'), 7))::bit(28)::int AS number
-            FROM sinks WHERE path LIKE ?) s,
+            FROM sinks WHERE path LIKE ? AND (path = ANY (?::text[])) IS NOT FALSE
+              AND (split_part(path, '/', 1) = ANY (?::text[])) IS NOT FALSE) s,
           LATERAL (
             SELECT * FROM hw_delivery
             WHERE state + 0 = {DEAD} AND sink = s.path AND due BETWEEN ? AND ?
@@ -69,6 +70,8 @@ final class DeadLetterQueries {
             prefix,
             prefix + END,
             pattern,
+            query.scope().paths(),
+            query.scope().tenants().toArray(),
             query.from(),
             Math.min(query.to(), start.diedAt()),
             start.diedAt(),

@@ -57,7 +57,12 @@ final class ClusterHookReader {
   private final LongSupplier nanoTime;
 
   private record Match(
-      HookId id, long seq, int bytes, long detailBytes, AggregateDeliveryStatus state) {}
+      HookId id,
+      SourceRef source,
+      long seq,
+      int bytes,
+      long detailBytes,
+      AggregateDeliveryStatus state) {}
 
   ClusterHookReader(
       Database database,
@@ -236,29 +241,31 @@ final class ClusterHookReader {
       List<Match> found =
           tx.query(
               """
-              SELECT id, seq, octet_length(content) AS bytes, d.state, d.detail_bytes
+              SELECT id, tenant, source, seq, octet_length(content) AS bytes, d.state, d.detail_bytes
               FROM hw_hook h, LATERAL (
                 SELECT CASE WHEN bool_or(state = {DEAD}) THEN 'DEAD'
                   WHEN bool_or(state = {PENDING}) THEN 'PENDING' ELSE 'DELIVERED' END AS state,
                   coalesce(sum(octet_length(detail)), 0) AS detail_bytes
                 FROM hw_delivery WHERE hook_id = h.id AND sink <> ?
-                  AND (split_part(sink, '/', 3) = ?) IS NOT FALSE) d
+                  AND (split_part(sink, '/', 3) = ?) IS NOT FALSE AND (sink = ANY (?::text[])) IS NOT FALSE) d
               WHERE seq = ANY (?) AND received_at BETWEEN ? AND ?
-                AND (tenant = ?) IS NOT FALSE AND (source = ?) IS NOT FALSE
+                AND (tenant = ANY (?::text[])) IS NOT FALSE AND (source = ?) IS NOT FALSE
               ORDER BY seq DESC""",
               row ->
                   new Match(
                       Transaction.hookId(row, "id"),
+                      new SourceRef(row.getString("tenant"), row.getString("source")),
                       row.getLong("seq"),
                       row.getInt("bytes"),
                       row.getLong("detail_bytes"),
                       AggregateDeliveryStatus.valueOf(row.getString("state"))),
               SinkPath.ARCHIVE,
               criteria.sink(),
+              criteria.scope().paths(),
               seqs.stream().mapToLong(Long::longValue).toArray(),
               criteria.since(),
               criteria.until(),
-              criteria.tenant(),
+              criteria.scope().tenants().narrowedTo(criteria.tenant()).toArray(),
               criteria.source());
       return found.stream()
           .filter(match -> criteria.state() == null || criteria.state().indexed() == match.state())
@@ -304,7 +311,7 @@ final class ClusterHookReader {
     private void offer(Match match, ValuePrefix content, Routing routing) throws SQLException {
       try {
         var all = routing.deliveries(match.seq());
-        DeliverySummary deliveries = criteria.select(all, routing.discardedSinks());
+        DeliverySummary deliveries = criteria.select(match.source(), all, routing.discardedSinks());
         if (deliveries == null) {
           return;
         }

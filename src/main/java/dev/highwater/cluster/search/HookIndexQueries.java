@@ -66,9 +66,10 @@ public final class HookIndexQueries {
     if (criteria.tenant() != null && criteria.source() != null) {
       return List.of(new SourceRef(criteria.tenant(), criteria.source()));
     }
-    if (criteria.tenant() == null && criteria.source() == null) {
+    if (criteria.matchesAllSources()) {
       return null;
     }
+    String tenant = criteria.scope().tenants().narrowedTo(criteria.tenant()).only();
     List<SourceRef> all =
         tx.query(
             """
@@ -82,9 +83,9 @@ public final class HookIndexQueries {
               WHERE n.tenant = coalesce(?, n.tenant))
             SELECT tenant, source FROM s WHERE source <> '' LIMIT ?""",
             row -> new SourceRef(row.getString(1), row.getString(2)),
-            criteria.tenant(),
+            tenant,
             Long.MAX_VALUE,
-            criteria.tenant(),
+            tenant,
             MAX_LISTED_SOURCES);
     List<SourceRef> matching = all.stream().filter(criteria::matchesSource).toList();
     return all.size() == MAX_LISTED_SOURCES || matching.size() > MAX_MERGED_SOURCES

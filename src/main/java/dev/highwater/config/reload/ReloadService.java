@@ -20,7 +20,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.StringUtils;
 
 /**
- * Applies changed settings files, entirely or not at all.
+ * Applies changed settings files, entirely or not at all. Only access tokens apply by themselves.
  *
  * <p>The watcher's thread calls {@link #poll} and request threads call {@link #reload}; this
  * object's lock serializes them. Reading the status takes no lock.

@@ -6,7 +6,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** The part of a node that a reload changes. Called by one thread at a time. */
 public interface ReloadTarget {
   /**
-   * Validates the settings without changing anything, and throws if they are invalid.
+   * Validates the settings without changing anything but the access tokens, and throws if they are
+   * invalid.
    *
    * @param files resolves the secrets
    */

@@ -26,8 +26,7 @@ import org.springframework.core.env.PropertySource;
 final class StartupSettings {
   private static final Pattern SETTING =
       Pattern.compile("(highwater|server|management|logging|spring(?!\\.config\\.))\\..*");
-  private static final Pattern TOKEN_FILE =
-      Pattern.compile("highwater\\.access\\.tokens\\W.*\\.file");
+  private static final String TOKENS = "highwater.access.tokens";
 
   private final Map<ConfigurationPropertyName, String> values = new HashMap<>();
 
@@ -45,7 +44,7 @@ final class StartupSettings {
         // Libraries add system properties while they run.
         boolean counts = isFile ? SETTING.matcher(key).matches() : key.startsWith("highwater.");
         ConfigurationProperty property =
-            counts && !ReloadableSettings.isReloadable(key)
+            counts && !key.startsWith(TOKENS) && !ReloadableSettings.isReloadable(key)
                 ? source.getConfigurationProperty(name)
                 : null;
         // Nothing checks Spring's names, and one without a value may be a piece of a secret.
@@ -68,14 +67,14 @@ final class StartupSettings {
   }
 
   private static String withFileContent(String key, String value, WatchedFiles files) {
-    String reference = TOKEN_FILE.matcher(key).matches() ? "file:" + value : value;
-    Path file = key.startsWith("highwater.") ? SecretResolver.fileOf(reference) : null;
+
+    Path file = key.startsWith("highwater.") ? SecretResolver.fileOf(value) : null;
     if (file == null || !Files.isRegularFile(file)) {
       return value;
     }
     files.add(file);
     try {
-      return value + "\n" + SecretResolver.resolve(key, reference).hashCode();
+      return value + "\n" + SecretResolver.resolve(key, value).hashCode();
     } catch (UnreadableSecretException _) {
       return value;
     }

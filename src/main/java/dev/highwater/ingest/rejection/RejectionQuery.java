@@ -1,6 +1,7 @@
 package dev.highwater.ingest.rejection;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason a reason or an error code
  */
 public record RejectionQuery(
-    @Nullable String tenant,
+    Tenants tenants,
     @Nullable String source,
     @Nullable String reason,
     long beforeAt,
@@ -19,7 +20,7 @@ public record RejectionQuery(
   boolean matches(Rejection rejection) {
     Rejection.Details details = rejection.details();
     SourceRef ref = details.source();
-    return (tenant == null || (ref != null && tenant.equals(ref.tenant())))
+    return tenants.includes(ref == null ? null : ref.tenant())
         && (source == null || (ref != null && source.equals(ref.name())))
         && (reason == null || reason.equals(details.reason()) || reason.equals(details.code()))
         && (rejection.lastAt() < beforeAt

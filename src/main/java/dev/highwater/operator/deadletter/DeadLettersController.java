@@ -2,13 +2,17 @@ package dev.highwater.operator.deadletter;
 
 import dev.highwater.hook.DeadLetterCause;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.SinkScope;
 import dev.highwater.operator.deadletter.FailedHookReader.FailedHook;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetter;
@@ -17,6 +21,7 @@ import dev.highwater.replay.deadletter.DeadLetterCauses;
 import dev.highwater.replay.deadletter.DeadLetterPage;
 import dev.highwater.replay.deadletter.DeadLetterQuery;
 import dev.highwater.replay.deadletter.DeadLetterService;
+import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +45,14 @@ final class DeadLettersController {
   private final DeadLetterService letters;
   private final FailedHookReader hooks;
   private final WriteQueueStatusReader queue;
+  private final SourceDirectory sources;
 
   DeadLettersController(
-      DeadLetterService letters, FailedHookReader hooks, WriteQueueStatusReader queue) {
+      DeadLetterService letters,
+      FailedHookReader hooks,
+      WriteQueueStatusReader queue,
+      SourceDirectory sources) {
+    this.sources = sources;
     this.hooks = hooks;
     this.letters = letters;
     this.queue = queue;
@@ -85,6 +95,7 @@ final class DeadLettersController {
   @OpenApiName("listDeadLetters")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ApiPage<DeadLetterView> list(
       Filter filter,
       @RequestParam(required = false) @Nullable String cause,
@@ -92,7 +103,7 @@ final class DeadLettersController {
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
     ClockHistory history = queue.clockHistory();
-    DeadLetterQuery query = filter.toQuery(history);
+    DeadLetterQuery query = filter.toQuery(history, sources);
     var from =
         cursor == null ? null : ApiPage.parseCursor(cursor, DeadLetterPage.PageCursor::parse);
     DeadLetterPage page = letters.list(query, from, ApiPage.limit(limit));
@@ -170,9 +181,10 @@ final class DeadLettersController {
   @OpenApiName("listDeadLetterCauses")
   @GetMapping("/causes")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   CauseList causes(Filter filter) throws StoreException {
     ClockHistory history = queue.clockHistory();
-    var causes = DeadLetterCauses.scan(letters, filter.toQuery(history));
+    var causes = DeadLetterCauses.scan(letters, filter.toQuery(history, sources));
     Map<Long, FailedHook> found =
         eventsOf(causes.groups().stream().map(DeadLetterCauses.Group::newest).toList());
     return new CauseList(
@@ -186,10 +198,13 @@ final class DeadLettersController {
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
       @RequestParam(required = false) @Nullable String sink,
+      @RequestParam(required = false) @Nullable String destination,
       @RequestParam(required = false) @Nullable Instant since,
       @RequestParam(required = false) @Nullable Instant until) {
 
-    DeadLetterQuery toQuery(ClockHistory history) {
+    DeadLetterQuery toQuery(ClockHistory history, SourceDirectory sources) {
+      SinkScope scope =
+          sources.scopeOf(destination).limitedTo(AuthenticatedCaller.currentTenants());
       long from = ApiTimestamps.millis(since, 0);
       long to = ApiTimestamps.millis(until, DeadLetterQuery.ALL.to());
       ApiTimestamps.checkRange(from, to);
@@ -197,8 +212,8 @@ final class DeadLettersController {
       long last = history.lastStampUntil(to);
       // A range that the clock stepped over has no timestamps.
       return first > last
-          ? new DeadLetterQuery(tenant, source, sink, 0, 0)
-          : new DeadLetterQuery(tenant, source, sink, first, last);
+          ? new DeadLetterQuery(tenant, source, sink, 0, 0, scope)
+          : new DeadLetterQuery(tenant, source, sink, first, last, scope);
     }
   }
 
@@ -214,6 +229,7 @@ final class DeadLettersController {
   @OpenApiName("letGoDeadLetters")
   @DeleteMapping("/{id}")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.HOOK)
   DiscardResult discard(
       @PathVariable HookId id, @RequestParam(required = false) @Nullable String sink)
       throws StoreException {
@@ -224,6 +240,7 @@ final class DeadLettersController {
   @OpenApiName("letGoDeadLettersMany")
   @DeleteMapping
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   DiscardResult discard(
       @RequestParam String tenant,
       @RequestParam String source,

@@ -14,8 +14,10 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookWithDeliveries;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.pull.LeaseBoard;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
@@ -80,12 +82,13 @@ final class HooksController {
   @OpenApiName("listHooks")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   HookViews.HookList list(
       SearchParameters search,
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
       @RequestParam(required = false) @Nullable String cursor)
       throws StoreException {
-    HookQuery query = parser.parse(search);
+    HookQuery query = parser.parseForCaller(search);
     return HookViews.HookList.of(
         hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit)),
         queue.clockHistory(),
@@ -96,6 +99,7 @@ final class HooksController {
   @OpenApiName("getHooks")
   @GetMapping("/{id}")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.HOOK)
   HookViews.HookDetail get(@PathVariable HookId id) throws StoreException {
     return ReadBudget.briefly(
         () -> {
@@ -119,6 +123,7 @@ final class HooksController {
   @OpenApiName("bodyHooks")
   @GetMapping(path = "/{id}/body", produces = "*/*")
   @RequiresRole(value = Role.VIEWER, audited = true, adminIf = "exact")
+  @ForTenants(TenantRule.HOOK)
   void body(
       @PathVariable HookId id,
       @RequestParam(defaultValue = "false") boolean exact,
@@ -156,6 +161,7 @@ final class HooksController {
   @OpenApiName("redeliverHooks")
   @PostMapping("/{id}/redeliver")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.HOOK)
   @ResponseStatus(HttpStatus.ACCEPTED)
   RedeliveryResult redeliver(
       @PathVariable HookId id, @RequestParam(required = false) @Nullable String sink)
@@ -172,6 +178,7 @@ final class HooksController {
   @OpenApiName("retryHook")
   @PostMapping("/{id}/retry")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.HOOK)
   @ResponseStatus(HttpStatus.ACCEPTED)
   RedeliveryResult retry(@PathVariable HookId id, @RequestParam String sink) throws StoreException {
     SourceRef source = orNotFound(id, hooks.findHead(id)).hook().content().source();
@@ -194,6 +201,7 @@ final class HooksController {
   @OpenApiName("giveUpHook")
   @PostMapping("/{id}/give-up")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.HOOK)
   @ResponseStatus(HttpStatus.ACCEPTED)
   GiveUpResult giveUp(
       @PathVariable HookId id, @RequestParam(required = false) @Nullable String sink)

@@ -15,6 +15,7 @@ import org.springframework.web.bind.annotation.RequestParam;
  * @param until the latest arrival
  * @param q a text in the body
  * @param sink only hooks with a delivery to this sink, which alone then decides state and progress
+ * @param destination like sink, for every sink that delivers to this destination
  * @param group the id of a group of that sink's failures; needs tenant, source and sink
  */
 @OpenApiName("Selection")
@@ -32,11 +33,40 @@ public record SearchParameters(
         @Nullable String eventType,
     @RequestParam(required = false) @Nullable String q,
     @RequestParam(required = false) @Nullable String sink,
+    @RequestParam(required = false) @Nullable String destination,
     @RequestParam(required = false) @Nullable String group) {
 
   public SearchParameters withText(@Nullable String text) {
     return new SearchParameters(
-        tenant, source, state, progress, since, until, header, eventId, eventType, text, sink,
+        tenant,
+        source,
+        state,
+        progress,
+        since,
+        until,
+        header,
+        eventId,
+        eventType,
+        text,
+        sink,
+        destination,
+        group);
+  }
+
+  public SearchParameters withTenant(@Nullable String other) {
+    return new SearchParameters(
+        other,
+        source,
+        state,
+        progress,
+        since,
+        until,
+        header,
+        eventId,
+        eventType,
+        q,
+        sink,
+        destination,
         group);
   }
 
@@ -54,6 +84,7 @@ public record SearchParameters(
         eventType,
         q,
         sink,
+        destination,
         group);
   }
 }

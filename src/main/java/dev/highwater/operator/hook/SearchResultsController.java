@@ -13,8 +13,10 @@ import dev.highwater.operator.search.HookQuery;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.search.HookSummary;
 import dev.highwater.operator.security.AuditedDownload;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.replay.deadletter.DeadLetterActionResult;
 import dev.highwater.replay.deadletter.DeadLetterService;
@@ -29,7 +31,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -94,6 +95,7 @@ final class SearchResultsController {
       path = "/export",
       produces = {NDJSON, "*/*"})
   @RequiresRole(value = Role.VIEWER, audited = true)
+  @ForTenants(TenantRule.FILTERED)
   void export(
       SearchParameters search,
       @RequestParam(required = false) @Nullable Long limit,
@@ -101,7 +103,7 @@ final class SearchResultsController {
       HttpServletRequest request,
       HttpServletResponse response)
       throws StoreException, IOException {
-    HookQuery query = parser.parse(search);
+    HookQuery query = parser.parseForCaller(search);
     if (limit != null && limit < 1) {
       throw ApiException.invalid("limit must be 1 or more.");
     }
@@ -164,6 +166,7 @@ final class SearchResultsController {
   @OpenApiName("redeliverMatchingHooks")
   @PostMapping("/redeliver")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   @ResponseStatus(HttpStatus.ACCEPTED)
   ChangedPage redeliver(
       SearchParameters search,
@@ -175,8 +178,8 @@ final class SearchResultsController {
         hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit));
     // In order of arrival, which consumers and ordered sinks expect.
     List<DeadLetterActionResult> results =
-        isAboutFailures(query)
-            ? redeliverFailed(page.hooks().reversed(), query)
+        isAboutFailures(query) || search.destination() != null
+            ? atSelectedSinks(page.hooks().reversed(), query, letters::redeliver)
             : letters.redeliver(idsOf(page).reversed(), search.sink());
     return summarize(query, page, results.reversed(), "queued");
   }
@@ -188,6 +191,7 @@ final class SearchResultsController {
   @OpenApiName("giveUpMatchingHooks")
   @PostMapping("/give-up")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   @ResponseStatus(HttpStatus.ACCEPTED)
   ChangedPage giveUp(
       SearchParameters search,
@@ -198,17 +202,21 @@ final class SearchResultsController {
     HookPage page =
         hooks.page(query, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit));
     // Newest first, like the pages: freeing an order key earlier would send its next match.
-    return summarize(query, page, letters.giveUp(idsOf(page), search.sink()), "given up");
+    List<DeadLetterActionResult> results =
+        search.destination() != null
+            ? atSelectedSinks(page.hooks(), query, letters::giveUp)
+            : letters.giveUp(idsOf(page), search.sink());
+    return summarize(query, page, results, "given up");
   }
 
   private HookQuery queryToChange(SearchParameters search) {
-    HookQuery query = parser.parse(search);
+    HookQuery query = parser.parseForCaller(search);
     parser.requireActionable(query);
     if (search.sink() != null && parser.sourcesOf(query, search.sink()).isEmpty()) {
       throw ApiException.notFound("None of the searched sources has a sink of that name.");
     }
     // Other hooks can be sent to a sink that they never went to.
-    return isAboutFailures(query) ? query : query.withoutSink();
+    return isAboutFailures(query) || search.destination() != null ? query : query.withoutSink();
   }
 
   private static boolean isAboutFailures(HookQuery query) {
@@ -216,22 +224,30 @@ final class SearchResultsController {
         || query.state() == AggregateDeliveryStatus.PENDING;
   }
 
-  /** Leaves out the sinks that have got a hook. Returns one result for each hook. */
-  private List<DeadLetterActionResult> redeliverFailed(List<HookSummary> found, HookQuery query)
-      throws StoreException {
+  private interface SinkAction {
+    List<DeadLetterActionResult> apply(List<HookId> ids, String sink) throws StoreException;
+  }
+
+  /** Acts only on the deliveries for which a hook was found. Returns one result for each hook. */
+  private static List<DeadLetterActionResult> atSelectedSinks(
+      List<HookSummary> found, HookQuery query, SinkAction action) throws StoreException {
     Map<String, List<HookId>> bySink = new TreeMap<>();
     for (HookSummary hook : found) {
       hook.deliveries().sinks().stream()
-          .filter(one -> one.progress().state() == query.state())
+          .filter(one -> !isAboutFailures(query) || one.progress().state() == query.state())
           .forEach(
               one -> bySink.computeIfAbsent(one.sink(), _ -> new ArrayList<>()).add(hook.id()));
     }
     Map<HookId, DeadLetterActionResult> results = new HashMap<>();
     for (var sink : bySink.entrySet()) {
-      var each = letters.redeliver(sink.getValue(), sink.getKey()).iterator();
+      var each = action.apply(sink.getValue(), sink.getKey()).iterator();
       sink.getValue().forEach(id -> results.merge(id, each.next(), DeadLetterActionResult::plus));
     }
-    return found.stream().map(hook -> Objects.requireNonNull(results.get(hook.id()))).toList();
+    return found.stream()
+        .map(
+            hook ->
+                results.getOrDefault(hook.id(), new DeadLetterActionResult.NothingToRedeliver()))
+        .toList();
   }
 
   private static List<HookId> idsOf(HookPage page) {

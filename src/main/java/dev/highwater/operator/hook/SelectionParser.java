@@ -1,11 +1,14 @@
 package dev.highwater.operator.hook;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.operator.deadletter.FailedHookReader;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.security.AuthenticatedCaller;
 import dev.highwater.sink.ForwardedHeaderSelector;
+import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
 import java.util.Comparator;
@@ -17,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Checks a selection, and turns it into the query that every list and action runs. Thread-safe. */
 public record SelectionParser(SourceDirectory sources, FailedHookReader failures) {
   private static final int MAX_TEXT_LENGTH = 256;
+
+  /** The query within the tenants of the caller of this thread's request. */
+  public HookQuery parseForCaller(SearchParameters selection) {
+    return parse(selection).limitedTo(AuthenticatedCaller.currentTenants());
+  }
 
   public HookQuery parse(SearchParameters selection) {
     return parse(selection, null);
@@ -60,13 +68,14 @@ public record SelectionParser(SourceDirectory sources, FailedHookReader failures
             selection.sink(),
             null,
             textOf("matching", words == null ? null : words.strip()),
-            0);
+            0,
+            sources.scopeOf(selection.destination()));
     return selection.group() == null ? query : failures.inGroup(query, selection.group());
   }
 
   /** Refuses a query that would change more than its author is likely to mean. */
   public void requireActionable(HookQuery query) {
-    if (query.withoutSink().equals(HookQuery.ALL)) {
+    if (query.withoutSink().limitedTo(Tenants.ALL).equals(HookQuery.ALL)) {
       throw ApiException.invalid(
           "At least one search parameter is required, such as source or event-id.");
     }
@@ -75,16 +84,27 @@ public record SelectionParser(SourceDirectory sources, FailedHookReader failures
       throw ApiException.invalid(
           "Several tenants have a source of that name, so tenant is required.");
     }
+    if (query.scope().sinks() != null && sourcesOf(query, query.sink()).isEmpty()) {
+      throw ApiException.notFound("None of the selected sinks delivers to that destination.");
+    }
   }
 
   /** The query's sources that have that sink, or any if it is null, by tenant and name. */
   public List<Source> sourcesOf(HookQuery query, @Nullable String sink) {
     return sources.all().stream()
         .filter(source -> query.matchesSource(source.ref()))
-        .filter(
-            source ->
-                source.sinks().stream().anyMatch(one -> sink == null || one.name().equals(sink)))
+        .filter(source -> !sinksOf(query, source, sink).isEmpty())
         .sorted(Comparator.comparing(source -> source.ref().toString()))
+        .toList();
+  }
+
+  /** The names of the source's sinks in the query's scope: that one, or all if it is null. */
+  public static List<String> sinksOf(HookQuery query, Source source, @Nullable String sink) {
+    return source.sinks().stream()
+        .map(SinkDefinition::name)
+        .filter(
+            name ->
+                (sink == null || sink.equals(name)) && query.scope().includes(source.ref(), name))
         .toList();
   }
 

@@ -27,7 +27,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
  */
 public final class QueryParameterValidator implements HandlerInterceptor {
   /** Parameters whose values must be valid names. */
-  private static final Set<String> NAMES = Set.of("tenant", "source", "sink");
+  private static final Set<String> NAMES = Set.of("tenant", "source", "sink", "destination");
 
   /** Compared with what a sender has chosen, which may have tabs and line breaks. */
   private static final Set<String> SENDERS_TEXT = Set.of("event-id", "key");

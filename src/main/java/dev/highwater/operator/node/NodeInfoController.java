@@ -4,6 +4,7 @@ import dev.highwater.hook.BasePath;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.operator.security.AuthenticatedCaller;
 import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
@@ -56,6 +57,10 @@ final class NodeInfoController {
         environment.getProperty("local.server.port", Integer.class, configured),
         Ssl.isEnabled(Binder.get(environment).bind("server.ssl", Ssl.class).orElse(null)),
         BasePath.of(environment::getProperty),
-        cluster.find().map(ClusterStatus::node).orElse(null));
+        cluster
+            .find()
+            .filter(_ -> AuthenticatedCaller.currentTenants().isAll())
+            .map(ClusterStatus::node)
+            .orElse(null));
   }
 }

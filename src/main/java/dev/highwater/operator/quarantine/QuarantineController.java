@@ -12,8 +12,11 @@ import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.quarantine.QuarantineOperations;
 import dev.highwater.quarantine.QuarantinePage;
 import dev.highwater.quarantine.QuarantinePurgeOutcome;
@@ -88,6 +91,7 @@ public final class QuarantineController {
   @OpenApiName("listQuarantine")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ApiPage<RequestItem> list(
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
@@ -96,7 +100,10 @@ public final class QuarantineController {
       throws StoreException {
     QuarantinePage page =
         quarantine.list(
-            tenant, source, ApiPage.parseCursor(cursor, Long.MAX_VALUE), ApiPage.limit(limit));
+            AuthenticatedCaller.currentTenants().narrowedTo(tenant),
+            source,
+            ApiPage.parseCursor(cursor, Long.MAX_VALUE),
+            ApiPage.limit(limit));
     return new ApiPage<>(
         page.rows().stream().map(RequestItem::of).toList(), ApiPage.cursorOf(page.next()));
   }
@@ -105,6 +112,7 @@ public final class QuarantineController {
   @OpenApiName("getQuarantine")
   @GetMapping("/{id}")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.QUARANTINED)
   RequestDetail get(@PathVariable HookId id) throws StoreException {
     return ReadBudget.briefly(() -> detailOf(id, find(() -> quarantine.readHead(id))));
   }
@@ -133,6 +141,7 @@ public final class QuarantineController {
   @OpenApiName("bodyQuarantine")
   @GetMapping(path = "/{id}/body", produces = "*/*")
   @RequiresRole(value = Role.VIEWER, audited = true, adminIf = "exact")
+  @ForTenants(TenantRule.QUARANTINED)
   void body(
       @PathVariable HookId id,
       @RequestParam(defaultValue = "false") boolean exact,
@@ -179,6 +188,7 @@ public final class QuarantineController {
   @OpenApiName("releaseQuarantine")
   @PostMapping("/{id}/release")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.QUARANTINED)
   ReleaseView release(
       @PathVariable HookId id, @RequestParam(defaultValue = "false") boolean unverified)
       throws StoreException {
@@ -227,6 +237,7 @@ public final class QuarantineController {
   @OpenApiName("purgeQuarantine")
   @DeleteMapping("/{id}")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.QUARANTINED)
   PurgeView purge(@PathVariable HookId id) throws StoreException {
     PurgeView purged = purged(quarantine.purge(id).join());
     if (purged.requests() == 0) {
@@ -239,6 +250,7 @@ public final class QuarantineController {
   @OpenApiName("purgeQuarantineMany")
   @DeleteMapping
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   PurgeView purge(
       @RequestParam String tenant,
       @RequestParam String source,

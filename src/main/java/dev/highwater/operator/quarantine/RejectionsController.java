@@ -8,8 +8,11 @@ import dev.highwater.ingest.rejection.RejectionReader;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.store.StoreException;
 import java.time.Instant;
 import java.util.List;
@@ -101,6 +104,7 @@ final class RejectionsController {
   @OpenApiName("listRejections")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   RejectionPage list(
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
@@ -113,7 +117,12 @@ final class RejectionsController {
     long[] position = parseCursor(cursor);
     var query =
         new RejectionQuery(
-            tenant, source, reason, position[0], position[1], ApiPage.limit(limit) + 1);
+            AuthenticatedCaller.currentTenants().narrowedTo(tenant),
+            source,
+            reason,
+            position[0],
+            position[1],
+            ApiPage.limit(limit) + 1);
     try {
       return RejectionPage.of(all.list(query), limit, false);
     } catch (StoreException e) {

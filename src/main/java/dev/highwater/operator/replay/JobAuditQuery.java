@@ -34,6 +34,7 @@ final class JobAuditQuery {
           .add("state", selection.state())
           .add("progress", selection.progress())
           .add("sink", selection.sink())
+          .add("destination", selection.destination())
           .add("since", selection.since())
           .add("until", selection.until())
           .add("group", selection.group())

@@ -89,9 +89,9 @@ final class JobCriteria {
     return query;
   }
 
-  /** Whether the job's search, if it names a sink, names this one. */
-  boolean allows(String sink) {
-    return onlySink == null || onlySink.equals(sink);
+  /** Whether the job's search, if it names a sink or a destination, names this sink. */
+  boolean allows(SourceRef source, String sink) {
+    return (onlySink == null || onlySink.equals(sink)) && query.scope().includes(source, sink);
   }
 
   /**

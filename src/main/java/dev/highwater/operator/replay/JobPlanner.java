@@ -5,6 +5,7 @@ import dev.highwater.hook.ReplayJob.Action;
 import dev.highwater.hook.ReplayJob.Kind;
 import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.operator.hook.SearchParameters;
 import dev.highwater.operator.hook.SelectionParser;
 import dev.highwater.operator.http.ApiException;
@@ -14,6 +15,8 @@ import dev.highwater.operator.replay.ReplayViews.CreateRequest;
 import dev.highwater.operator.replay.ReplayViews.RequestedKind;
 import dev.highwater.operator.search.AggregateDeliveryStatus;
 import dev.highwater.operator.search.HookQuery;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.tenant.TenantGuard;
 import dev.highwater.replay.ReplayRequest;
 import dev.highwater.source.Source;
 import java.time.Instant;
@@ -50,19 +53,29 @@ record JobPlanner(SelectionParser parser) {
         return request(
             body,
             kind,
-            sourceOf(body.tenant(), body.source()),
+            sourceOf(tenantOf(body.tenant()), body.source()),
             body.sinks(),
             choiceOf(body, null, null),
             body.since(),
             body.until());
       }
       return switch (action) {
-        case RELEASE, RELEASE_UNVERIFIED, DELETE -> inQuarantine(body, action, selection);
+        case RELEASE, RELEASE_UNVERIFIED, DELETE ->
+            inQuarantine(body, action, selection.withTenant(tenantOf(selection.tenant())));
         case REPLAY, GIVE_UP, DISCARD, ERASE -> ofHooks(body, action, selection);
       };
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid(e.getMessage() + ".");
     }
+  }
+
+  /** A job outlives its request, so that of a limited caller is stored with one tenant. */
+  private static @Nullable String tenantOf(@Nullable String named) {
+    Tenants own = AuthenticatedCaller.currentTenants();
+    TenantGuard.requireOwn(named);
+    String tenant = own.isAll() ? named : own.narrowedTo(named).only();
+    check(tenant != null || own.isAll(), "tenant is required, because you have several.");
+    return tenant;
   }
 
   private static ReplayRequest inQuarantine(
@@ -76,6 +89,7 @@ record JobPlanner(SelectionParser parser) {
             selection.eventType(),
             selection.q(),
             selection.sink(),
+            selection.destination(),
             selection.group()),
         "Quarantined requests are selected only by tenant, source, since and until.");
     // A release has the format of every version, which has room for its whole selection.
@@ -101,17 +115,19 @@ record JobPlanner(SelectionParser parser) {
             || body.kind() == RequestedKind.DEAD_LETTERS,
         "A selection finds stored hooks, so kind must be stored or dead-letters.");
     boolean isDeadLetters = body.kind() == RequestedKind.DEAD_LETTERS;
+    SearchParameters own = given.withTenant(tenantOf(given.tenant()));
     SearchParameters selection =
         isDeadLetters || action == Action.DISCARD
-            ? given.orInState(AggregateDeliveryStatus.DEAD)
-            : given;
+            ? own.orInState(AggregateDeliveryStatus.DEAD)
+            : own;
     if (action == Action.ERASE) {
       check(selection.tenant() != null, "An erasure needs a tenant in its selection.");
       check(
           selection.q() == null,
           "An erasure refuses q, which also finds parts of words; use matching.");
     }
-    parser.requireActionable(parser.parse(given, body.matching()));
+    parser.requireActionable(
+        parser.parse(given, body.matching()).limitedTo(AuthenticatedCaller.currentTenants()));
     HookQuery query = parser.parse(selection);
     List<Source> found = parser.sourcesOf(query, selection.sink());
     if (found.isEmpty() && action == Action.REPLAY) {
@@ -125,6 +141,11 @@ record JobPlanner(SelectionParser parser) {
     check(
         selection.sink() == null || body.sinks() == null,
         "Use either sinks or the selection's sink.");
+    check(
+        selection.destination() == null
+            || (body.sinks() == null
+                && (body.was() == null || !body.was().contains(PriorOutcome.FILTERED))),
+        "A destination takes no sinks, and progress=filtered in place of was=filtered.");
     SourceRef first =
         found.isEmpty()
             ? sourceOf(
@@ -149,6 +170,9 @@ record JobPlanner(SelectionParser parser) {
             0,
             isDeadLetters || selection.group() != null);
     List<String> sinks = selection.sink() == null ? body.sinks() : List.of(selection.sink());
+    if (selection.destination() != null && !found.isEmpty()) {
+      sinks = SelectionParser.sinksOf(query, found.getFirst(), selection.sink());
+    }
     return request(
         body,
         Kind.STORED,

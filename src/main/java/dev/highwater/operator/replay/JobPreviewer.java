@@ -2,6 +2,7 @@ package dev.highwater.operator.replay;
 
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Action;
+import dev.highwater.hook.Tenants;
 import dev.highwater.operator.search.CorruptHook;
 import dev.highwater.operator.search.HookSummary;
 import dev.highwater.operator.search.SelectionScan;
@@ -83,7 +84,7 @@ record JobPreviewer(SearchingJobSelector selector, QuarantineOperations quaranti
   private List<QuarantineRow> requestsOf(ReplayJob job) throws StoreException {
     return quarantine
         .list(
-            job.source().tenant(),
+            Tenants.of(List.of(job.source().tenant())),
             job.source().name(),
             job.lastSeq() + 1,
             QuarantineService.MAX_PAGE_SIZE)
@@ -150,7 +151,7 @@ record JobPreviewer(SearchingJobSelector selector, QuarantineOperations quaranti
                   sink ->
                       hook.source().equals(job.source())
                           ? job.targets(sink.name())
-                          : criteria.allows(sink.name()))
+                          : criteria.allows(hook.source(), sink.name()))
               .toList();
       return (int)
           ReadBudget.briefly(() -> criteria.toSend(hook, source, sinks)).stream()

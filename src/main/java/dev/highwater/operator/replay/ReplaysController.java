@@ -8,6 +8,7 @@ import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.Tenants;
 import dev.highwater.operator.hook.HookRedactor;
 import dev.highwater.operator.hook.RetentionNotice;
 import dev.highwater.operator.hook.SelectionParser;
@@ -17,8 +18,10 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.search.HookSearch;
 import dev.highwater.operator.security.AuditedParameters;
 import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.replay.ReplayJobFilter;
 import dev.highwater.replay.ReplayOperationResult;
 import dev.highwater.replay.ReplayPage;
@@ -29,6 +32,7 @@ import dev.highwater.retention.archive.ArchiveProperties;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.store.StoreException;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -84,6 +88,7 @@ final class ReplaysController {
   @OpenApiName("listReplays")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ApiPage<ReplayViews.JobView> list(
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
@@ -91,18 +96,26 @@ final class ReplaysController {
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
       @RequestParam(required = false) @Nullable HookId cursor)
       throws StoreException {
-    ReplayPage page =
-        replays.list(new ReplayJobFilter(tenant, source, state), cursor, ApiPage.limit(limit));
-    HookId next = page.next();
+    int size = ApiPage.limit(limit);
+    var filter = new ReplayJobFilter(tenant, source, state);
+    // Reads on past the jobs that the caller may not see, so that the cursor is never one's id.
+    List<ReplayStatus> found = new ArrayList<>();
+    HookId below = cursor;
+    do {
+      ReplayPage page = replays.list(filter, below, ReplayService.MAX_PAGE_SIZE);
+      page.replays().stream().filter(ReplaysController::isVisible).forEach(found::add);
+      below = page.next();
+    } while (below != null && found.size() <= size);
     return new ApiPage<>(
-        page.replays().stream().filter(ReplaysController::isVisible).map(this::viewOf).toList(),
-        next == null ? null : next.toString());
+        found.stream().limit(size).map(this::viewOf).toList(),
+        found.size() > size ? found.get(size - 1).job().id().toString() : null);
   }
 
   /** Returns a job with its progress. */
   @OpenApiName("getReplays")
   @GetMapping("/{id}")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ReplayViews.JobView get(@PathVariable HookId id) throws StoreException {
     return viewOf(find(id));
   }
@@ -116,7 +129,17 @@ final class ReplaysController {
   }
 
   private static boolean isVisible(ReplayStatus view) {
-    return view.job().action() != ReplayJob.Action.ERASE || isAdmin();
+    Tenants own = AuthenticatedCaller.currentTenants();
+    return (view.job().action() != ReplayJob.Action.ERASE || isAdmin())
+        && (own.isAll() || own.includes(tenantOf(view.job())));
+  }
+
+  /** Null for a job that may span tenants, whose source is only the one that it has come to. */
+  private static @Nullable String tenantOf(ReplayJob job) {
+    ReplayJob.Search search = job.choice().search();
+    return search == null || job.kind().isQuarantine()
+        ? job.source().tenant()
+        : StoredSearch.of(search).selection().tenant();
   }
 
   private static boolean isAdmin() {
@@ -130,6 +153,7 @@ final class ReplaysController {
   @OpenApiName("previewReplays")
   @PostMapping("/preview")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ReplayViews.PreviewView preview(@RequestBody ReplayViews.CreateRequest body)
       throws StoreException {
     if (body.filter() != null && AuthenticatedCaller.current().role() == Role.VIEWER) {
@@ -169,6 +193,7 @@ final class ReplaysController {
   @OpenApiName("createReplays")
   @PostMapping
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   ResponseEntity<ReplayViews.JobView> create(
       @RequestBody ReplayViews.CreateRequest body, HttpServletRequest call) throws StoreException {
     ReplayRequest request = plan(body);
@@ -180,7 +205,8 @@ final class ReplaysController {
         token = previews.of(request, draft.job()).token();
       }
       outcome = replays.add(token == null ? draft.job() : token.limit(draft.job()));
-    } else if (!isVisible(statusOf(outcome))) {
+    }
+    if (!isVisible(statusOf(outcome))) {
       throw ApiException.conflict("That key is in use; choose another.");
     }
     HttpStatus status =
@@ -205,6 +231,7 @@ final class ReplaysController {
   @OpenApiName("changeReplays")
   @PatchMapping("/{id}")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   ReplayViews.JobView change(@PathVariable HookId id, @RequestBody ReplayViews.UpdateRequest change)
       throws StoreException {
     if (change.rate() == null && change.state() == null) {
@@ -247,6 +274,7 @@ final class ReplaysController {
   @OpenApiName("forgetReplays")
   @DeleteMapping("/{id}")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void delete(@PathVariable HookId id) throws StoreException {
     statusOf(replays.delete(find(id).job().id()));

@@ -114,10 +114,7 @@ public record SearchingJobSelector(
         if (!first.hooks().isEmpty()
             || first.next().isPresent()
             || System.nanoTime() - deadline > 0) {
-          List<String> sinks =
-              only == null
-                  ? source.sinks().stream().map(SinkDefinition::name).toList()
-                  : List.of(only);
+          List<String> sinks = SelectionParser.sinksOf(query, source, only);
           return stored -> stored.atSource(source.ref(), sinks);
         }
       }

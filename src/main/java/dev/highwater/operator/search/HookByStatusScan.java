@@ -61,7 +61,7 @@ final class HookByStatusScan {
                   && rows.add(RowKind.DUE, sinkIds);
           // A header search may read many hooks anyway, so the index would only add cost.
           case DELIVERED, DISCARDED, SUPERSEDED, FILTERED ->
-              query.header() == null && query.sink() == null && rows.addDelivered(query);
+              query.header() == null && !query.selectsSinks() && rows.addDelivered(query);
         };
     return all ? rows.found.build().sorted().distinct().toArray() : null;
   }

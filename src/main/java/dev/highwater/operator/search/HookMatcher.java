@@ -72,7 +72,10 @@ public final class HookMatcher {
    */
   public boolean matches(HookHead head) {
     Hook.Content hook = head.content();
-    scanned = new HookPage.Scanned(scanned.hooks() + 1, hook.arrivedAt());
+    // The count would tell, for one, that another tenant has a hook with the event id.
+    if (query.scope().tenants().includes(hook.source().tenant())) {
+      scanned = new HookPage.Scanned(scanned.hooks() + 1, hook.arrivedAt());
+    }
     return matchesHeaders(hook)
         && (!testsEvent() || matchesEvent(hook, shownBodyOf(head)))
         && matchesText(hook)

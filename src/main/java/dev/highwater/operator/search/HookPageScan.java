@@ -101,7 +101,7 @@ final class HookPageScan implements AutoCloseable {
 
   private void examine(SearchCandidateIterator candidates, long seq) throws StoreException {
     Map<Integer, Delivery> bySink = null;
-    if (query.state() != null && query.sink() == null) {
+    if (query.state() != null && !query.selectsSinks()) {
       bySink = deliveries.of(seq);
       DeliverySummary stored = DeliverySummary.of(bySink.values(), false);
       inState += stored.progress().state() == query.state() ? 1 : 0;
@@ -130,7 +130,7 @@ final class HookPageScan implements AutoCloseable {
         sinkNames.put(source, LocalHookSearch.namesOf(handle, source));
       }
       var named = LocalHookSearch.named(hook, bySink, sinkNames.get(source));
-      DeliverySummary summary = query.select(named.deliveries(), named.discardedSinks());
+      DeliverySummary summary = query.select(source, named.deliveries(), named.discardedSinks());
       if (summary != null && query.matchesGroup(hook, named.deliveries())) {
         found.add(named, summary);
       }
@@ -147,8 +147,9 @@ final class HookPageScan implements AutoCloseable {
 
   private void recordCorrupt(long seq, String reason) throws StoreException {
     ValuePrefix value = HookReader.prefix(handle, seq);
-    if (value != null) {
-      bytes += value.length();
+    bytes += value == null ? 0 : value.length();
+    // It may be any tenant's.
+    if (value != null && query.scope().tenants().isAll()) {
       found.add(new CorruptHook(seq, idIn(seq, value.bytes()), reason));
     }
   }

@@ -4,7 +4,9 @@ import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HeaderCharsetConverter;
 import dev.highwater.hook.Headers;
 import dev.highwater.hook.HookHead;
+import dev.highwater.hook.SinkScope;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.operator.search.HookWithDeliveries.SinkDelivery;
 import dev.highwater.source.EventIds;
 import java.util.List;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param group tests that delivery and its whole hook for a group of failures
  * @param words like {@code text}, but see {@link WholeWords}. Secrets are not masked for it
  * @param fromSeq the lowest seq
+ * @param scope a destination's sinks count like {@code sink}
  */
 public record HookQuery(
     @Nullable String tenant,
@@ -39,7 +42,8 @@ public record HookQuery(
     @Nullable String sink,
     @Nullable BiPredicate<HookHead, Delivery> group,
     @Nullable String words,
-    long fromSeq) {
+    long fromSeq,
+    SinkScope scope) {
   public static final HookQuery ALL = new HookQuery(null, null, null, 0, Long.MAX_VALUE, null);
 
   /**
@@ -86,8 +90,21 @@ public record HookQuery(
       @Nullable String text,
       @Nullable HookProgress progress) {
     this(
-        tenant, source, state, since, until, header, eventId, eventType, text, progress, null, null,
-        null, 0);
+        tenant,
+        source,
+        state,
+        since,
+        until,
+        header,
+        eventId,
+        eventType,
+        text,
+        progress,
+        null,
+        null,
+        null,
+        0,
+        SinkScope.ALL);
   }
 
   /** Creates a query without criteria for the event or the body. */
@@ -121,7 +138,8 @@ public record HookQuery(
         sink,
         null,
         null,
-        0);
+        0,
+        SinkScope.ALL);
   }
 
   /** Returns a copy for the hooks from that seq on, and of that source unless it is null. */
@@ -140,20 +158,40 @@ public record HookQuery(
         sink,
         group,
         words,
-        seq);
+        seq,
+        scope);
   }
 
   /** Returns a copy for the deliveries with that progress which pass the test. */
   public HookQuery inGroup(HookProgress failed, BiPredicate<HookHead, Delivery> test) {
     return new HookQuery(
         tenant, source, state, since, until, header, eventId, eventType, text, failed, sink, test,
-        words, fromSeq);
+        words, fromSeq, scope);
   }
 
   public HookQuery withoutSink() {
     return new HookQuery(
         tenant, source, state, since, until, header, eventId, eventType, text, progress, null,
-        group, words, fromSeq);
+        group, words, fromSeq, scope);
+  }
+
+  public HookQuery limitedTo(Tenants tenants) {
+    return new HookQuery(
+        tenant,
+        source,
+        state,
+        since,
+        until,
+        header,
+        eventId,
+        eventType,
+        text,
+        progress,
+        sink,
+        group,
+        words,
+        fromSeq,
+        scope.limitedTo(tenants));
   }
 
   /** What to look up in the event index; null if any id matches. */
@@ -163,17 +201,28 @@ public record HookQuery(
 
   public boolean matchesSource(SourceRef ref) {
     return (tenant == null || tenant.equals(ref.tenant()))
-        && (source == null || source.equals(ref.name()));
+        && (source == null || source.equals(ref.name()))
+        && scope.includes(ref);
+  }
+
+  public boolean matchesSink(SourceRef ref, String name) {
+    return (sink == null || sink.equals(name)) && scope.includes(ref, name);
+  }
+
+  /** Whether only some of a hook's deliveries decide its state and progress. */
+  boolean selectsSinks() {
+    return sink != null || scope.sinks() != null;
   }
 
   /** Summarizes the deliveries that the query is about; null if they do not match. */
-  public @Nullable DeliverySummary select(List<SinkDelivery> deliveries, List<String> discarded) {
+  public @Nullable DeliverySummary select(
+      SourceRef ref, List<SinkDelivery> deliveries, List<String> discarded) {
     var summary =
         DeliverySummary.bySink(
-            deliveries.stream().filter(one -> sink == null || sink.equals(one.sink())).toList(),
-            discarded.stream().filter(name -> sink == null || sink.equals(name)).toList());
+            deliveries.stream().filter(one -> matchesSink(ref, one.sink())).toList(),
+            discarded.stream().filter(name -> matchesSink(ref, name)).toList());
     boolean lacksSink =
-        sink != null && summary.sinks().isEmpty() && progress != HookProgress.FILTERED;
+        selectsSinks() && summary.sinks().isEmpty() && progress != HookProgress.FILTERED;
     return !lacksSink && matches(summary) ? summary : null;
   }
 
@@ -188,7 +237,7 @@ public record HookQuery(
         && (progress == null || progress == deliveries.progress());
   }
 
-  boolean matchesAllSources() {
-    return tenant == null && source == null;
+  public boolean matchesAllSources() {
+    return tenant == null && source == null && scope.equals(SinkScope.ALL);
   }
 }

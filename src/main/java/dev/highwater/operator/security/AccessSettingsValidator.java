@@ -1,5 +1,6 @@
 package dev.highwater.operator.security;
 
+import dev.highwater.config.WatchedFiles;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.modulith.NamedInterface;
 
@@ -12,6 +13,6 @@ public final class AccessSettingsValidator {
   public static void validate(Binder settings) {
     var access = settings.bindOrCreate("highwater.access", AccessProperties.class);
     settings.bindOrCreate("highwater.access.oidc", SignInProperties.class).check(access.oidc());
-    var _ = new StaticTokenVerifier(access.tokens());
+    var _ = new StaticTokenVerifier(access.tokens(), new WatchedFiles());
   }
 }

@@ -76,7 +76,9 @@ final class AuditFilter extends HttpFilter {
           if (stored && length >= 0) {
             response.setContentLengthLong(length);
           }
-          return stored ? response.getOutputStream() : null;
+          return stored
+              ? new RevocableStream(response.getOutputStream(), SessionCheck.ofToken())
+              : null;
         };
     request.setAttribute(AuditedDownload.class.getName(), download);
     boolean ended = false;

@@ -47,6 +47,11 @@ public record AuthenticatedCaller(
   }
 
   Authentication authentication() {
-    return new PreAuthenticatedAuthenticationToken(this, "", List.of());
+    return authentication(() -> true);
+  }
+
+  /** See {@link SessionCheck#ofToken}. */
+  Authentication authentication(SessionCheck token) {
+    return new PreAuthenticatedAuthenticationToken(this, token, List.of());
   }
 }

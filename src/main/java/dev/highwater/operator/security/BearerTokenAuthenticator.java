@@ -33,6 +33,7 @@ final class BearerTokenAuthenticator implements AuthenticationManager {
       throw new OperatorAuthenticationException(AccessProblemResponse.tooManyFailures(wait));
     }
     AuthenticatedCaller caller = tokens.find(hash);
+    SessionCheck check = caller == null ? () -> true : tokens.checkOf(caller, hash);
     if (caller == null && oidc != null) {
       try {
         caller = oidc.find(bearer.getToken());
@@ -48,6 +49,6 @@ final class BearerTokenAuthenticator implements AuthenticationManager {
       throw new OperatorAuthenticationException(AccessProblemResponse.UNKNOWN_TOKEN);
     }
     failures.succeeded(address, hash);
-    return caller.authentication();
+    return caller.authentication(check);
   }
 }

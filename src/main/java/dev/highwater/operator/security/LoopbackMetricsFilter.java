@@ -12,7 +12,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 
 /**
- * Lets a scraper on this machine read the metrics without a token. It is installed only while no
+ * Lets a scraper on this machine read the metrics without a token. It does so only while no
  * credentials are configured.
  */
 final class LoopbackMetricsFilter extends HttpFilter {

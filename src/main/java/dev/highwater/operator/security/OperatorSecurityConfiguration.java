@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -62,15 +63,13 @@ class OperatorSecurityConfiguration {
   }
 
   /**
-   * Probes bypass all filters. Other requests are authenticated, audited and authorized, in that
-   * order.
+   * Probes need no token. Other requests are authenticated, audited and authorized, in that order.
    */
   @Bean
   FilterRegistrationBean<FilterChainProxy> operatorSecurity(
       AccessRules rules,
       AccessProperties access,
       StaticTokenVerifier tokens,
-      @Nullable AdminToken generated,
       SignInProperties signIn,
       ObjectProvider<SignOuts> signOutsIfNeeded,
       ObjectProvider<Store> storeIfNeeded,
@@ -80,7 +79,8 @@ class OperatorSecurityConfiguration {
     var roles =
         new ExceptionTranslationFilter(
             (request, response, e) ->
-                withHint(AccessProblemResponse.NO_TOKEN, generated, request).writeTo(response),
+                withHint(AccessProblemResponse.NO_TOKEN, tokens.generated(), request)
+                    .writeTo(response),
             new NullRequestCache());
     roles.setAccessDeniedHandler(
         (request, response, e) -> rules.refusal(request).writeTo(response));
@@ -91,7 +91,8 @@ class OperatorSecurityConfiguration {
             : null;
     List<Filter> filters = new ArrayList<>();
     filters.add(new SecurityHeadersFilter(rules));
-    filters.add(new SecurityContextHolderFilter(new RequestAttributeSecurityContextRepository()));
+    var context = new SecurityContextHolderFilter(new RequestAttributeSecurityContextRepository());
+    filters.add(context);
     if (oidc != null && signIn.isConfigured()) {
       SignOuts signOuts = signOutsIfNeeded.getObject();
       Store store = storeIfNeeded.getObject();
@@ -105,17 +106,27 @@ class OperatorSecurityConfiguration {
       filters.add(new SignInFilter(issuer, client, sessions, cookies, clock));
       filters.add(new SessionFilter(issuer, cookies, sessions, clock));
     }
-    if (generated != null) {
-      filters.add(
-          new LoopbackMetricsFilter(request -> rules.ruleFor(request).kind() == Kind.SCRAPE));
-    }
-    filters.add(bearerTokenFilter(tokens, generated, oidc));
+    filters.add(
+        new LoopbackMetricsFilter(
+            request -> tokens.generated() != null && rules.ruleFor(request).kind() == Kind.SCRAPE));
+    Filter bearer = bearerTokenFilter(tokens, oidc);
+    filters.add(bearer);
     filters.addAll(List.of(new AuditFilter(rules, trail), roles, new AuthorizationFilter(rules)));
+    BooleanSupplier hasLimitedCallers =
+        () -> tokens.hasLimitedTokens() || !access.oidc().tenants().isEmpty();
+    var details = new HealthDetailFilter(hasLimitedCallers);
     var proxy =
         new FilterChainProxy(
             List.of(
                 new DefaultSecurityFilterChain(
-                    request -> rules.ruleFor(request).kind() == Kind.PROBE),
+                    request ->
+                        hasLimitedCallers.getAsBoolean()
+                            && rules.ruleFor(request).pattern().endsWith("/health/**"),
+                    context,
+                    bearer,
+                    details),
+                new DefaultSecurityFilterChain(
+                    request -> rules.ruleFor(request).kind() == Kind.PROBE, details),
                 new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters)));
     proxy.setRequestRejectedHandler(
         (request, response, e) ->
@@ -126,9 +137,7 @@ class OperatorSecurityConfiguration {
   }
 
   private static Filter bearerTokenFilter(
-      StaticTokenVerifier tokens,
-      @Nullable AdminToken generated,
-      @Nullable OidcTokenVerifier oidc) {
+      StaticTokenVerifier tokens, @Nullable OidcTokenVerifier oidc) {
     var standard = new DefaultBearerTokenResolver();
     var converter = new BearerTokenAuthenticationConverter();
     // The token behind a hash may have symbols that RFC 6750 does not allow.
@@ -143,7 +152,8 @@ class OperatorSecurityConfiguration {
             new BearerTokenAuthenticator(tokens, oidc, new FailedLoginLimiter(System::nanoTime)),
             converter);
     AuthenticationEntryPoint refuse =
-        (request, response, e) -> withHint(refusalOf(e), generated, request).writeTo(response);
+        (request, response, e) ->
+            withHint(refusalOf(e), tokens.generated(), request).writeTo(response);
     filter.setAuthenticationEntryPoint(refuse);
     filter.setAuthenticationFailureHandler(refuse::commence);
     return filter;

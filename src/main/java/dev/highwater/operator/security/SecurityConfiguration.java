@@ -1,5 +1,6 @@
 package dev.highwater.operator.security;
 
+import dev.highwater.config.WatchedFiles;
 import dev.highwater.store.Store;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,13 @@ class SecurityConfiguration {
 
   @Bean
   StaticTokenVerifier accessTokens(
-      AccessProperties access, SignInProperties signIn, @Nullable AdminToken generated) {
+      AccessProperties access,
+      SignInProperties signIn,
+      @Nullable AdminToken generated,
+      WatchedFiles files) {
     signIn.check(access.oidc());
     return generated == null
-        ? new StaticTokenVerifier(access.tokens())
+        ? new StaticTokenVerifier(access.tokens(), files)
         : new StaticTokenVerifier(generated);
   }
 }

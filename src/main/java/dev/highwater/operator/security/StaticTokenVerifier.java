@@ -1,8 +1,11 @@
 package dev.highwater.operator.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import dev.highwater.config.SecretFileDecoder;
+import dev.highwater.config.UnreadableSecretException;
+import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.Tenants;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -11,18 +14,26 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.modulith.NamedInterface;
 
 /**
  * Verifies the configured tokens by their hashes. One round of SHA-256 suffices only for random
  * tokens; docs/guides/access.md shows how to generate one.
+ *
+ * <p>One thread at a time reloads; any thread may verify.
  */
-final class StaticTokenVerifier {
+@NamedInterface("access-settings")
+public final class StaticTokenVerifier {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
   private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
@@ -32,25 +43,69 @@ final class StaticTokenVerifier {
   /** Holds the longest token in any encoding. */
   private static final int MAX_FILE_BYTES = 4096;
 
-  private record HashedToken(AuthenticatedCaller caller, byte[] hash) {}
+  /** The hash is in hex. A token whose role or tenants differ is another one. */
+  private record HashedToken(AuthenticatedCaller caller, String hash) {}
 
-  private final List<HashedToken> all = new ArrayList<>();
+  private volatile Set<HashedToken> accepted = Set.of();
+
+  /** The tokens of the last settings that had no flaw. */
+  private volatile Set<HashedToken> lastValid = Set.of();
+
+  private volatile @Nullable AdminToken generated;
 
   /**
    * Loads the tokens, reading any token files.
    *
    * @throws IllegalArgumentException naming the invalid key, and never the token
    */
-  StaticTokenVerifier(Map<String, AccessProperties.Token> settings) {
-    new TreeMap<>(settings).forEach(this::add);
+  StaticTokenVerifier(Map<String, AccessProperties.Token> settings, WatchedFiles files) {
+    load(settings, files);
   }
 
   StaticTokenVerifier(AdminToken generated) {
+    this.generated = generated;
     var admin = new AuthenticatedCaller(AdminToken.NAME, Role.ADMIN);
-    all.add(new HashedToken(admin, hash(generated.token())));
+    accepted = Set.of(new HashedToken(admin, HexFormat.of().formatHex(hash(generated.token()))));
   }
 
-  private void add(String name, AccessProperties.Token token) {
+  /**
+   * Replaces the tokens. If one has a flaw, it adds none and throws, but still revokes those that
+   * were removed or changed.
+   */
+  public void reload(Binder settings, WatchedFiles files) {
+    load(settings.bindOrCreate("highwater.access", AccessProperties.class).tokens(), files);
+  }
+
+  private void load(Map<String, AccessProperties.Token> settings, WatchedFiles files) {
+    Map<String, HashedToken> byHash = new HashMap<>();
+    List<RuntimeException> flaws = new ArrayList<>();
+    for (var setting : new TreeMap<>(settings).entrySet()) {
+      try {
+        add(byHash, setting.getKey(), setting.getValue(), files);
+      } catch (IllegalArgumentException | UnreadableSecretException e) {
+        flaws.add(e);
+      }
+    }
+    Set<HashedToken> next = Set.copyOf(byHash.values());
+    if (!flaws.isEmpty()) {
+      if (generated == null) {
+        accepted = lastValid.stream().filter(next::contains).collect(toUnmodifiableSet());
+      }
+      throw flaws.getFirst();
+    }
+    // The first configured token ends the generated one, which no removal brings back.
+    if (generated == null || !next.isEmpty()) {
+      generated = null;
+      lastValid = next;
+      accepted = next;
+    }
+  }
+
+  private void add(
+      Map<String, HashedToken> byHash,
+      String name,
+      AccessProperties.Token token,
+      WatchedFiles files) {
     String key = AccessProperties.PREFIX + "tokens." + name;
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
@@ -60,14 +115,30 @@ final class StaticTokenVerifier {
       throw new IllegalArgumentException(
           key + ".role must be one of metrics, viewer, operator, admin");
     }
-    byte[] hash = hashOf(key, token);
-    if (find(hash) != null) {
+    String hash = HexFormat.of().formatHex(hashOf(key, token, files));
+    var caller =
+        new AuthenticatedCaller(name, token.role(), null, tenantsOf(key + ".tenants", token));
+    // A file that is cut short or wrongly indented can lose just that line.
+    if (caller.tenants().isAll() && limited().anyMatch(known -> known.hash.equals(hash))) {
+      throw new IllegalArgumentException(
+          key + " has lost its tenants; to open all tenants to it, give it a new token");
+    }
+    if (byHash.putIfAbsent(hash, new HashedToken(caller, hash)) != null) {
       throw new IllegalArgumentException(key + " must not have the same token as another name");
     }
-    all.add(
-        new HashedToken(
-            new AuthenticatedCaller(name, token.role(), null, tenantsOf(key + ".tenants", token)),
-            hash));
+  }
+
+  private Stream<HashedToken> limited() {
+    return lastValid.stream().filter(token -> !token.caller.tenants().isAll());
+  }
+
+  boolean hasLimitedTokens() {
+    return limited().findAny().isPresent();
+  }
+
+  /** The generated token, while it is the one that is accepted. */
+  @Nullable AdminToken generated() {
+    return generated;
   }
 
   private static Tenants tenantsOf(String key, AccessProperties.Token token) {
@@ -84,12 +155,13 @@ final class StaticTokenVerifier {
     return Tenants.of(token.tenants());
   }
 
-  private static byte[] hashOf(String key, AccessProperties.Token token) {
+  private static byte[] hashOf(String key, AccessProperties.Token token, WatchedFiles files) {
     if ((token.hash() == null) == (token.file() == null)) {
       throw new IllegalArgumentException(key + " must have either a hash or a file");
     }
     if (token.file() != null) {
-      return hash(read(key + ".file", Path.of(token.file())));
+      String text = files.resolveSecret(key + ".file", "file:" + token.file());
+      return hash(requireToken(key + ".file", token.file(), text.strip()));
     }
     if (!HASH.matcher(token.hash()).matches()) {
       // The value is not quoted: it may be the token itself.
@@ -109,6 +181,10 @@ final class StaticTokenVerifier {
       throw new IllegalArgumentException(
           key + ": " + file + " cannot be read: " + e.getClass().getSimpleName(), e);
     }
+    return requireToken(key, file.toString(), token);
+  }
+
+  private static String requireToken(String key, String file, String token) {
     if (!TOKEN.matcher(token).matches()) {
       throw new IllegalArgumentException(
           key + ": " + file + " must hold a token of at least 20 letters, digits and . _ ~ + / -");
@@ -126,12 +202,19 @@ final class StaticTokenVerifier {
 
   /** The caller with this token hash, or null. Takes constant time. */
   @Nullable AuthenticatedCaller find(byte[] hash) {
+    byte[] hex = HexFormat.of().formatHex(hash).getBytes(UTF_8);
     AuthenticatedCaller found = null;
-    for (HashedToken known : all) {
-      if (MessageDigest.isEqual(known.hash, hash)) {
+    for (HashedToken known : accepted) {
+      if (MessageDigest.isEqual(known.hash.getBytes(UTF_8), hex)) {
         found = known.caller;
       }
     }
     return found;
+  }
+
+  /** A check that passes for as long as the token stands for this same caller. */
+  SessionCheck checkOf(AuthenticatedCaller caller, byte[] hash) {
+    var token = new HashedToken(caller, HexFormat.of().formatHex(hash));
+    return () -> accepted.contains(token);
   }
 }

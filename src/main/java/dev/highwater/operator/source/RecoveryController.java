@@ -8,8 +8,11 @@ import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.recovery.LossOffer;
 import dev.highwater.recovery.RecoveryService;
 import dev.highwater.recovery.RecoveryStatus;
@@ -170,6 +173,7 @@ final class RecoveryController {
   @OpenApiName("getRecovery")
   @GetMapping(OF_SOURCE)
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   StatusView status(
       @PathVariable String tenant,
       @PathVariable String source,
@@ -192,12 +196,15 @@ final class RecoveryController {
   @OpenApiName("listRecovery")
   @GetMapping("/recovery")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   SourcesView list() throws StoreException {
     List<SourceView> items = new ArrayList<>();
     for (Source source :
         sources.all().stream().sorted(Comparator.comparing(one -> one.ref().toString())).toList()) {
       SourceRef ref = source.ref();
-      if (source.recovery() != null && items.size() < MAX_SOURCES) {
+      if (source.recovery() != null
+          && AuthenticatedCaller.currentTenants().includes(ref.tenant())
+          && items.size() < MAX_SOURCES) {
         items.add(new SourceView(ref.tenant(), ref.name(), statusOf(ref, source.recovery(), 0)));
       }
     }
@@ -248,6 +255,7 @@ final class RecoveryController {
   @OpenApiName("checkRecovery")
   @PostMapping(OF_SOURCE + "/check")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void check(
       @PathVariable String tenant,
@@ -266,6 +274,7 @@ final class RecoveryController {
   @OpenApiName("startRecoveryJob")
   @PostMapping(OF_SOURCE + "/job")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   @ResponseStatus(HttpStatus.ACCEPTED)
   RecoveryJobView start(
       @PathVariable String tenant, @PathVariable String source, @RequestBody JobRequest body)
@@ -308,6 +317,7 @@ final class RecoveryController {
   @OpenApiName("cancelRecoveryJob")
   @DeleteMapping(OF_SOURCE + "/job")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void cancel(@PathVariable String tenant, @PathVariable String source) throws StoreException {
     SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
@@ -324,6 +334,7 @@ final class RecoveryController {
   @OpenApiName("dismissRecovery")
   @PostMapping(OF_SOURCE + "/dismiss")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void dismiss(@PathVariable String tenant, @PathVariable String source) throws StoreException {
     SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);

@@ -10,8 +10,11 @@ import dev.highwater.operator.http.ConditionalRequests;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.http.UnconfirmedMembersHeader;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.CatchUrlDirectory;
 import dev.highwater.source.RateLimit;
 import dev.highwater.source.SinkEgressCheck;
@@ -139,6 +142,7 @@ final class SourcesController {
   @OpenApiName("tenantsSources")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   List<Tenant> tenants() {
     Map<String, List<Source>> usable =
         directory.all().stream()
@@ -146,6 +150,7 @@ final class SourcesController {
     // An unusable source can be repaired only if its tenant is listed.
     directory.broken().keySet().forEach(source -> usable.putIfAbsent(source.tenant(), List.of()));
     return usable.entrySet().stream()
+        .filter(entry -> AuthenticatedCaller.currentTenants().includes(entry.getKey()))
         .map(entry -> Tenant.of(entry.getKey(), entry.getValue()))
         .toList();
   }
@@ -154,6 +159,7 @@ final class SourcesController {
   @OpenApiName("listSources")
   @GetMapping("/{tenant}/sources")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   ApiPage<SourceResponse> list(
       @PathVariable String tenant,
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
@@ -167,6 +173,7 @@ final class SourcesController {
   @OpenApiName("getSources")
   @GetMapping("/{tenant}/sources/{source}")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   ResponseEntity<SourceResponse> get(@PathVariable String tenant, @PathVariable String source) {
     return respond(HttpStatus.OK, tenant, source, null);
   }
@@ -191,6 +198,7 @@ final class SourcesController {
   @OpenApiName("listSourceSecrets")
   @GetMapping("/{tenant}/sources/{source}/secrets")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   SecretsView secrets(@PathVariable String tenant, @PathVariable String source)
       throws StoreException {
     Source found = directory.find(TenantAndSourceNameParser.parse(tenant, source));

@@ -2,14 +2,18 @@ package dev.highwater.operator.stats;
 
 import dev.highwater.hook.LatencyHistogram;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.hook.TrafficCounts;
 import dev.highwater.hook.TrafficCounts.Kind;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiTimestamps;
 import dev.highwater.operator.http.EmptyFiltersMatchAll;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.SourceDirectory;
 import dev.highwater.stats.StatsRange;
 import dev.highwater.stats.StatsService;
@@ -116,6 +120,7 @@ final class StatsController {
   @OpenApiName("getStats")
   @GetMapping("/api/v1/stats")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   @EmptyFiltersMatchAll
   StatsView get(
       @RequestParam(required = false) @Nullable String tenant,
@@ -128,7 +133,7 @@ final class StatsController {
             Objects.requireNonNullElse(tenant, ""),
             Objects.requireNonNullElse(source, ""),
             Objects.requireNonNullElse(sink, ""));
-    List<Series> series = resolve(filter);
+    List<Series> series = resolve(filter, AuthenticatedCaller.currentTenants());
     StatsService.History history = stats.query(span, series);
     var month = new TrafficCounts();
     if (!filter.source().isEmpty() || !filter.sink().isEmpty()) {
@@ -161,19 +166,30 @@ final class StatsController {
   }
 
   /** Completes the names that the filter leaves out before those that it gives. */
-  private List<Series> resolve(Series filter) {
+  private List<Series> resolve(Series filter, Tenants own) {
     boolean hasTenant = !filter.tenant().isEmpty();
     boolean hasSource = !filter.source().isEmpty();
     if (hasSource ? hasTenant : filter.sink().isEmpty()) {
-      return List.of(filter);
+      return hasTenant || own.names() == null
+          ? List.of(filter)
+          : own.names().stream().map(Series::ofTenant).toList();
     }
-    var ofDefault = new Series(SourceRef.DEFAULT_TENANT, filter.source(), filter.sink());
-    if (hasSource && sources.find(ofDefault.tenant(), ofDefault.source()) != null) {
+    var ofDefault =
+        new Series(
+            Objects.requireNonNullElse(own.only(), SourceRef.DEFAULT_TENANT),
+            filter.source(),
+            filter.sink());
+    boolean mayBeDefault = hasSource && own.includes(ofDefault.tenant());
+    if (mayBeDefault && sources.find(ofDefault.tenant(), ofDefault.source()) != null) {
       return List.of(ofDefault);
     }
     List<Series> found =
         sources.all().stream()
-            .filter(one -> !hasTenant || one.ref().tenant().equals(filter.tenant()))
+            .filter(
+                one ->
+                    hasTenant
+                        ? one.ref().tenant().equals(filter.tenant())
+                        : own.includes(one.ref().tenant()))
             .filter(
                 one ->
                     hasSource
@@ -187,6 +203,6 @@ final class StatsController {
           "More than " + MAX_SERIES + " sources match; give both tenant and source.");
     }
     // A deleted source still has its history.
-    return found.isEmpty() && hasSource ? List.of(ofDefault) : found;
+    return found.isEmpty() && mayBeDefault ? List.of(ofDefault) : found;
   }
 }

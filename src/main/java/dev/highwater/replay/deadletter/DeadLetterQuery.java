@@ -1,5 +1,6 @@
 package dev.highwater.replay.deadletter;
 
+import dev.highwater.hook.SinkScope;
 import dev.highwater.hook.SourceRef;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param to latest dead-letter timestamp, inclusive
  */
 public record DeadLetterQuery(
-    @Nullable String tenant, @Nullable String source, @Nullable String sink, long from, long to) {
+    @Nullable String tenant,
+    @Nullable String source,
+    @Nullable String sink,
+    long from,
+    long to,
+    SinkScope scope) {
   public static final DeadLetterQuery ALL =
       new DeadLetterQuery(null, null, null, 0, Long.MAX_VALUE - 1);
 
@@ -19,6 +25,11 @@ public record DeadLetterQuery(
       throw new IllegalArgumentException(
           "from must not be negative, and to must not be before from");
     }
+  }
+
+  public DeadLetterQuery(
+      @Nullable String tenant, @Nullable String source, @Nullable String sink, long from, long to) {
+    this(tenant, source, sink, from, to, SinkScope.ALL);
   }
 
   /** Matches all dead letters of one sink. */
@@ -34,6 +45,7 @@ public record DeadLetterQuery(
   boolean matches(SourceRef ref, String name) {
     return (tenant == null || tenant.equals(ref.tenant()))
         && (source == null || source.equals(ref.name()))
-        && (sink == null || sink.equals(name));
+        && (sink == null || sink.equals(name))
+        && scope.includes(ref, name);
   }
 }

@@ -303,7 +303,7 @@ class ReloadServiceTest {
   @Test
   void namesWhatNeedsARestartUntilItIsChangedBack() {
     write("token", "one");
-    String settings = SETTINGS + "highwater.access.tokens.ci.file: ${dir}/token\n";
+    String settings = SETTINGS + "highwater.access.oidc.client-secret: file:${dir}/token\n";
     var service = start(settings);
     assertThat(change(service, settings + "server.port: 9").restartRequired())
         .containsExactly("server.port");
@@ -311,6 +311,6 @@ class ReloadServiceTest {
 
     write("token", "another");
     assertThat(settle(service).restartRequired())
-        .containsExactly("highwater.access.tokens.ci.file");
+        .containsExactly("highwater.access.oidc.client-secret");
   }
 }

@@ -3,6 +3,7 @@ package dev.highwater.ingest.rejection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,6 @@ class RejectionLogTest {
   }
 
   private List<Rejection> list(String source) {
-    return log.list(new RejectionQuery(null, source, null, Long.MAX_VALUE, 0, 200));
+    return log.list(new RejectionQuery(Tenants.ALL, source, null, Long.MAX_VALUE, 0, 200));
   }
 }

@@ -3,7 +3,12 @@ package dev.highwater.operator.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.highwater.config.UnreadableSecretException;
+import dev.highwater.config.WatchedFiles;
+import dev.highwater.hook.Tenants;
+import dev.highwater.operator.security.AccessProperties.Grant;
 import dev.highwater.operator.security.AccessProperties.Oidc;
+import dev.highwater.operator.security.AccessProperties.TenantGroups;
 import dev.highwater.operator.security.AccessProperties.Token;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -11,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +38,7 @@ class AccessSettingsTest {
   void loadsATokenFromAHashOrAFile() throws IOException {
     Path file = Files.writeString(home.resolve("token"), "another-token-of-somebody\n");
     var tokens =
-        new StaticTokenVerifier(
+        verifierOf(
             Map.of(
                 "alice", new Token(Role.ADMIN, HASH, null, null),
                 "scraper", new Token(Role.METRICS, null, file.toString(), null)));
@@ -50,8 +56,7 @@ class AccessSettingsTest {
   void aTokenFileMayBeginWithAByteOrderMark(Charset charset) throws IOException {
     Path file = Files.writeString(home.resolve("token"), "\ufeff" + TOKEN + "\r\n", charset);
     var tokens =
-        new StaticTokenVerifier(
-            Map.of("scraper", new Token(Role.METRICS, null, file.toString(), null)));
+        verifierOf(Map.of("scraper", new Token(Role.METRICS, null, file.toString(), null)));
 
     assertThat(tokens.find(StaticTokenVerifier.hash(TOKEN))).isNotNull();
   }
@@ -74,12 +79,12 @@ class AccessSettingsTest {
     assertRefused(
         "bob",
         new Token(Role.VIEWER, null, home.resolve("gone").toString(), null),
-        "gone cannot be read: NoSuchFileException");
+        "tokens.bob.file: the file it names does not exist");
   }
 
   private static void assertRefused(String name, Token token, String message) {
-    assertThatThrownBy(() -> new StaticTokenVerifier(Map.of(name, token)))
-        .isInstanceOf(IllegalArgumentException.class)
+    assertThatThrownBy(() -> verifierOf(Map.of(name, token)))
+        .isInstanceOfAny(IllegalArgumentException.class, UnreadableSecretException.class)
         .hasMessageStartingWith("highwater.access.tokens." + name)
         .hasMessageContaining(message)
         .hasMessageNotContainingAny(TOKEN, "hunter2");
@@ -89,7 +94,7 @@ class AccessSettingsTest {
   void rejectsATokenSharedByTwoNames() {
     assertThatThrownBy(
             () ->
-                new StaticTokenVerifier(
+                verifierOf(
                     Map.of(
                         "alice", new Token(Role.ADMIN, HASH, null, null),
                         "bob", new Token(Role.VIEWER, HASH, null, null))))
@@ -114,5 +119,44 @@ class AccessSettingsTest {
 
   static Oidc oidc(String issuer, List<String> admins) {
     return new Oidc(issuer, "", "roles", List.of(), List.of(), admins, null, Map.of());
+  }
+
+  private static StaticTokenVerifier verifierOf(Map<String, Token> tokens) {
+    return new StaticTokenVerifier(tokens, new WatchedFiles());
+  }
+
+  @Test
+  void tenantsAreOnlyForViewersAndOperatorsAndMustBeNames() {
+    assertRefused("bob", new Token(Role.ADMIN, HASH, null, List.of("acme")), "only for the roles");
+    assertRefused(
+        "bob", new Token(Role.METRICS, HASH, null, List.of("acme")), "only for the roles");
+    assertRefused("bob", new Token(Role.VIEWER, HASH, null, List.of()), "must not be empty");
+    assertRefused("bob", new Token(Role.VIEWER, HASH, null, List.of("*")), "names of tenants");
+  }
+
+  @Test
+  void aRoleForAllTenantsWinsAndOtherwiseTheHighestRoleHoldsOnlyWhereItIsGranted() {
+    var oidc =
+        new Oidc(
+            "https://login.example.com",
+            "",
+            "roles",
+            List.of("staff"),
+            List.of(),
+            List.of(),
+            null,
+            Map.of(
+                "acme",
+                new TenantGroups(List.of("acme", "support"), List.of("acme-ops")),
+                "globex",
+                new TenantGroups(List.of("support"), List.of())));
+
+    assertThat(oidc.grantOf(Set.of("support")))
+        .isEqualTo(new Grant(Role.VIEWER, Tenants.of(List.of("acme", "globex"))));
+    assertThat(oidc.grantOf(Set.of("support", "acme-ops")))
+        .isEqualTo(new Grant(Role.OPERATOR, Tenants.of(List.of("acme"))));
+    assertThat(oidc.grantOf(Set.of("staff", "acme-ops")))
+        .isEqualTo(new Grant(Role.VIEWER, Tenants.ALL));
+    assertThat(oidc.grantOf(Set.of("globex"))).isNull();
   }
 }

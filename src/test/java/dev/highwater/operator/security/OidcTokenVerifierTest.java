@@ -13,6 +13,7 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.SignedJWT;
+import dev.highwater.config.WatchedFiles;
 import dev.highwater.hook.Tenants;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.net.TestProxy;
@@ -166,7 +167,8 @@ class OidcTokenVerifierTest {
   void anExpiredTokenKeepsItsAnswerWhileItsAddressIsThrottled() {
     var failures = new FailedLoginLimiter(() -> 0);
     var authenticator =
-        new BearerTokenAuthenticator(new StaticTokenVerifier(Map.of()), tokens, failures);
+        new BearerTokenAuthenticator(
+            new StaticTokenVerifier(Map.of(), new WatchedFiles()), tokens, failures);
     ToIntFunction<String> statusOf =
         token -> {
           var attempt = new BearerTokenAuthenticationToken(token);

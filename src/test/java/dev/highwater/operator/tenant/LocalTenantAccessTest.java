@@ -1,0 +1,201 @@
+package dev.highwater.operator.tenant;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+import dev.highwater.Highwater;
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.config.reload.ReloadService;
+import dev.highwater.config.reload.ReloadStatus.State;
+import dev.highwater.operator.ConformanceNode;
+import dev.highwater.operator.TestApiClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Scanner;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The same on a single node, and what does not depend on the mode: reloads and streams. */
+class LocalTenantAccessTest extends TenantAccessConformance {
+
+  private static final String VIEWER = "role: viewer, tenants: [acme]";
+  private static final String SOURCE =
+      "sources: {extra: {type: none, sinks: [{name: a, destination: app}]}}";
+
+  @TempDir static Path home;
+  private static TestConsumer consumer;
+  private static ConfigurableApplicationContext context;
+  private static ConformanceNode node;
+
+  LocalTenantAccessTest() {
+    super(node, node, consumer);
+  }
+
+  @BeforeAll
+  static void start() throws IOException {
+    consumer = new TestConsumer();
+    write("highwater: {" + SOURCE + "}");
+    context =
+        new SpringApplicationBuilder(Highwater.class)
+            .run(
+                Stream.concat(
+                        settings(consumer).stream(),
+                        Stream.of(
+                            "spring.config.additional-location=" + home.resolve("settings.yml"),
+                            "highwater.tenants.acme.sources.large.type=none",
+                            "highwater.tenants.acme.sources.large.sinks[0].name=out",
+                            "highwater.tenants.acme.sources.large.sinks[0].destination=app",
+                            "server.port=0",
+                            "management.server.port=0",
+                            "highwater.reload.interval=100ms",
+                            "highwater.shutdown.grace=0s",
+                            "highwater.store.ballast=0",
+                            "highwater.data-dir=" + home.resolve("data")))
+                    .map(setting -> "--" + setting)
+                    .toArray(String[]::new));
+    node =
+        new ConformanceNode(
+            TestApiClient.forOperatorPort(port("management")),
+            TestApiClient.forPublicPort(port("server")),
+            context);
+  }
+
+  @AfterAll
+  static void stop() {
+    context.close();
+    consumer.close();
+  }
+
+  @Test
+  void aRemovedTokenEndsWhileTheRestOfTheEditAwaitsConfirmation() throws IOException {
+    configure(token("first", VIEWER), SOURCE);
+    awaitStatus("first", 200);
+
+    configure(token("second", VIEWER), "sources: {}");
+    awaitStatus("first", 401);
+    awaitStatus("second", 200);
+    awaitReload(State.HELD);
+
+    configure("", SOURCE);
+    awaitStatus("second", 401);
+    awaitReload(State.CURRENT);
+    assertThat(context.getBean(ReloadService.class).status().restartRequired()).isEmpty();
+  }
+
+  @Test
+  void aTokenThatLosesItsTenantsEndsInsteadOfSeeingAll() throws IOException {
+    for (String flawed : new String[] {"", ", tenants: []", ", tenants: ", ", tenants: ['']"}) {
+      configure(token("third", VIEWER), SOURCE);
+      awaitStatus("third", 200);
+      awaitReload(State.CURRENT);
+
+      configure(token("third", "role: viewer" + flawed), SOURCE);
+      awaitReload(State.FAILED);
+      assertThat(context.getBean(ReloadService.class).status().problem())
+          .contains(flawed.isEmpty() ? "lost its tenants" : "third.tenants must");
+      awaitStatus("third", 401);
+      awaitStatus("admin", 200);
+    }
+  }
+
+  @Test
+  void aTokensFileIsReadAgain() throws IOException {
+    Path file = Files.writeString(home.resolve("token"), "the-token-in-the-first-file\n");
+    configure("filed: {" + VIEWER + ", file: '" + file + "'}", SOURCE);
+    awaitStatus("the-token-in-the-first-file", 200);
+
+    Files.writeString(file, "the-token-in-the-second-file\n");
+    awaitStatus("the-token-in-the-second-file", 200);
+    awaitStatus("the-token-in-the-first-file", 401);
+
+    Files.delete(file);
+    awaitStatus("the-token-in-the-second-file", 401);
+  }
+
+  @Test
+  void aStreamShowsOnlyItsTenantsAndEndsWithADownloadWhenTheirTokenChanges() throws IOException {
+    configure(token("fourth", VIEWER), SOURCE);
+    awaitStatus("fourth", 200);
+    // More than the sockets' buffers hold.
+    for (int i = 0; i < 16; i++) {
+      node.provider().post("/webhooks/acme/large", "x".repeat(1_000_000));
+    }
+    try (InputStream export = open("fourth", "hooks/export?source=large");
+        var events = new Scanner(open("fourth", "events"), UTF_8)) {
+      StringBuilder seen = new StringBuilder();
+      while (!seen.toString().contains("acme")) {
+        node.provider().post("/webhooks/globex/shop", "{}");
+        node.provider().post("/webhooks/acme/shop", "{}");
+        seen.append(events.nextLine());
+      }
+
+      configure(token("fourth", "role: viewer, tenants: [initech]"), SOURCE);
+
+      while (events.hasNextLine()) {
+        seen.append(events.nextLine());
+      }
+      assertThat(events.ioException()).isNull();
+      assertThat(seen).doesNotContain("globex");
+      assertThatIOException().isThrownBy(() -> export.transferTo(OutputStream.nullOutputStream()));
+    }
+  }
+
+  private static InputStream open(String token, String path) throws IOException {
+    URLConnection connection =
+        URI.create("http://localhost:" + port("management") + "/api/v1/" + path)
+            .toURL()
+            .openConnection();
+    connection.setRequestProperty("Authorization", "Bearer " + token);
+    connection.setReadTimeout(60_000);
+    return connection.getInputStream();
+  }
+
+  private static String token(String name, String fields) {
+    return "%s: {hash: '%s', %s}".formatted(name, hashOf(name), fields);
+  }
+
+  private static void configure(String tokens, String sources) throws IOException {
+    write(
+        "highwater: {"
+            + sources
+            + (tokens.isEmpty() ? "" : ", access: {tokens: {" + tokens + "}}")
+            + "}");
+  }
+
+  private static void write(String settings) throws IOException {
+    Files.move(
+        Files.writeString(home.resolve("next"), settings),
+        home.resolve("settings.yml"),
+        StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static void awaitStatus(String token, int status) {
+    await()
+        .untilAsserted(
+            () ->
+                node.api()
+                    .call("GET", "/api/v1/me", null, "Authorization", "Bearer " + token)
+                    .is(status));
+  }
+
+  private static void awaitReload(State state) {
+    await().until(() -> context.getBean(ReloadService.class).status(), now -> now.state() == state);
+  }
+
+  private static int port(String name) {
+    return context.getEnvironment().getRequiredProperty("local." + name + ".port", Integer.class);
+  }
+}
