@@ -104,7 +104,8 @@ public final class DispatchStats {
     }
   }
 
-  DestinationStats destination(String name) {
+  /** Creates them if the name is new, so it must be one from the settings or a source. */
+  public DestinationStats destination(String name) {
     return destinations.computeIfAbsent(name, DestinationStats::new);
   }
 

@@ -1,5 +1,6 @@
 package dev.highwater.operator;
 
+import dev.highwater.source.DestinationDefinition;
 import static dev.highwater.operator.SourceSchemas.FOR_FILES;
 
 import dev.highwater.docs.SettingKinds;
@@ -34,6 +35,9 @@ final class SettingsSchemaGenerator {
   Map<String, Object> generate() {
     for (JsonNode setting : JsonMapper.shared().readTree(METADATA).get("properties")) {
       Map<String, Object> schema = new TreeMap<>(schemaOf(setting.get("type").asString()));
+      if (setting.get("name").asString().equals(DestinationDefinition.KEY)) {
+        schema.put("additionalProperties", FOR_FILES.reference(SourceSchemas.DESTINATION));
+      }
       if (setting.has("description")) {
         schema.put(
             "description",

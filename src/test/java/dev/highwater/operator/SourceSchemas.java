@@ -1,5 +1,6 @@
 package dev.highwater.operator;
 
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingValueParser;
@@ -25,8 +26,10 @@ enum SourceSchemas {
   FOR_FILES("#/definitions/");
 
   static final String SOURCE = "SourceSettings";
+  static final String DESTINATION = "DestinationSettings";
 
   private static final String SINK = "SinkSettings";
+  private static final String SINK_OF_DESTINATION = "DestinationSinkSettings";
   private static final String VARIABLE = "\\$\\{.+\\}";
   private static final List<String> SCALARS = List.of("string", "number", "boolean");
 
@@ -49,6 +52,7 @@ enum SourceSchemas {
       String owner = camelCase(type.name()) + "Sink";
       var properties = properties("Sink", description.sinkSettings(), named);
       properties.putAll(properties(owner, type.fields(), named));
+ properties.remove("destination");
       properties.put("type", Map.of("type", "string", "enum", List.of(type.name())));
       var sink =
           object(
@@ -60,7 +64,15 @@ enum SourceSchemas {
       named.put(owner + "Settings", sink);
       byType.put(type.name(), prefix + owner + "Settings");
     }
+    var kept = properties("Sink", description.sinkSettings(), named);
+    kept.keySet().removeIf(name -> !DestinationDefinition.OF_SINK.contains(name) && !name.equals("name") && !name.equals("destination"));
+    var ofDestination = object(kept, List.of("name", "destination"));
+    ofDestination.put("description", "Delivers to a destination of the settings file.");
+    named.put(SINK_OF_DESTINATION, ofDestination);
     named.put(SINK, anySink(byType));
+    if (this == FOR_FILES) {
+      named.put(DESTINATION, anyDestination(named));
+    }
 
     var properties = properties("Source", description.settings(), named);
     properties.put(
@@ -88,9 +100,27 @@ enum SourceSchemas {
   private Map<String, Object> anySink(Map<String, String> byType) {
     if (this == FOR_API) {
       return Map.of(
-          "oneOf", byType.values().stream().map(target -> Map.of("$ref", target)).toList(),
+          "oneOf", Stream.concat(byType.values().stream(), Stream.of(prefix + SINK_OF_DESTINATION)).map(target -> Map.of("$ref", target)).toList(),
           "discriminator", Map.of("propertyName", "type", "mapping", byType));
     }
+    return Map.of("if", Map.of("type", "object", "required", List.of("destination")), "then", reference(SINK_OF_DESTINATION), "else", oneOfTypes(byType, List.of("name", "type")));
+  }
+
+  private Map<String, Object> anyDestination(Map<String, Object> named) {
+    Map<String, String> byType = new TreeMap<>();
+    for (SettingDescription type : SourceDescription.INSTANCE.sinkTypes()) {
+      if (!DestinationDefinition.REFUSED_TYPES.contains(type.name())) {
+        String owner = camelCase(type.name());
+        var properties = properties("Sink", DestinationDefinition.describe(), named);
+        properties.putAll(properties(owner + "Sink", type.fields(), named));
+        named.put(owner + DESTINATION, object(properties, required(type.fields())));
+        byType.put(type.name(), prefix + owner + DESTINATION);
+      }
+    }
+    return oneOfTypes(byType, List.of("type"));
+  }
+
+  private Map<String, Object> oneOfTypes(Map<String, String> byType, List<String> required) {
     List<Object> conditions = new ArrayList<>();
     byType.forEach(
         (type, target) -> {
@@ -102,9 +132,7 @@ enum SourceSchemas {
     return Map.of(
         "type",
         "object",
-        "required",
-        List.of("name", "type"),
-        "properties",
+        "required", required, "properties",
         Map.of("type", oneOf(List.copyOf(byType.keySet()))),
         "allOf",
         conditions);

@@ -42,7 +42,7 @@ final class SettingsFileCheck {
   private static final Pattern PART =
       Pattern.compile(
           "highwater\\.((tenants\\.[\\w-]+\\.)?sources\\.[\\w-]+"
-              + "|(notifications\\.targets|access\\.tokens)\\.[\\w-]+)");
+              + "|(destinations|notifications\\.targets|access\\.tokens)\\.[\\w-]+)");
   private static final Pattern SOURCE_TYPE =
       Pattern.compile("highwater\\.(tenants\\.[^.]+\\.)?sources\\.[^.]+\\.type");
   private static final Pattern SINK_TYPE = Pattern.compile("highwater\\..*\\.sinks\\[\\d+]\\.type");

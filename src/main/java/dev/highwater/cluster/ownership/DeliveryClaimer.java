@@ -1,5 +1,6 @@
 package dev.highwater.cluster.ownership;
 
+import java.util.stream.Stream;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.cluster.database.StagedValue;
@@ -270,7 +271,8 @@ final class DeliveryClaimer {
         .commitDurably(
             member,
             (transaction, _, position) -> {
-              if (ordered) {
+              
+              if (ordered && acquireDestinationLease(transaction, member, queue.sink())) {
                 acquireLease(transaction, member, queue.sink());
               }
               List<Object> parameters = new ArrayList<>(selection);
@@ -391,6 +393,17 @@ final class DeliveryClaimer {
         DeliveryCodec.encode(dead),
         row.hookId(),
         row.sink());
+  }
+
+  /** Returns whether this member has it, or the sink needs none. */
+  private boolean acquireDestinationLease(Transaction transaction, Membership member, String sink) throws SQLException {
+    String lease = sinks.destinationLeaseOf(sink).orElse(null);
+    return lease == null || DeliveryHandover.acquire(transaction, member, lease);
+  }
+
+  /** The leases that keep this member from claiming for the sink if a peer has one. */
+  Stream<String> leasesOf(String sink) {
+    return Stream.concat(Stream.of(sink), sinks.destinationLeaseOf(sink).stream());
   }
 
   /** Not while this member holds pending rows: imports would queue behind later hooks. */

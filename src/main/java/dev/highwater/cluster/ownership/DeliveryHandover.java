@@ -1,5 +1,7 @@
 package dev.highwater.cluster.ownership;
 
+import java.util.Collections;
+import java.util.HashSet;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.ClusterDeliveryGate;
@@ -64,14 +66,9 @@ final class DeliveryHandover {
     Holdings held = database.transaction(transaction -> read(transaction, member));
     boolean accepts = acceptsWork.getAsBoolean();
     leaving = !accepts && held.peerAcceptsWork();
-    Set<String> endedLeases =
-        held.leases().stream()
-            .filter(sink -> leaving || !sinks.isOrdered(sink))
-            .collect(Collectors.toSet());
-    gate.setLeases(
-        held.leases().stream()
-            .filter(sink -> !endedLeases.contains(sink))
-            .collect(Collectors.toSet()));
+    Set<String> kept = leaving ? Set.of() : leasesToKeep(member, held.leases());
+    Set<String> endedLeases = held.leases().stream().filter(lease -> !kept.contains(lease)).collect(Collectors.toSet());
+    gate.setLeases(kept.stream().filter(lease -> !InstalledSinks.isDestinationLease(lease)).collect(Collectors.toSet()));
     List<OwnerSinkQueue> unwanted =
         held.queues().stream().filter(queue -> isUnwanted(queue, held)).toList();
 
@@ -99,6 +96,37 @@ final class DeliveryHandover {
           return LocalWrite.NOTHING;
         });
     return true;
+  }
+
+  /**
+   * Those of ordered sinks, and of their destinations. A sink's lease can be older than its
+   * destination's limit, and is then kept only if no peer has the destination's.
+   */
+  private Set<String> leasesToKeep(Membership member, Set<String> held) throws StoreException {
+    Set<String> kept = new HashSet<>();
+    Set<String> ofPeers = new HashSet<>();
+    for (String sink : held) {
+      if (InstalledSinks.isDestinationLease(sink) || !sinks.isOrdered(sink) || !sinks.contains(sink)) {
+        continue;
+      }
+      String shared = sinks.destinationLeaseOf(sink).orElse(sink);
+      if (held.contains(shared) || kept.contains(shared) || (!ofPeers.contains(shared) && database.transaction(transaction -> acquire(transaction, member, shared)))) {
+        Collections.addAll(kept, sink, shared);
+      } else {
+        ofPeers.add(shared);
+      }
+    }
+    return kept;
+  }
+
+  /** Takes a destination's lease if it is free, and returns whether this member has it. The lock keeps a revocation from missing it. */
+  static boolean acquire(Transaction transaction, Membership member, String lease) throws SQLException {
+    transaction.update(
+        """
+        INSERT INTO hw_lease SELECT ?, number FROM hw_member WHERE number = ? AND incarnation = ?
+        FOR SHARE ON CONFLICT DO NOTHING""",
+        lease, member.number(), member.incarnation());
+    return transaction.exists("SELECT FROM hw_lease WHERE sink = ? AND member = ?", lease, member.number());
   }
 
   /** Unblocks the sinks that are fully given up. Call when no notice is left. */

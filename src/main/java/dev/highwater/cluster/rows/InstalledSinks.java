@@ -10,8 +10,25 @@ import java.util.Optional;
 
 /** Says which {@link SinkPath}s this node can serve. Thread-safe. */
 public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archive) {
+
+  private static final String DESTINATION_LEASE = "@destination/";
+
   public boolean contains(String path) {
-    return path.equals(SinkPath.ARCHIVE) ? hasArchive() : find(path).isPresent();
+    return path.equals(SinkPath.ARCHIVE) ? hasArchive() : find(path).filter(sink -> !sink.lacksDestination()).isPresent();
+  }
+
+  /**
+   * The lease of the sink's destination, if that has a rate limit. Only its holder may have the
+   * sink's own lease, so that one node's bucket limits all the destination's sinks.
+   */
+  public Optional<String> destinationLeaseOf(String path) {
+    return isOrdered(path)
+        ? find(path).filter(sink -> sink.common().rateLimit() != null).map(SinkDefinition::destination).map(name -> DESTINATION_LEASE + name)
+        : Optional.empty();
+  }
+
+  public static boolean isDestinationLease(String lease) {
+    return lease.startsWith(DESTINATION_LEASE);
   }
 
   public boolean isOrdered(String path) {

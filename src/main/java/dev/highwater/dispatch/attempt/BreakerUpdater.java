@@ -1,5 +1,6 @@
 package dev.highwater.dispatch.attempt;
 
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.ProbeTurns;
 import dev.highwater.dispatch.breaker.CircuitBreaker;
 import dev.highwater.dispatch.breaker.ProbeSchedule;
@@ -47,6 +48,7 @@ public final class BreakerUpdater {
     DeliveryOutcome outcome = ended.effect();
     CircuitBreaker breaker = sinkInstance.breaker();
     if (outcome instanceof DeliveryOutcome.Delivered) {
+      endOutage(lane);
       breaker.delivered(ended.row());
       if (breaker.isHealthy()) {
         return;
@@ -62,6 +64,15 @@ public final class BreakerUpdater {
     boolean changed = breaker.recordOutcome(ended.row(), outcome, retryAfterMillis, now);
     if (lane.sinkInstance() != sinkInstance) {
       return;
+    }
+    if (outcome instanceof DeliveryOutcome.Transient failure && breaker.isOutage(failure, retryAfterMillis)) {
+      DestinationLaneQueue destination = lane.destination();
+      if (destination != null && destination.outage().failed(lane.id(), now) && !breaker.isHolding()) {
+        breaker.hold(ended.row(), retryAfterMillis, now);
+        changed = true;
+      }
+    } else if (!(outcome instanceof DeliveryOutcome.NotSent)) {
+      endOutage(lane);
     }
     if (wasHolding && (changed || ended.row().reason().isProbe())) {
       long pause = changed && breaker.isHolding() ? breaker.probeAt() - now : 0;
@@ -89,6 +100,12 @@ public final class BreakerUpdater {
     if (changed) {
       write(lane, breaker);
       log(lane, breaker, wasHolding, outcome, now);
+    }
+  }
+
+  private static void endOutage(DeliveryLane lane) {
+    if (lane.destination() instanceof DestinationLaneQueue destination) {
+      destination.outage().end();
     }
   }
 
@@ -165,6 +182,7 @@ public final class BreakerUpdater {
     }
     long now = stamp.getAsLong();
     sinkInstance.breaker().closeIdle(now);
+ endOutage(lane);
     write(lane, sinkInstance.breaker());
     lane.stats().keepsFailing(false, now);
     lane.publisher().publishBreaker();

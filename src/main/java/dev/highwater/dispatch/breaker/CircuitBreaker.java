@@ -299,10 +299,7 @@ public final class CircuitBreaker {
             && policy.opensOverTime()
             && duration >= WAITS_UNTIL_OPEN * policy.firstWait().toMillis();
     if (run.hasEnoughOutages() || (lasts && isOutage)) {
-      open(Mode.HOLDING, now);
-      followsSuccess = false;
-      wanted = probe == null ? null : wanted;
-      schedule.holdingBegan(row.startedAt(), retryAfter, now);
+      hold(row, retryAfter, now);
       return true;
     }
     if (wasProbe && now >= schedule.at()) {
@@ -314,6 +311,14 @@ public final class CircuitBreaker {
       return true;
     }
     return false;
+  }
+
+  /** Makes deliveries wait after the row's failure, however few have failed before it. */
+  public void hold(AttemptedDelivery row, long retryAfter, long now) {
+    open(Mode.HOLDING, now);
+    followsSuccess = false;
+    wanted = probe == null ? null : wanted;
+    schedule.holdingBegan(row.startedAt(), retryAfter, now);
   }
 
   private void open(Mode next, long now) {

@@ -54,6 +54,8 @@ public final class DeliveryLane implements OrderedLane {
   private final LanePolicies policies = new LanePolicies();
   private LaneState state = new LaneState.Removed();
   private @Nullable TenantLaneQueue tenant;
+  private @Nullable DestinationLaneQueue destination;
+  private @Nullable TenantLaneQueue tenantAtDestination;
   private @Nullable LaneRateLimiter rateLimiter;
   private @Nullable AdaptiveConcurrencyLimit concurrency;
   private @Nullable LaneOffers offers;
@@ -117,13 +119,33 @@ public final class DeliveryLane implements OrderedLane {
     }
   }
 
-  /** Applies the sink's limit. Changing another setting does not refill the bucket. */
+  /** Applies the sink's limit, unless that is its destination's. */
   public void limitRate(@Nullable SinkRateLimit limit, LongSupplier stamp, LongSupplier elapsed) {
-    if (limit == null) {
-      rateLimiter = null;
-    } else if (rateLimiter == null || !rateLimiter.limit().equals(limit)) {
-      rateLimiter = new LaneRateLimiter(limit, stamp, elapsed);
+    rateLimiter = destination == null ? LaneRateLimiter.of(limit, rateLimiter, stamp, elapsed) : null;
+  }
+
+  /** The bucket from which its attempts take their tokens. */
+  private @Nullable LaneRateLimiter bucket() {
+    return destination == null ? rateLimiter : destination.rateLimiter();
+  }
+
+  /** Null unless the lane shares its limits with others. */
+  public @Nullable DestinationLaneQueue destination() {
+    return destination;
+  }
+
+  /** Moves the lane and its running attempts. It must not be in a {@link #queue}. */
+  public void destination(@Nullable DestinationLaneQueue next) {
+    if (destination != null) {
+      destination.leave(this);
     }
+    destination = next;
+    tenantAtDestination = next == null ? null : next.join(this);
+  }
+
+  /** Where it waits for a slot. */
+  public TenantLaneQueue queue() {
+    return tenantAtDestination == null ? tenant() : tenantAtDestination;
   }
 
   /** Stops delivering, but keeps the rows and their order. */
@@ -166,7 +188,7 @@ public final class DeliveryLane implements OrderedLane {
 
   /** Whether only the cluster member that holds the sink's lease delivers to it. */
   public boolean needsLease() {
-    return isOrdered() || rateLimiter != null;
+    return isOrdered() || bucket() != null;
   }
 
   public LaneGateState gate() {
@@ -374,8 +396,8 @@ public final class DeliveryLane implements OrderedLane {
   }
 
   public void attemptStarted(DueDelivery row) {
-    if (rateLimiter != null) {
-      rateLimiter.started(row);
+    if (bucket() instanceof LaneRateLimiter bucket) {
+ bucket.started(row);
     }
   }
 
@@ -497,8 +519,8 @@ public final class DeliveryLane implements OrderedLane {
     DueDelivery row = firstReady();
     rows.take(row);
     rows.countSlot(row, 1);
-    if (rateLimiter != null) {
-      rateLimiter.taken(row);
+    if (bucket() instanceof LaneRateLimiter bucket) {
+ bucket.taken(row);
     }
     return row;
   }
@@ -513,15 +535,15 @@ public final class DeliveryLane implements OrderedLane {
 
   /** Frees the rate limit's token if this unattempted row held one. */
   public void notStarted(DueDelivery row) {
-    if (rateLimiter != null) {
-      rateLimiter.returned(row);
+    if (bucket() instanceof LaneRateLimiter bucket) {
+ bucket.returned(row);
     }
   }
 
   /** Frees the token of an attempt that gave the consumer nothing. */
   public void sentNothing(long attemptNanos) {
-    if (rateLimiter != null) {
-      rateLimiter.sentNothing(attemptNanos);
+    if (bucket() instanceof LaneRateLimiter bucket) {
+ bucket.sentNothing(attemptNanos);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.highwater.dispatch.lane;
 
+import org.jspecify.annotations.Nullable;
 import dev.highwater.sink.SinkRateLimit;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
@@ -9,7 +10,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * A lane's token bucket. A row takes its token together with its slot, and returns it if nothing is
+ * The token bucket of a lane or a destination. A row takes its token together with its slot, and returns it if nothing is
  * sent. Without tokens the lane is suspended and holds no slot. Owned by the dispatch thread.
  *
  * <p>Tokens follow elapsed time, but a lane waits for a timestamp. Those advance at half speed
@@ -58,6 +59,14 @@ final class LaneRateLimiter {
             .build();
   }
 
+  /** Keeps the current bucket if the limit is unchanged, so that no other setting refills it. */
+  static @Nullable LaneRateLimiter of(@Nullable SinkRateLimit limit, @Nullable LaneRateLimiter current, LongSupplier stamp, LongSupplier elapsed) {
+    if (limit == null) {
+      return null;
+    }
+    return current != null && current.limit.equals(limit) ? current : new LaneRateLimiter(limit, stamp, elapsed);
+  }
+
   private record ElapsedMeter(LongSupplier elapsed) implements TimeMeter {
     @Override
     public long currentTimeNanos() {
@@ -70,9 +79,7 @@ final class LaneRateLimiter {
     }
   }
 
-  SinkRateLimit limit() {
-    return limit;
-  }
+  
 
   /** How many attempts may start at once. */
   long capacity() {

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A round-robin queue of one tenant's ready lanes. Owned by the dispatch thread. */
-public final class TenantLaneQueue {
+/** A round-robin queue of one tenant's ready lanes: those of one destination, or those without any. Owned by the dispatch thread. */
+public final class TenantLaneQueue implements LaneQueue {
   private final AttemptSlotUsage usage = new AttemptSlotUsage();
   private final String name;
   private final ArrayDeque<DeliveryLane> readyLanes = new ArrayDeque<>();
@@ -41,16 +41,16 @@ public final class TenantLaneQueue {
     readyLanes.add(lane);
   }
 
+  public void remove(DeliveryLane lane) {
+    readyLanes.remove(lane);
+  }
+
+  @Override
   public boolean hasReadyLanes() {
     return !readyLanes.isEmpty();
   }
 
-  /**
-   * Takes the next row of the first lane that may start one, or returns null.
-   *
-   * @param hasRoom whether there is a slot and memory for a lane's next row
-   * @param acquire charges them for the row that is taken
-   */
+  @Override
   public @Nullable DueDelivery take(
       Predicate<DeliveryLane> hasRoom, Consumer<DueDelivery> acquire) {
     DueDelivery taken = null;

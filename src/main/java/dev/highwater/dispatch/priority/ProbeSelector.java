@@ -1,5 +1,7 @@
 package dev.highwater.dispatch.priority;
 
+import dev.highwater.dispatch.breaker.SharedOutage;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.ProbeTurns;
 import dev.highwater.dispatch.attempt.BreakerUpdater;
 import dev.highwater.dispatch.breaker.CircuitBreaker;
@@ -88,13 +90,17 @@ final class ProbeSelector {
     if (breaker.isHolding()) {
       newHooks.scan(lane, 0, now);
     }
-    if (needsTurn && !acquireTurn(lane, sink, now)) {
+    SharedOutage outage = needsTurn && lane.destination() instanceof DestinationLaneQueue shared ? shared.outage() : null;
+    if ((outage != null && !outage.hasTurn(lane.id(), now)) || (needsTurn && !acquireTurn(lane, sink, now))) {
       retryAfter(plan, TURN_POLL, now);
       return false;
     }
     Choice choice = pending == 0 ? null : choose(lane, breaker, wanted == AttemptReason.TRY, now);
     DueDelivery row =
         choice == null ? null : lane.claim(choice.at(), choice.seq(), choice.length());
+    if (outage != null) {
+      outage.endTurn(lane.id(), row != null, now);
+    }
     if (choice == null || row == null) {
       if (wanted == AttemptReason.TRY && lane.unwritten() > 0) {
         // The row that is being written may be the only candidate, and nobody would ask again.

@@ -1,5 +1,6 @@
 package dev.highwater.dispatch.scheduling;
 
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.attempt.AttemptExecutor;
 import dev.highwater.dispatch.instance.SinkInstance;
@@ -31,7 +32,7 @@ import java.util.function.LongSupplier;
  * and each further hanging sink gets fewer. With the defaults an idle tenant finds a slot until
  * over a hundred sinks hang at once. Hanging attempts end at their timeout.
  *
- * <p>Bytes are left to the {@link AttemptMemoryBudget}.
+ * <p>Bytes are left to the {@link AttemptMemoryBudget}. The sinks of a destination have one limit together, which their {@link DestinationLaneQueue} divides.
  */
 final class AttemptConcurrencyLimiter {
   static final int TENANT_SHARE_FACTOR = 3;
@@ -55,6 +56,10 @@ final class AttemptConcurrencyLimiter {
             limits.maxBytes().toBytes(), lane -> hasSlotFor(lane) || mayExceedShare(lane));
   }
 
+  LiveMemberCount members() {
+    return members;
+  }
+
   boolean hasSlot() {
     return running < slots && rows < limits.maxRows();
   }
@@ -69,17 +74,24 @@ final class AttemptConcurrencyLimiter {
    */
   private boolean mayExceedShare(DeliveryLane lane) {
     return lane.rows().isOvertaken(lane.firstReady())
-        && hasSlot()
-        && lane.usage().running() < capOf(lane);
+        && hasSlot() && isBelowCap(lane);
   }
 
   private boolean hasSlotFor(DeliveryLane lane) {
-    AttemptSlotUsage sink = lane.usage();
-    return hasSlot() && sink.running() < capOf(lane) && admitsSlot(lane.tenant().usage(), sink);
+    DestinationLaneQueue shared = lane.destination();
+    return hasSlot() && isBelowCap(lane) && admitsSlot(lane.tenant().usage(), lane.usage()) && (shared == null || shared.isWithinShare(lane));
+  }
+
+  private boolean isBelowCap(DeliveryLane lane) {
+    DestinationLaneQueue shared = lane.destination();
+    return shared == null ? lane.usage().running() < capOf(lane) : shared.hasRoom();
   }
 
   /** How many attempts this node may run for the lane; 0 without a sink. */
   int capOf(DeliveryLane lane) {
+    if (lane.destination() instanceof DestinationLaneQueue shared) {
+      return shared.cap();
+    }
     SinkInstance sink = lane.sinkInstance();
     return sink == null
         ? 0
@@ -93,16 +105,21 @@ final class AttemptConcurrencyLimiter {
   }
 
   private AdaptiveConcurrencyLimit limitOf(DeliveryLane lane, SinkInstance sink) {
+    if (lane.destination() instanceof DestinationLaneQueue shared) {
+      return shared.concurrency();
+    }
     AdaptiveConcurrencyLimit limit = lane.concurrency();
     if (limit == null) {
-      // Without a retry, an attempt that a raised limit makes fail would be a dead letter.
-      int max = sink.retry().allowsRetry() ? limits.maxPerSink() : limits.initialPerSink();
-      limit =
-          new AdaptiveConcurrencyLimit(
-              limits.initialPerSink(), max, sink.bounds().timeout(), nanoTime.getAsLong());
+      limit = newLimit(sink);
       lane.concurrency(limit);
     }
     return limit;
+  }
+
+  AdaptiveConcurrencyLimit newLimit(SinkInstance sink) {
+    // Without a retry, an attempt that a raised limit makes fail would be a dead letter.
+    int max = sink.retry().allowsRetry() ? limits.maxPerSink() : limits.initialPerSink();
+    return new AdaptiveConcurrencyLimit(limits.initialPerSink(), max, sink.bounds().timeout(), nanoTime.getAsLong());
   }
 
   /**
@@ -114,7 +131,8 @@ final class AttemptConcurrencyLimiter {
   boolean adapt(AttemptExecutor.Completion ended) {
     DeliveryLane lane = ended.row().lane();
     SinkInstance sink = ended.sinkInstance();
-    if (lane.sinkInstance() != sink) {
+    // The failures of one sink must not keep lowering the limit of its destination's others.
+    if (lane.sinkInstance() != sink || (lane.destination() != null && !sink.breaker().isClosed())) {
       return false;
     }
     AdaptiveConcurrencyLimit limit = limitOf(lane, sink);
@@ -154,6 +172,9 @@ final class AttemptConcurrencyLimiter {
     rows++;
     lane.tenant().usage().addAttempts(1);
     sink.addAttempts(1);
+    if (lane.destination() instanceof DestinationLaneQueue shared) {
+      shared.acquire(row, nanoTime.getAsLong());
+    }
     memory.acquire(row);
   }
 
@@ -162,6 +183,9 @@ final class AttemptConcurrencyLimiter {
     running--;
     row.lane().tenant().usage().addAttempts(-1);
     row.lane().usage().addAttempts(-1);
+    if (row.lane().destination() instanceof DestinationLaneQueue shared) {
+      shared.release(row);
+    }
     memory.release(row);
   }
 

@@ -1,5 +1,7 @@
 package dev.highwater.dispatch.scheduling;
 
+import org.jspecify.annotations.Nullable;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.AttemptObserver;
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.DispatchProperties;
@@ -231,7 +233,8 @@ public final class DeliveryScheduler {
 
   private void open(DeliveryLane lane, SinkInstance next) {
     gate.release(lane);
-    lane.limitRate(next.rateLimit(), stamp, elapsed);
+    fairQueue.move(lane, destinationOf(next));
+lane.limitRate(next.rateLimit(), stamp, elapsed);
     SinkInstance previous = lane.sinkInstance();
     if (previous == null) {
       // Rows read while the sink was removed may not be due yet.
@@ -252,7 +255,18 @@ public final class DeliveryScheduler {
     }
   }
 
+  private @Nullable DestinationLaneQueue destinationOf(SinkInstance sink) {
+    String name = sink.definition().destination();
+    if (name == null || sink.definition().lacksDestination()) {
+      return null;
+    }
+    DestinationLaneQueue destination = fairQueue.destination(stats.destination(name));
+    destination.configure(sink, () -> budget.newLimit(sink), stamp, elapsed);
+    return destination;
+  }
+
   private void keep(DeliveryLane lane) {
+    fairQueue.move(lane, null);
     lane.keep();
     SinkInstance previous = lane.sinkInstance();
     if (previous != null) {
@@ -269,8 +283,9 @@ public final class DeliveryScheduler {
 
   private void close(DeliveryLane lane) {
     gate.release(lane);
-    SinkInstance previous = lane.sinkInstance();
-    lane.close();
+    fairQueue.move(lane, null);
+SinkInstance previous = lane.sinkInstance();
+ lane.close();
     if (previous != null) {
       lane.tenant().laneClosed();
       fairQueue.removeIfIdle(lane.tenant());
@@ -426,7 +441,8 @@ public final class DeliveryScheduler {
   private void resumeWaitingLanes() {
     scans.endPauses(this::changed);
     resumeDueLanes();
-    pauses.resumeIfDue(this::changed);
+ fairQueue.resumeDestinations(stamp);
+ pauses.resumeIfDue(this::changed);
   }
 
   private void resumeDueLanes() {
@@ -480,7 +496,7 @@ public final class DeliveryScheduler {
     if (!mayStart) {
       return sleep;
     }
-    long next = suspended.firstAt();
+    long next = Math.min(suspended.firstAt(), fairQueue.firstTokenAt());
     if (next != Long.MAX_VALUE) {
       long left = TimeUnit.MILLISECONDS.toNanos(Math.max(0, next - stamp.getAsLong()));
       sleep = Math.min(sleep, Math.min(left, MAX_TIMESTAMP_WAIT.toNanos()));

@@ -1,5 +1,9 @@
 package dev.highwater.dispatch.scheduling;
 
+import java.util.function.LongSupplier;
+import dev.highwater.dispatch.DestinationStats;
+import dev.highwater.dispatch.lane.LaneQueue;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.DueDelivery;
 import dev.highwater.dispatch.lane.TenantLaneQueue;
@@ -12,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Picks deliveries round-robin, first across tenants and then across a tenant's ready lanes, one
- * attempt per turn. A tenant is tracked while it has a sink or a running attempt. Owned by the
+ * attempt per turn. A destination has one turn like a tenant, which it passes on to its own. A tenant is tracked while it has a sink or a running attempt. Owned by the
  * dispatch thread.
  */
 final class RoundRobinLaneQueue {
@@ -25,7 +29,10 @@ final class RoundRobinLaneQueue {
 
   private final AttemptConcurrencyLimiter budget;
   private final Map<String, TenantLaneQueue> byName = new HashMap<>();
-  private final ArrayDeque<TenantLaneQueue> tenants = new ArrayDeque<>();
+  private final ArrayDeque<LaneQueue> turns = new ArrayDeque<>();
+
+  /** Also those that were removed, which are few. */
+  private final Map<String, DestinationLaneQueue> destinations = new HashMap<>();
 
   RoundRobinLaneQueue(AttemptConcurrencyLimiter budget) {
     this.budget = budget;
@@ -57,13 +64,53 @@ final class RoundRobinLaneQueue {
   /** Queues the lane if it can start an attempt. Idempotent. */
   void offer(DeliveryLane lane) {
     if (lane.mayStart() && !lane.listings().isQueued()) {
-      TenantLaneQueue tenant = lane.tenant();
-      if (!tenant.hasReadyLanes()) {
-        tenants.add(tenant);
+      TenantLaneQueue tenant = lane.queue();
+      DestinationLaneQueue destination = lane.destination();
+      LaneQueue turn = destination == null ? tenant : destination;
+      if (!turn.hasReadyLanes()) {
+        turns.add(turn);
+      }
+      if (destination != null && !tenant.hasReadyLanes()) {
+        destination.readyTenants().add(tenant);
       }
       tenant.add(lane);
       lane.listings().queued(true);
     }
+  }
+
+  DestinationLaneQueue destination(DestinationStats stats) {
+    return destinations.computeIfAbsent(stats.name(), _ -> new DestinationLaneQueue(stats, budget.members()));
+  }
+
+  /** Moves the lane to a destination, or away from any. It must then be offered again. */
+  void move(DeliveryLane lane, @Nullable DestinationLaneQueue next) {
+    DestinationLaneQueue former = lane.destination();
+    if (former == next) {
+      return;
+    }
+    if (lane.listings().isQueued()) {
+      lane.queue().remove(lane);
+      lane.listings().queued(false);
+      if (former != null) {
+        former.readyTenants().removeIf(tenant -> !tenant.hasReadyLanes());
+      }
+      turns.removeIf(turn -> !turn.hasReadyLanes());
+    }
+    lane.destination(next);
+  }
+
+  /** Lets the destinations go on whose next token is due. */
+  void resumeDestinations(LongSupplier stamp) {
+    destinations.values().forEach(destination -> destination.resumeIfDue(stamp));
+  }
+
+  /** When a destination's next token is due, or {@link DeliveryLane#END}. */
+  long firstTokenAt() {
+    long first = DeliveryLane.END;
+    for (DestinationLaneQueue destination : destinations.values()) {
+      first = Math.min(first, destination.resumeAt());
+    }
+    return first;
   }
 
   /** Takes up to {@code limit} rows whose attempts may start now. */
@@ -85,12 +132,12 @@ final class RoundRobinLaneQueue {
 
   private @Nullable DueDelivery next() {
     DueDelivery taken = null;
-    for (int i = tenants.size(); i > 0 && taken == null; i--) {
-      TenantLaneQueue tenant = tenants.remove();
-      taken = tenant.take(budget::admits, budget::acquire);
-      if (tenant.hasReadyLanes()) {
-        tenants.add(tenant);
-      } else {
+    for (int i = turns.size(); i > 0 && taken == null; i--) {
+      LaneQueue turn = turns.remove();
+      taken = turn.take(budget::admits, budget::acquire);
+      if (turn.hasReadyLanes()) {
+        turns.add(turn);
+      } else if (turn instanceof TenantLaneQueue tenant) {
         removeIfIdle(tenant);
       }
     }

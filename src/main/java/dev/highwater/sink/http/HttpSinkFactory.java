@@ -1,5 +1,6 @@
 package dev.highwater.sink.http;
 
+import dev.highwater.sink.http.transport.SharedTransports;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.HostNames;
 import dev.highwater.net.OutboundProxy;
@@ -56,6 +57,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
   private final Supplier<DefaultClientTlsStrategy> tls;
   private final SharedTokenRegistry tokens;
   private final HttpTransportFactory transports;
+  private final SharedTransports ofDestinations;
 
   /** Shared per bundle, since each holds certificates and a TLS session cache. */
   private final Map<String, ReloadingTlsSupplier> byBundle = new ConcurrentHashMap<>();
@@ -128,6 +130,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     this.tls = tls;
     this.tokens = new SharedTokenRegistry(this::endpoint);
     this.transports = new HttpTransportFactory(lookup, proxy, idle);
+ this.ofDestinations = new SharedTransports(transports);
   }
 
   @Override
@@ -159,8 +162,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
         signer,
         success,
         authorization(settings, policy),
-        transports.create(to),
-        new HttpOutcomeMapper(settings, clock),
+        spec.destination() == null ? transports.create(to) : ofDestinations.join(to), new HttpOutcomeMapper(settings, clock),
         bounds(spec, settings));
   }
 

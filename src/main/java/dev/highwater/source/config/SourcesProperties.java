@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
  *
  * @param sources the sources of the tenant {@code default}, by name
  * @param tenants the other tenants, by name
- * @param destinations the settings of each destination, flattened as in a properties file
+ * @param destinations the applications and brokers that sinks share, by name
  */
 @ConfigurationProperties("highwater")
 public record SourcesProperties(

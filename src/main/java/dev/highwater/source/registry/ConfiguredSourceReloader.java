@@ -83,6 +83,9 @@ public final class ConfiguredSourceReloader {
     private final List<PreparedSource> prepared = new ArrayList<>();
     private final Map<SourceRef, Entry> rebuilt = new HashMap<>();
 
+ /** The stored sources whose destinations change. */
+ private final List<SourceRef> redirected = new ArrayList<>();
+
     Reload(ConfiguredSources next) {
       this.next = next;
       this.changed = next.changedSince(running);
@@ -120,8 +123,10 @@ public final class ConfiguredSourceReloader {
           .filter(source -> source.type().equals(ProviderSignatureSchemes.NONE))
           .forEach(
               source -> log.warn("Source {} accepts hooks without verification", source.ref()));
-      return new SourceChanges(
-          names(added), names(byExistence.getOrDefault(true, List.of())), names(removed));
+      List<SourceRef> edited = new ArrayList<>(byExistence.getOrDefault(true, List.of()));
+      edited.addAll(redirected);
+return new SourceChanges(
+          names(added), names(edited), names(removed));
     }
 
     /**
@@ -130,12 +135,14 @@ public final class ConfiguredSourceReloader {
      */
     private void rebuildIfAffected(SourceRef ref, Entry entry) {
       RateLimit limit = next.limitOf(ref.tenant());
+      boolean isRedirected = entry.source() != null && running.isAffected(entry.source(), next.destinations());
+      if (isRedirected) {
+        redirected.add(ref);
+      }
       boolean affected =
           directory.isConfigured(ref)
               ? next.find(ref) == null
-              : entry.source() != null
-                  && (!Objects.equals(limit, running.limitOf(ref.tenant()))
-                      || running.isAffected(entry.source(), next.destinations()));
+              : isRedirected || (entry.source() != null && !Objects.equals(limit, running.limitOf(ref.tenant())));
       if (!affected) {
         return;
       }

@@ -1,0 +1,92 @@
+package dev.highwater.dispatch.breaker;
+
+import dev.highwater.sink.BreakerSettings;
+import java.util.LinkedHashMap;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+
+/**
+ * Whether a destination is down for all its sinks, and whose turn it is to probe it.
+ *
+ * <p>Each sink keeps its own {@link CircuitBreaker}, because an application can fail one tenant and
+ * serve the rest. So a sink is never held for the failures of others alone. But once the
+ * destination is down, a sink's first failure makes its deliveries wait, and the waiting sinks take
+ * turns at a single probe. Any response ends that.
+ *
+ * <p>Times are the writer's timestamps. Owned by the dispatch thread.
+ */
+public final class SharedOutage {
+
+  /** A sink asks for its turn about once a second. After this long it has left the line. */
+  private static final long MAX_SILENCE_MILLIS = 3_000;
+
+  private final Consumer<OptionalLong> downSince;
+
+  /** When each sink that wants to probe has last asked, the next first. */
+  private final SequencedMap<Integer, Long> line = new LinkedHashMap<>();
+
+  private int threshold;
+  private long waitMillis;
+  private int failures;
+  private int firstSink;
+  private boolean hasSeveralSinks;
+  private boolean isDown;
+  private long probeAt;
+
+  /** Takes what is told when the destination goes down, and empty when that ends. */
+  public SharedOutage(Consumer<OptionalLong> downSince) {
+    this.downSince = downSince;
+  }
+
+  /** Starts again with these settings. */
+  public void configure(BreakerSettings settings) {
+    threshold = settings.effectiveFailures();
+    waitMillis = settings.effectiveWait().toMillis();
+    end();
+  }
+
+  /** Records a failure that looks like an outage, and returns whether the destination is down. */
+  public boolean failed(int sinkId, long now) {
+    if (!isDown && threshold > 0) {
+      firstSink = failures == 0 ? sinkId : firstSink;
+      hasSeveralSinks |= sinkId != firstSink;
+      failures = Math.min(failures + 1, threshold);
+      if (failures == threshold && hasSeveralSinks) {
+        isDown = true;
+        probeAt = now + waitMillis;
+        downSince.accept(OptionalLong.of(now));
+      }
+    }
+    return isDown;
+  }
+
+  /** Records a sign that the destination is up. */
+  public void end() {
+    failures = 0;
+    hasSeveralSinks = false;
+    if (isDown) {
+      isDown = false;
+      line.clear();
+      downSince.accept(OptionalLong.empty());
+    }
+  }
+
+  /** Whether a sink whose deliveries wait may probe now. If not, it keeps its place by asking. */
+  public boolean hasTurn(int sinkId, long now) {
+    if (!isDown) {
+      return true;
+    }
+    line.put(sinkId, now);
+    while (now - line.firstEntry().getValue() > MAX_SILENCE_MILLIS) {
+      line.pollFirstEntry();
+    }
+    return now >= probeAt && line.firstEntry().getKey() == sinkId;
+  }
+
+  /** Ends a sink's turn. The next follows at once unless this one has found a delivery to send. */
+  public void endTurn(int sinkId, boolean probes, long now) {
+    line.remove(sinkId);
+    probeAt = probes ? now + waitMillis : probeAt;
+  }
+}
