@@ -37,7 +37,11 @@ public record SinkDefinition(
               help = "Lower-case letters, digits and hyphens. It identifies the sink's backlog.",
               required = true)
           String name,
-      @Setting(title = "Sink type", help = "The transport, unless it names a destination.", required = true) @Nullable String type,
+      @Setting(
+              title = "Sink type",
+              help = "The transport, unless it names a destination.",
+              required = true)
+          @Nullable String type,
       @Setting(
               title = "Destination",
               help =

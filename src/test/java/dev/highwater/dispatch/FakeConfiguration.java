@@ -50,6 +50,22 @@ final class FakeConfiguration implements SourceDirectory, SinkFactory, SinkIds {
     return sinkOfType("fake", tenant, source, name, settings);
   }
 
+  /** Adds or replaces the sink {@code out}, as one that has these settings from a destination. */
+  FakeSink sinkAt(String destination, String tenant, String source, String... settings) {
+    FakeSink sink = sink(tenant, source, "out", settings);
+    definitions(new SourceRef(tenant, source))
+        .replaceAll(
+            own ->
+                new SinkDefinition(
+                    own.name(),
+                    own.type(),
+                    own.filter(),
+                    own.common(),
+                    own.settings(),
+                    destination));
+    return sink;
+  }
+
   /** Adds or replaces a pull sink. */
   void pullSink(String tenant, String source, String name) {
     pullSink(tenant, source, name, "a-token-of-twenty-characters");

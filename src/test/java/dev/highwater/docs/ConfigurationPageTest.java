@@ -45,7 +45,7 @@ class ConfigurationPageTest {
   private static String tableOf(String setting) {
     String group = setting.split("\\.", -1)[1];
     return switch (group) {
-      case "data-dir", "sources", "tenants" -> "general";
+      case "data-dir", "sources", "tenants", "destinations" -> "general";
       case "queue" -> "intake";
       case "claims" -> "egress";
       case "erasure" -> "retention";

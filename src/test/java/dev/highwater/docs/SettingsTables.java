@@ -1,12 +1,12 @@
 package dev.highwater.docs;
 
-import dev.highwater.config.DeclaredSettings;
-import dev.highwater.source.DestinationDefinition;
 import static dev.highwater.docs.GeneratedTables.code;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.config.DeclaredSettings;
 import dev.highwater.config.SettingDescription;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.schema.SourceDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class SettingsTables {
     var description = SourceDescription.INSTANCE;
     addSection("source", description.settings());
     addSection("sink", description.sinkSettings());
- addSection("destination", DeclaredSettings.describe(DestinationDefinition.Identity.class));
+    addSection("destination", DeclaredSettings.describe(DestinationDefinition.Identity.class));
     description.sinkTypes().forEach(type -> addSection(type.name(), type.fields()));
     try (Stream<Path> files = Files.walk(Path.of("docs"))) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {

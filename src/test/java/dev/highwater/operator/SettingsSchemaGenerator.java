@@ -1,10 +1,10 @@
 package dev.highwater.operator;
 
-import dev.highwater.source.DestinationDefinition;
 import static dev.highwater.operator.SourceSchemas.FOR_FILES;
 
 import dev.highwater.docs.SettingKinds;
 import dev.highwater.operator.http.EnumNames;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.config.SourceProperties;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.highwater.operator;
 
-import dev.highwater.source.DestinationDefinition;
 import dev.highwater.config.Setting;
 import dev.highwater.config.SettingDescription;
 import dev.highwater.config.SettingValueParser;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.schema.SourceDescription;
 import dev.highwater.source.schema.SourceType;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ enum SourceSchemas {
       String owner = camelCase(type.name()) + "Sink";
       var properties = properties("Sink", description.sinkSettings(), named);
       properties.putAll(properties(owner, type.fields(), named));
- properties.remove("destination");
+      properties.remove("destination");
       properties.put("type", Map.of("type", "string", "enum", List.of(type.name())));
       var sink =
           object(
@@ -65,7 +65,12 @@ enum SourceSchemas {
       byType.put(type.name(), prefix + owner + "Settings");
     }
     var kept = properties("Sink", description.sinkSettings(), named);
-    kept.keySet().removeIf(name -> !DestinationDefinition.OF_SINK.contains(name) && !name.equals("name") && !name.equals("destination"));
+    kept.keySet()
+        .removeIf(
+            name ->
+                !DestinationDefinition.OF_SINK.contains(name)
+                    && !name.equals("name")
+                    && !name.equals("destination"));
     var ofDestination = object(kept, List.of("name", "destination"));
     ofDestination.put("description", "Delivers to a destination of the settings file.");
     named.put(SINK_OF_DESTINATION, ofDestination);
@@ -100,10 +105,19 @@ enum SourceSchemas {
   private Map<String, Object> anySink(Map<String, String> byType) {
     if (this == FOR_API) {
       return Map.of(
-          "oneOf", Stream.concat(byType.values().stream(), Stream.of(prefix + SINK_OF_DESTINATION)).map(target -> Map.of("$ref", target)).toList(),
+          "oneOf",
+              Stream.concat(byType.values().stream(), Stream.of(prefix + SINK_OF_DESTINATION))
+                  .map(target -> Map.of("$ref", target))
+                  .toList(),
           "discriminator", Map.of("propertyName", "type", "mapping", byType));
     }
-    return Map.of("if", Map.of("type", "object", "required", List.of("destination")), "then", reference(SINK_OF_DESTINATION), "else", oneOfTypes(byType, List.of("name", "type")));
+    return Map.of(
+        "if",
+        Map.of("type", "object", "required", List.of("destination")),
+        "then",
+        reference(SINK_OF_DESTINATION),
+        "else",
+        oneOfTypes(byType, List.of("name", "type")));
   }
 
   private Map<String, Object> anyDestination(Map<String, Object> named) {
@@ -132,7 +146,9 @@ enum SourceSchemas {
     return Map.of(
         "type",
         "object",
-        "required", required, "properties",
+        "required",
+        required,
+        "properties",
         Map.of("type", oneOf(List.copyOf(byType.keySet()))),
         "allOf",
         conditions);

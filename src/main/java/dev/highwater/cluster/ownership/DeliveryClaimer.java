@@ -1,6 +1,5 @@
 package dev.highwater.cluster.ownership;
 
-import java.util.stream.Stream;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.SqlConstants;
 import dev.highwater.cluster.database.StagedValue;
@@ -36,6 +35,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -271,7 +271,6 @@ final class DeliveryClaimer {
         .commitDurably(
             member,
             (transaction, _, position) -> {
-              
               if (ordered && acquireDestinationLease(transaction, member, queue.sink())) {
                 acquireLease(transaction, member, queue.sink());
               }
@@ -396,7 +395,8 @@ final class DeliveryClaimer {
   }
 
   /** Returns whether this member has it, or the sink needs none. */
-  private boolean acquireDestinationLease(Transaction transaction, Membership member, String sink) throws SQLException {
+  private boolean acquireDestinationLease(Transaction transaction, Membership member, String sink)
+      throws SQLException {
     String lease = sinks.destinationLeaseOf(sink).orElse(null);
     return lease == null || DeliveryHandover.acquire(transaction, member, lease);
   }

@@ -1,7 +1,5 @@
 package dev.highwater.cluster.ownership;
 
-import java.util.Collections;
-import java.util.HashSet;
 import dev.highwater.cluster.database.Database;
 import dev.highwater.cluster.database.Transaction;
 import dev.highwater.cluster.member.ClusterDeliveryGate;
@@ -12,6 +10,8 @@ import dev.highwater.cluster.rows.InstalledSinks;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.store.StoreException;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -67,8 +67,12 @@ final class DeliveryHandover {
     boolean accepts = acceptsWork.getAsBoolean();
     leaving = !accepts && held.peerAcceptsWork();
     Set<String> kept = leaving ? Set.of() : leasesToKeep(member, held.leases());
-    Set<String> endedLeases = held.leases().stream().filter(lease -> !kept.contains(lease)).collect(Collectors.toSet());
-    gate.setLeases(kept.stream().filter(lease -> !InstalledSinks.isDestinationLease(lease)).collect(Collectors.toSet()));
+    Set<String> endedLeases =
+        held.leases().stream().filter(lease -> !kept.contains(lease)).collect(Collectors.toSet());
+    gate.setLeases(
+        kept.stream()
+            .filter(lease -> !InstalledSinks.isDestinationLease(lease))
+            .collect(Collectors.toSet()));
     List<OwnerSinkQueue> unwanted =
         held.queues().stream().filter(queue -> isUnwanted(queue, held)).toList();
 
@@ -106,11 +110,16 @@ final class DeliveryHandover {
     Set<String> kept = new HashSet<>();
     Set<String> ofPeers = new HashSet<>();
     for (String sink : held) {
-      if (InstalledSinks.isDestinationLease(sink) || !sinks.isOrdered(sink) || !sinks.contains(sink)) {
+      if (InstalledSinks.isDestinationLease(sink)
+          || !sinks.isOrdered(sink)
+          || !sinks.contains(sink)) {
         continue;
       }
       String shared = sinks.destinationLeaseOf(sink).orElse(sink);
-      if (held.contains(shared) || kept.contains(shared) || (!ofPeers.contains(shared) && database.transaction(transaction -> acquire(transaction, member, shared)))) {
+      if (held.contains(shared)
+          || kept.contains(shared)
+          || (!ofPeers.contains(shared)
+              && database.transaction(transaction -> acquire(transaction, member, shared)))) {
         Collections.addAll(kept, sink, shared);
       } else {
         ofPeers.add(shared);
@@ -119,14 +128,21 @@ final class DeliveryHandover {
     return kept;
   }
 
-  /** Takes a destination's lease if it is free, and returns whether this member has it. The lock keeps a revocation from missing it. */
-  static boolean acquire(Transaction transaction, Membership member, String lease) throws SQLException {
+  /**
+   * Takes a destination's lease if it is free, and returns whether this member has it. The lock
+   * keeps a revocation from missing it.
+   */
+  static boolean acquire(Transaction transaction, Membership member, String lease)
+      throws SQLException {
     transaction.update(
         """
         INSERT INTO hw_lease SELECT ?, number FROM hw_member WHERE number = ? AND incarnation = ?
         FOR SHARE ON CONFLICT DO NOTHING""",
-        lease, member.number(), member.incarnation());
-    return transaction.exists("SELECT FROM hw_lease WHERE sink = ? AND member = ?", lease, member.number());
+        lease,
+        member.number(),
+        member.incarnation());
+    return transaction.exists(
+        "SELECT FROM hw_lease WHERE sink = ? AND member = ?", lease, member.number());
   }
 
   /** Unblocks the sinks that are fully given up. Call when no notice is left. */

@@ -248,8 +248,13 @@ public final class OwnershipCoordinator {
               "SELECT sink FROM hw_lease WHERE member <> ? AND sink = ANY (?)",
               row -> row.getString(1),
               member.number(),
-              queues.stream().map(OwnerSinkQueue::sink).flatMap(claimer::leasesOf).distinct().toArray(String[]::new)));
-      queues.removeIf(queue -> queue.isPending() && claimer.leasesOf(queue.sink()).anyMatch(barred::contains));
+              queues.stream()
+                  .map(OwnerSinkQueue::sink)
+                  .flatMap(claimer::leasesOf)
+                  .distinct()
+                  .toArray(String[]::new)));
+      queues.removeIf(
+          queue -> queue.isPending() && claimer.leasesOf(queue.sink()).anyMatch(barred::contains));
     }
     return new Poll(
         transaction.exists("SELECT FROM hw_notice WHERE member = ?", member.number()),

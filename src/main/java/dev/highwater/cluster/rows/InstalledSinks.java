@@ -14,7 +14,9 @@ public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archiv
   private static final String DESTINATION_LEASE = "@destination/";
 
   public boolean contains(String path) {
-    return path.equals(SinkPath.ARCHIVE) ? hasArchive() : find(path).filter(sink -> !sink.lacksDestination()).isPresent();
+    return path.equals(SinkPath.ARCHIVE)
+        ? hasArchive()
+        : find(path).filter(sink -> !sink.lacksDestination()).isPresent();
   }
 
   /**
@@ -23,7 +25,10 @@ public record InstalledSinks(SourceDirectory sources, UnarchivedHookGuard archiv
    */
   public Optional<String> destinationLeaseOf(String path) {
     return isOrdered(path)
-        ? find(path).filter(sink -> sink.common().rateLimit() != null).map(SinkDefinition::destination).map(name -> DESTINATION_LEASE + name)
+        ? find(path)
+            .filter(sink -> sink.common().rateLimit() != null)
+            .map(SinkDefinition::destination)
+            .map(name -> DESTINATION_LEASE + name)
         : Optional.empty();
   }
 

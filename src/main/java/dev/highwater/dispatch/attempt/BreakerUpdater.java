@@ -1,11 +1,11 @@
 package dev.highwater.dispatch.attempt;
 
-import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.ProbeTurns;
 import dev.highwater.dispatch.breaker.CircuitBreaker;
 import dev.highwater.dispatch.breaker.ProbeSchedule;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.lane.DeliveryLane;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
 import dev.highwater.dispatch.lane.LanePlan;
 import dev.highwater.dispatch.retry.AttemptReason;
@@ -65,9 +65,12 @@ public final class BreakerUpdater {
     if (lane.sinkInstance() != sinkInstance) {
       return;
     }
-    if (outcome instanceof DeliveryOutcome.Transient failure && breaker.isOutage(failure, retryAfterMillis)) {
+    if (outcome instanceof DeliveryOutcome.Transient failure
+        && breaker.isOutage(failure, retryAfterMillis)) {
       DestinationLaneQueue destination = lane.destination();
-      if (destination != null && destination.outage().failed(lane.id(), now) && !breaker.isHolding()) {
+      if (destination != null
+          && destination.outage().failed(lane.id(), now)
+          && !breaker.isHolding()) {
         breaker.hold(ended.row(), retryAfterMillis, now);
         changed = true;
       }
@@ -182,7 +185,7 @@ public final class BreakerUpdater {
     }
     long now = stamp.getAsLong();
     sinkInstance.breaker().closeIdle(now);
- endOutage(lane);
+    endOutage(lane);
     write(lane, sinkInstance.breaker());
     lane.stats().keepsFailing(false, now);
     lane.publisher().publishBreaker();

@@ -121,7 +121,8 @@ public final class DeliveryLane implements OrderedLane {
 
   /** Applies the sink's limit, unless that is its destination's. */
   public void limitRate(@Nullable SinkRateLimit limit, LongSupplier stamp, LongSupplier elapsed) {
-    rateLimiter = destination == null ? LaneRateLimiter.of(limit, rateLimiter, stamp, elapsed) : null;
+    rateLimiter =
+        destination == null ? LaneRateLimiter.of(limit, rateLimiter, stamp, elapsed) : null;
   }
 
   /** The bucket from which its attempts take their tokens. */
@@ -397,7 +398,7 @@ public final class DeliveryLane implements OrderedLane {
 
   public void attemptStarted(DueDelivery row) {
     if (bucket() instanceof LaneRateLimiter bucket) {
- bucket.started(row);
+      bucket.started(row);
     }
   }
 
@@ -520,7 +521,7 @@ public final class DeliveryLane implements OrderedLane {
     rows.take(row);
     rows.countSlot(row, 1);
     if (bucket() instanceof LaneRateLimiter bucket) {
- bucket.taken(row);
+      bucket.taken(row);
     }
     return row;
   }
@@ -536,14 +537,14 @@ public final class DeliveryLane implements OrderedLane {
   /** Frees the rate limit's token if this unattempted row held one. */
   public void notStarted(DueDelivery row) {
     if (bucket() instanceof LaneRateLimiter bucket) {
- bucket.returned(row);
+      bucket.returned(row);
     }
   }
 
   /** Frees the token of an attempt that gave the consumer nothing. */
   public void sentNothing(long attemptNanos) {
     if (bucket() instanceof LaneRateLimiter bucket) {
- bucket.sentNothing(attemptNanos);
+      bucket.sentNothing(attemptNanos);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.highwater.dispatch.lane;
 
-import org.jspecify.annotations.Nullable;
 import dev.highwater.sink.SinkRateLimit;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
@@ -8,10 +7,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The token bucket of a lane or a destination. A row takes its token together with its slot, and returns it if nothing is
- * sent. Without tokens the lane is suspended and holds no slot. Owned by the dispatch thread.
+ * The token bucket of a lane or a destination. A row takes its token together with its slot, and
+ * returns it if nothing is sent. Without tokens the lane is suspended and holds no slot. Owned by
+ * the dispatch thread.
  *
  * <p>Tokens follow elapsed time, but a lane waits for a timestamp. Those advance at half speed
  * after the database's clock was set back, so the wait is then halved.
@@ -60,11 +61,17 @@ final class LaneRateLimiter {
   }
 
   /** Keeps the current bucket if the limit is unchanged, so that no other setting refills it. */
-  static @Nullable LaneRateLimiter of(@Nullable SinkRateLimit limit, @Nullable LaneRateLimiter current, LongSupplier stamp, LongSupplier elapsed) {
+  static @Nullable LaneRateLimiter of(
+      @Nullable SinkRateLimit limit,
+      @Nullable LaneRateLimiter current,
+      LongSupplier stamp,
+      LongSupplier elapsed) {
     if (limit == null) {
       return null;
     }
-    return current != null && current.limit.equals(limit) ? current : new LaneRateLimiter(limit, stamp, elapsed);
+    return current != null && current.limit.equals(limit)
+        ? current
+        : new LaneRateLimiter(limit, stamp, elapsed);
   }
 
   private record ElapsedMeter(LongSupplier elapsed) implements TimeMeter {
@@ -78,8 +85,6 @@ final class LaneRateLimiter {
       return false;
     }
   }
-
-  
 
   /** How many attempts may start at once. */
   long capacity() {

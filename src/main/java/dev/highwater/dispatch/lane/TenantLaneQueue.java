@@ -5,7 +5,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A round-robin queue of one tenant's ready lanes: those of one destination, or those without any. Owned by the dispatch thread. */
+/**
+ * A round-robin queue of one tenant's ready lanes: those of one destination, or those without any.
+ * Owned by the dispatch thread.
+ */
 public final class TenantLaneQueue implements LaneQueue {
   private final AttemptSlotUsage usage = new AttemptSlotUsage();
   private final String name;

@@ -1,12 +1,12 @@
 package dev.highwater.dispatch.priority;
 
-import dev.highwater.dispatch.breaker.SharedOutage;
-import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.ProbeTurns;
 import dev.highwater.dispatch.attempt.BreakerUpdater;
 import dev.highwater.dispatch.breaker.CircuitBreaker;
+import dev.highwater.dispatch.breaker.SharedOutage;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.lane.DeliveryLane;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
 import dev.highwater.dispatch.lane.LanePlan;
 import dev.highwater.dispatch.retry.AttemptReason;
@@ -90,8 +90,12 @@ final class ProbeSelector {
     if (breaker.isHolding()) {
       newHooks.scan(lane, 0, now);
     }
-    SharedOutage outage = needsTurn && lane.destination() instanceof DestinationLaneQueue shared ? shared.outage() : null;
-    if ((outage != null && !outage.hasTurn(lane.id(), now)) || (needsTurn && !acquireTurn(lane, sink, now))) {
+    SharedOutage outage =
+        needsTurn && lane.destination() instanceof DestinationLaneQueue shared
+            ? shared.outage()
+            : null;
+    if ((outage != null && !outage.hasTurn(lane.id(), now))
+        || (needsTurn && !acquireTurn(lane, sink, now))) {
       retryAfter(plan, TURN_POLL, now);
       return false;
     }

@@ -1,12 +1,12 @@
 package dev.highwater.dispatch.scheduling;
 
-import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.attempt.AttemptExecutor;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.lane.AdaptiveConcurrencyLimit;
 import dev.highwater.dispatch.lane.AttemptSlotUsage;
 import dev.highwater.dispatch.lane.DeliveryLane;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
 import dev.highwater.source.LiveMemberCount;
 import java.util.function.LongSupplier;
@@ -32,7 +32,8 @@ import java.util.function.LongSupplier;
  * and each further hanging sink gets fewer. With the defaults an idle tenant finds a slot until
  * over a hundred sinks hang at once. Hanging attempts end at their timeout.
  *
- * <p>Bytes are left to the {@link AttemptMemoryBudget}. The sinks of a destination have one limit together, which their {@link DestinationLaneQueue} divides.
+ * <p>Bytes are left to the {@link AttemptMemoryBudget}. The sinks of a destination have one limit
+ * together, which their {@link DestinationLaneQueue} divides.
  */
 final class AttemptConcurrencyLimiter {
   static final int TENANT_SHARE_FACTOR = 3;
@@ -73,13 +74,15 @@ final class AttemptConcurrencyLimiter {
    * The small bodies that overtook a large one may fill the sink's share, and must not starve it.
    */
   private boolean mayExceedShare(DeliveryLane lane) {
-    return lane.rows().isOvertaken(lane.firstReady())
-        && hasSlot() && isBelowCap(lane);
+    return lane.rows().isOvertaken(lane.firstReady()) && hasSlot() && isBelowCap(lane);
   }
 
   private boolean hasSlotFor(DeliveryLane lane) {
     DestinationLaneQueue shared = lane.destination();
-    return hasSlot() && isBelowCap(lane) && admitsSlot(lane.tenant().usage(), lane.usage()) && (shared == null || shared.isWithinShare(lane));
+    return hasSlot()
+        && isBelowCap(lane)
+        && admitsSlot(lane.tenant().usage(), lane.usage())
+        && (shared == null || shared.isWithinShare(lane));
   }
 
   private boolean isBelowCap(DeliveryLane lane) {
@@ -119,7 +122,8 @@ final class AttemptConcurrencyLimiter {
   AdaptiveConcurrencyLimit newLimit(SinkInstance sink) {
     // Without a retry, an attempt that a raised limit makes fail would be a dead letter.
     int max = sink.retry().allowsRetry() ? limits.maxPerSink() : limits.initialPerSink();
-    return new AdaptiveConcurrencyLimit(limits.initialPerSink(), max, sink.bounds().timeout(), nanoTime.getAsLong());
+    return new AdaptiveConcurrencyLimit(
+        limits.initialPerSink(), max, sink.bounds().timeout(), nanoTime.getAsLong());
   }
 
   /**

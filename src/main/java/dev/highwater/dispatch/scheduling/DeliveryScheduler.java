@@ -1,7 +1,5 @@
 package dev.highwater.dispatch.scheduling;
 
-import org.jspecify.annotations.Nullable;
-import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.AttemptObserver;
 import dev.highwater.dispatch.DeliveryGate;
 import dev.highwater.dispatch.DispatchProperties;
@@ -21,6 +19,7 @@ import dev.highwater.dispatch.attempt.OutcomeWriter;
 import dev.highwater.dispatch.attempt.WrittenOutcomes;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.dispatch.lane.DeliveryLane;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
 import dev.highwater.dispatch.lane.LaneState;
 import dev.highwater.dispatch.lane.OfferBudget;
@@ -46,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -234,7 +234,7 @@ public final class DeliveryScheduler {
   private void open(DeliveryLane lane, SinkInstance next) {
     gate.release(lane);
     fairQueue.move(lane, destinationOf(next));
-lane.limitRate(next.rateLimit(), stamp, elapsed);
+    lane.limitRate(next.rateLimit(), stamp, elapsed);
     SinkInstance previous = lane.sinkInstance();
     if (previous == null) {
       // Rows read while the sink was removed may not be due yet.
@@ -284,8 +284,8 @@ lane.limitRate(next.rateLimit(), stamp, elapsed);
   private void close(DeliveryLane lane) {
     gate.release(lane);
     fairQueue.move(lane, null);
-SinkInstance previous = lane.sinkInstance();
- lane.close();
+    SinkInstance previous = lane.sinkInstance();
+    lane.close();
     if (previous != null) {
       lane.tenant().laneClosed();
       fairQueue.removeIfIdle(lane.tenant());
@@ -441,8 +441,8 @@ SinkInstance previous = lane.sinkInstance();
   private void resumeWaitingLanes() {
     scans.endPauses(this::changed);
     resumeDueLanes();
- fairQueue.resumeDestinations(stamp);
- pauses.resumeIfDue(this::changed);
+    fairQueue.resumeDestinations(stamp);
+    pauses.resumeIfDue(this::changed);
   }
 
   private void resumeDueLanes() {

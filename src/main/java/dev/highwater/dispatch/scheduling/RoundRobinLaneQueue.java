@@ -1,23 +1,23 @@
 package dev.highwater.dispatch.scheduling;
 
-import java.util.function.LongSupplier;
 import dev.highwater.dispatch.DestinationStats;
-import dev.highwater.dispatch.lane.LaneQueue;
-import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DeliveryLane;
+import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
+import dev.highwater.dispatch.lane.LaneQueue;
 import dev.highwater.dispatch.lane.TenantLaneQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Picks deliveries round-robin, first across tenants and then across a tenant's ready lanes, one
- * attempt per turn. A destination has one turn like a tenant, which it passes on to its own. A tenant is tracked while it has a sink or a running attempt. Owned by the
- * dispatch thread.
+ * attempt per turn. A destination has one turn like a tenant, which it passes on to its own. A
+ * tenant is tracked while it has a sink or a running attempt. Owned by the dispatch thread.
  */
 final class RoundRobinLaneQueue {
   /**
@@ -79,7 +79,8 @@ final class RoundRobinLaneQueue {
   }
 
   DestinationLaneQueue destination(DestinationStats stats) {
-    return destinations.computeIfAbsent(stats.name(), _ -> new DestinationLaneQueue(stats, budget.members()));
+    return destinations.computeIfAbsent(
+        stats.name(), _ -> new DestinationLaneQueue(stats, budget.members()));
   }
 
   /** Moves the lane to a destination, or away from any. It must then be offered again. */

@@ -1,6 +1,5 @@
 package dev.highwater.sink.http;
 
-import dev.highwater.sink.http.transport.SharedTransports;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.net.HostNames;
 import dev.highwater.net.OutboundProxy;
@@ -24,6 +23,7 @@ import dev.highwater.sink.http.auth.SharedTokenRegistry;
 import dev.highwater.sink.http.transport.Destination;
 import dev.highwater.sink.http.transport.HttpTransportFactory;
 import dev.highwater.sink.http.transport.ReloadingTlsSupplier;
+import dev.highwater.sink.http.transport.SharedTransports;
 import dev.highwater.sink.http.transport.UnderscoreAwareTlsStrategy;
 import java.net.InetAddress;
 import java.net.URI;
@@ -130,7 +130,7 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
     this.tls = tls;
     this.tokens = new SharedTokenRegistry(this::endpoint);
     this.transports = new HttpTransportFactory(lookup, proxy, idle);
- this.ofDestinations = new SharedTransports(transports);
+    this.ofDestinations = new SharedTransports(transports);
   }
 
   @Override
@@ -162,7 +162,8 @@ public final class HttpSinkFactory implements SinkFactory, ProviderApiClient.Fac
         signer,
         success,
         authorization(settings, policy),
-        spec.destination() == null ? transports.create(to) : ofDestinations.join(to), new HttpOutcomeMapper(settings, clock),
+        spec.destination() == null ? transports.create(to) : ofDestinations.join(to),
+        new HttpOutcomeMapper(settings, clock),
         bounds(spec, settings));
   }
 

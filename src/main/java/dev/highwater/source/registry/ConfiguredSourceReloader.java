@@ -83,8 +83,8 @@ public final class ConfiguredSourceReloader {
     private final List<PreparedSource> prepared = new ArrayList<>();
     private final Map<SourceRef, Entry> rebuilt = new HashMap<>();
 
- /** The stored sources whose destinations change. */
- private final List<SourceRef> redirected = new ArrayList<>();
+    /** The stored sources whose destinations change. */
+    private final List<SourceRef> redirected = new ArrayList<>();
 
     Reload(ConfiguredSources next) {
       this.next = next;
@@ -125,8 +125,7 @@ public final class ConfiguredSourceReloader {
               source -> log.warn("Source {} accepts hooks without verification", source.ref()));
       List<SourceRef> edited = new ArrayList<>(byExistence.getOrDefault(true, List.of()));
       edited.addAll(redirected);
-return new SourceChanges(
-          names(added), names(edited), names(removed));
+      return new SourceChanges(names(added), names(edited), names(removed));
     }
 
     /**
@@ -135,14 +134,17 @@ return new SourceChanges(
      */
     private void rebuildIfAffected(SourceRef ref, Entry entry) {
       RateLimit limit = next.limitOf(ref.tenant());
-      boolean isRedirected = entry.source() != null && running.isAffected(entry.source(), next.destinations());
+      boolean isRedirected =
+          entry.source() != null && running.isAffected(entry.source(), next.destinations());
       if (isRedirected) {
         redirected.add(ref);
       }
       boolean affected =
           directory.isConfigured(ref)
               ? next.find(ref) == null
-              : isRedirected || (entry.source() != null && !Objects.equals(limit, running.limitOf(ref.tenant())));
+              : isRedirected
+                  || (entry.source() != null
+                      && !Objects.equals(limit, running.limitOf(ref.tenant())));
       if (!affected) {
         return;
       }
