@@ -66,8 +66,7 @@ final class Comparisons {
       measureOnSharedNodes();
     }
     measure(Set.of(ComparisonRow.START_TO_2XX), () -> new StartComparisons(bed).firstResponse());
-    measure(
-        Set.of(ComparisonRow.START_WITH_BACKLOG), () -> new StartComparisons(bed).withBacklog());
+    measure(Set.of(ComparisonRow.START_WITH_BACKLOG), () -> new StartComparisons(bed).withBacklog());
     measure(Set.of(ComparisonRow.STATUS_COMMAND), () -> new StartComparisons(bed).statusCommand());
     measure(Set.of(ComparisonRow.COLD_INTAKE), () -> new StartComparisons(bed).coldIntake());
     measure(Set.of(VERIFY_ED25519), () -> VerificationCost.measure(bed, VERIFY_ED25519, "discord"));
