@@ -4,6 +4,7 @@ import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.dispatch.SinkStats;
+import dev.highwater.hook.Tenants;
 import dev.highwater.queue.WriteQueueStatus;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.task.BackgroundTask;
@@ -12,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -22,8 +24,6 @@ import java.util.Map;
  * would otherwise wait for open streams.
  */
 final class ConsoleStatsPoller {
-  /** Shorter than the usual idle timeout of proxies. */
-  static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(15);
 
   /** With more series, peers get this node's events only once per sample. */
   private static final int MAX_SERIES_SHARED_EVERY_SECOND = 5_000;
@@ -104,7 +104,7 @@ final class ConsoleStatsPoller {
       sampled = now;
     }
     if (listening) {
-      publish(shared, status);
+      broadcaster.broadcast(tenants -> eventsFor(tenants, shared, status));
     }
     previous = now;
     fenced = status.marks().fenced();
@@ -134,17 +134,18 @@ final class ConsoleStatsPoller {
     return Math.round(millis * 100) / 100.0;
   }
 
-  private void publish(Map<ActivityCountsSnapshot.Series, Long> changes, WriteQueueStatus status) {
+  private String eventsFor(
+      Tenants tenants, Map<ActivityCountsSnapshot.Series, Long> changes, WriteQueueStatus status) {
     var events = new SseEventBatch();
     WriteQueueStatus.FenceReport fence = status.fence();
-    if (fence != null && !fenced) {
+    if (tenants.isAll() && fence != null && !fenced) {
       events.fenced(fence.reason());
-    } else if (fence == null && fenced) {
+    } else if (tenants.isAll() && fence == null && fenced) {
       events.resumed();
     }
-    events.add(changes);
-    if (!events.isEmpty()) {
-      broadcaster.broadcast(events.toString());
-    }
+    var own = new HashMap<>(changes);
+    own.keySet().removeIf(series -> !tenants.includes(series.tenant()));
+    events.add(own);
+    return events.toString();
   }
 }

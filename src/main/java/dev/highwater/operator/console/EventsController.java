@@ -2,9 +2,12 @@ package dev.highwater.operator.console;
 
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.operator.security.SessionCheck;
+import dev.highwater.operator.security.TenantRule;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -31,6 +34,9 @@ public final class EventsController {
   /** Longer than a write on the operator port may block. */
   private static final Duration MAX_SENDER_WAIT = Duration.ofSeconds(15);
 
+  /** Also how soon a quiet stream notices that its token or session has ended. */
+  private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(1);
+
   private final EventBroadcaster listeners;
 
   EventsController(EventBroadcaster listeners) {
@@ -45,15 +51,14 @@ public final class EventsController {
   @OpenApiName("eventsEvents")
   @GetMapping(path = "/api/v1/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   void events(HttpServletRequest request, HttpServletResponse response) {
-    EventSubscriber listener = listeners.add();
+    EventSubscriber listener = listeners.add(AuthenticatedCaller.currentTenants());
     if (listener == null) {
       throw new ApiException(
           HttpStatus.SERVICE_UNAVAILABLE,
           "too_many_listeners",
-          "The limit of "
-              + EventBroadcaster.MAX_SUBSCRIBERS
-              + " event streams is reached, or the node is stopping.");
+          "Too many event streams are open, or the node is stopping.");
     }
     try {
       response.setContentType("text/event-stream;charset=UTF-8");
@@ -85,7 +90,7 @@ public final class EventsController {
       while (events != null && session.isValid()) {
         out.write(events.getBytes(StandardCharsets.UTF_8));
         out.flush();
-        events = listener.next(ConsoleStatsPoller.KEEP_ALIVE_INTERVAL);
+        events = listener.next(KEEP_ALIVE_INTERVAL);
       }
       // A stopping server waits only until the request is completed, not for its last chunk.
       if (!isDisconnected.get()) {

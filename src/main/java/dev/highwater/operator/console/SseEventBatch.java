@@ -65,10 +65,6 @@ final class SseEventBatch {
     text.append("data: ").append(JSON.writeValueAsString(data)).append("\n\n");
   }
 
-  boolean isEmpty() {
-    return text.isEmpty();
-  }
-
   @Override
   public String toString() {
     return text.toString();

@@ -1,8 +1,10 @@
 package dev.highwater.operator.console;
 
 import dev.highwater.operator.http.OpenApiName;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ public final class StatsHistoryController {
   @OpenApiName("historyHistory")
   @GetMapping("/api/v1/history")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.REFUSED)
   HistoryView history(@RequestParam(required = false) @Nullable Instant since) {
     return new HistoryView(
         StatsHistory.INTERVAL_SECONDS, history.after(since == null ? Instant.EPOCH : since));

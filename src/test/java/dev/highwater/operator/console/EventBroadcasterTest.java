@@ -2,8 +2,10 @@ package dev.highwater.operator.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.hook.Tenants;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +16,7 @@ class EventBroadcasterTest {
   private final EventBroadcaster listeners = new EventBroadcaster();
 
   private EventSubscriber add() {
-    return Objects.requireNonNull(listeners.add());
+    return Objects.requireNonNull(listeners.add(Tenants.ALL));
   }
 
   @Test
@@ -22,7 +24,8 @@ class EventBroadcasterTest {
     EventSubscriber slow = add();
     EventSubscriber quick = add();
     for (int i = 0; i < 100; i++) {
-      listeners.broadcast("event " + i);
+      String event = "event " + i;
+      listeners.broadcast(_ -> event);
       assertThat(quick.next(Duration.ZERO)).isEqualTo("event " + i);
     }
 
@@ -38,12 +41,26 @@ class EventBroadcasterTest {
     for (int i = 1; i < EventBroadcaster.MAX_SUBSCRIBERS; i++) {
       add();
     }
-    assertThat(listeners.add()).isNull();
+    assertThat(listeners.add(Tenants.ALL)).isNull();
 
     listeners.close();
 
     assertThat(first.next(Duration.ZERO)).isNull();
-    assertThat(listeners.add()).isNull();
+    assertThat(listeners.add(Tenants.ALL)).isNull();
+  }
+
+  @Test
+  void callersOfSomeTenantsCannotTakeEveryStream() {
+    for (int i = 0; i < EventBroadcaster.MAX_SUBSCRIBERS; i++) {
+      assertThat(listeners.add(Tenants.of(List.of("acme"))) != null)
+          .isEqualTo(i < EventBroadcaster.MAX_OF_SAME_TENANTS);
+    }
+    assertThat(listeners.add(Tenants.of(List.of("globex")))).isNotNull();
+    for (int i = 0; i < EventBroadcaster.MAX_SUBSCRIBERS; i++) {
+      listeners.add(Tenants.of(List.of("tenant-" + i)));
+    }
+
+    assertThat(listeners.add(Tenants.ALL)).isNotNull();
   }
 
   @Test

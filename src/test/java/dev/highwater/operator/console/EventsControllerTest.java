@@ -4,19 +4,38 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.hook.Tenants;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.Role;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockAsyncContext;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
 
 @Tag("fast")
 class EventsControllerTest {
   /** Uses mocks, because a real server cannot be held between its report and the write's end. */
+  @BeforeEach
+  void signIn() {
+    var caller = new AuthenticatedCaller("ada", Role.VIEWER, null, Tenants.ALL);
+    SecurityContextHolder.getContext()
+        .setAuthentication(new TestingAuthenticationToken(caller, ""));
+  }
+
+  @AfterEach
+  void signOut() {
+    SecurityContextHolder.clearContext();
+  }
+
   @Test
   void aDisconnectedStreamIsCompletedOnlyAfterItsWriteHasEnded() throws Exception {
     var writeBegan = new CompletableFuture<Boolean>();
