@@ -2,7 +2,9 @@ package dev.highwater.boot;
 
 import dev.highwater.config.WatchedFiles;
 import dev.highwater.config.reload.ReloadService;
+import dev.highwater.dispatch.DestinationService;
 import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkHoldScanner;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.IngestErrorCode;
@@ -14,6 +16,7 @@ import dev.highwater.net.OutboundProxy;
 import dev.highwater.notification.BackgroundTroubleDetector;
 import dev.highwater.notification.BackupCleanupDetector;
 import dev.highwater.notification.DeadLetterExpiryDetector;
+import dev.highwater.notification.DestinationTroubles;
 import dev.highwater.notification.FailingTargetDetector;
 import dev.highwater.notification.HeldSinkDetector;
 import dev.highwater.notification.KeySetTroubleDetector;
@@ -26,6 +29,7 @@ import dev.highwater.notification.OpenFileDetector;
 import dev.highwater.notification.PausedReplayDetector;
 import dev.highwater.notification.ProblemMonitor;
 import dev.highwater.notification.ProblemMutes;
+import dev.highwater.notification.ProblemReport;
 import dev.highwater.notification.QuarantineDetector;
 import dev.highwater.notification.RecoveryTroubleDetector;
 import dev.highwater.notification.RefusedSinkDetector;
@@ -41,6 +45,7 @@ import dev.highwater.notification.UnusableSourceDetector;
 import dev.highwater.notification.UsualUrlDetector;
 import dev.highwater.operator.peers.ClusterInspector;
 import dev.highwater.operator.peers.ClusterStatus;
+import dev.highwater.operator.peers.PeerSettings;
 import dev.highwater.quarantine.OfferedSecretMonitor;
 import dev.highwater.queue.UndeliveredHookLog;
 import dev.highwater.queue.WriteQueueStatusReader;
@@ -310,8 +315,20 @@ class NotificationConfiguration {
   }
 
   @Bean
+  DestinationTroubles destinationTroubles(
+      DestinationService destinations,
+      RemoteSinkBacklogs remote,
+      // In a cluster it needs the list of problems, which needs this.
+      @Lazy PeerSettings peers,
+      WriteQueueStatusReader queue) {
+    return new DestinationTroubles(
+        destinations::all, remote, () -> peers.problemsWith(ProblemReport.UNKNOWN), queue::timeOf);
+  }
+
+  @Bean
   BackgroundTask notificationTask(
       ProblemMonitor problems,
+      DestinationTroubles destinations,
       NotificationService notifications,
       // In a cluster it needs the reloads, which need this task.
       @Lazy ClusterInspector cluster,
@@ -350,6 +367,7 @@ class NotificationConfiguration {
                       notifications::rejectionSettings));
               detectors.add(
                   RejectionRunDetector.ofFlagged(requests, notifications::rejectionSettings));
+              problems.foldInto(destinations);
               problems.watch(detectors, cluster.find().map(ClusterStatus::node).orElse(null));
             });
   }

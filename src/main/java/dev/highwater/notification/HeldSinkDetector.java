@@ -99,7 +99,9 @@ public final class HeldSinkDetector implements TroubleDetector {
               && !onlyLeasesAreLate(sink, hold);
       Diagnosis lag = null;
       if (sink.isPaused()) {
-        found.add(paused(sink, hold instanceof SinkHold.Paused(Instant since) ? since : null));
+        if (sink.isPausedItself()) {
+          found.add(paused(sink, hold instanceof SinkHold.Paused(Instant since) ? since : null));
+        }
       } else if (readFailure != null) {
         found.add(unreadable(sink, readFailure));
       } else if (held.isPresent()) {

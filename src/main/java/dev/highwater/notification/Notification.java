@@ -25,7 +25,8 @@ public record Notification(
     String message,
     @Nullable Integer status,
     @Nullable String problem,
-    @Nullable String link) {
+    @Nullable String link,
+    @Nullable String destination) {
   private static final int MAX_MESSAGE_LENGTH = 1200;
 
   static Notification of(
@@ -48,19 +49,47 @@ public record Notification(
         oneLine(message),
         null,
         null,
+        null,
         null);
   }
 
   Notification about(String problemId, @Nullable Integer http) {
     return new Notification(
-        id, type, timestamp, node, tenant, source, sink, message, http, problemId, link);
+        id,
+        type,
+        timestamp,
+        node,
+        tenant,
+        source,
+        sink,
+        message,
+        http,
+        problemId,
+        link,
+        destination);
+  }
+
+  Notification ofDestination(@Nullable String name) {
+    return new Notification(
+        id, type, timestamp, node, tenant, source, sink, message, status, problem, link, name);
   }
 
   /** Links to its problem, or else to the list. The console's URL has no trailing slash. */
   Notification linkedFrom(String console) {
     String url = console + "/" + (problem == null ? "#/problems" : Problem.pageOf(problem));
     return new Notification(
-        id, type, timestamp, node, tenant, source, sink, message, status, problem, url);
+        id,
+        type,
+        timestamp,
+        node,
+        tenant,
+        source,
+        sink,
+        message,
+        status,
+        problem,
+        url,
+        destination);
   }
 
   /** A failure may quote a remote system, which must not add lines or reorder the text. */

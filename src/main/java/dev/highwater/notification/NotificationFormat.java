@@ -33,6 +33,7 @@ public enum NotificationFormat {
         .put("tenant", notification.tenant())
         .put("source", notification.source())
         .put("sink", notification.sink())
+        .put("destination", notification.destination())
         .put("message", notification.message())
         .put("status", notification.status())
         .put("problem", notification.problem())

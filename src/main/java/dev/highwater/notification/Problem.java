@@ -19,6 +19,7 @@ import org.springframework.util.StringUtils;
  * as JSON, so their names must not change.
  *
  * @param kind text, because a newer member may know other kinds
+ * @param destination see {@link Trouble}
  */
 public record Problem(
     String id,
@@ -35,7 +36,8 @@ public record Problem(
     String summary,
     String cause,
     String action,
-    String link) {
+    String link,
+    @Nullable String destination) {
 
   static final Comparator<Problem> WORST_FIRST =
       Comparator.comparing(Problem::severity)
@@ -72,7 +74,8 @@ public record Problem(
         Notification.oneLine(diagnosis.summary()),
         Notification.oneLine(Diagnosis.sentence(diagnosis.cause())),
         Notification.oneLine(diagnosis.action()),
-        Objects.requireNonNullElse(diagnosis.link(), usualLink));
+        Objects.requireNonNullElse(diagnosis.link(), usualLink),
+        trouble.destination());
   }
 
   /** Combines two nodes' reports of one problem, and keeps this one's texts. */
@@ -106,7 +109,43 @@ public record Problem(
         summary,
         cause,
         action,
-        link);
+        link,
+        destination);
+  }
+
+  /** Whether it is a destination's own. */
+  public boolean isOfDestination() {
+    return destination != null && source == null;
+  }
+
+  /** Whether a destination's problem stands for it. */
+  public boolean isPart() {
+    return destination != null && source != null;
+  }
+
+  /**
+   * A destination's problem as it affects some of its sinks.
+   *
+   * @param isForTenants leaves out the cause, which may come from another tenant's hook
+   */
+  public Problem narrowed(long waiting, boolean isForTenants) {
+    return new Problem(
+        id,
+        kind,
+        severity,
+        tenant,
+        source,
+        sink,
+        node,
+        since,
+        waiting,
+        true,
+        isForTenants ? null : status,
+        summary,
+        isForTenants ? "Hooks for it are stored, and wait to be delivered." : cause,
+        isForTenants ? "Only an operator of the whole node can fix this." : action,
+        link,
+        destination);
   }
 
   /**

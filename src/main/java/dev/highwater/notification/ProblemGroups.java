@@ -28,15 +28,22 @@ public final class ProblemGroups {
         .collect(Collectors.groupingBy(one -> one.tenant() + "/" + one.source() + "/" + one.sink()))
         .values()
         .forEach(this::add);
+    for (Problem part : problems) {
+      String outage = DestinationTroubles.outageIdOf(part.destination());
+      if (part.isPart() && muteKeys.containsKey(outage)) {
+        heads.put(part.id(), outage);
+      }
+    }
   }
 
   /** Other stalls and unusable sinks have causes of their own. */
   private static boolean mayShareCause(Problem problem) {
-    return switch (problem.kind()) {
-      case "stalled" -> problem.summary().endsWith(HeldSinkDetector.BEHIND_FAILING_HOOK);
-      case "sink_unusable" -> problem.summary().endsWith(RefusedSinkDetector.NOT_ALLOWED);
-      default -> KINDS.contains(problem.kind());
-    };
+    return problem.destination() == null
+        && switch (problem.kind()) {
+          case "stalled" -> problem.summary().endsWith(HeldSinkDetector.BEHIND_FAILING_HOOK);
+          case "sink_unusable" -> problem.summary().endsWith(RefusedSinkDetector.NOT_ALLOWED);
+          default -> KINDS.contains(problem.kind());
+        };
   }
 
   /** One node's loss of the database does not explain another's. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class ProblemMonitor {
   private final IdentityHashMap<TroubleDetector, List<Trouble>> found = new IdentityHashMap<>();
   private final Supplier<Moment> clock;
   private List<TroubleDetector> detectors = List.of();
+  private BiFunction<List<Trouble>, Moment, List<Trouble>> folding = (troubles, _) -> troubles;
   private @Nullable String member;
   private Map<String, Problem> listed = Map.of();
 
@@ -66,6 +68,11 @@ public final class ProblemMonitor {
     member = memberName;
   }
 
+  /** Call before the notification thread starts. */
+  public void foldInto(DestinationTroubles destinations) {
+    folding = destinations::fold;
+  }
+
   /** The result of the latest poll, which is partial if polling has stopped. */
   public ProblemReport report() {
     return uncutReport().cut();
@@ -93,7 +100,10 @@ public final class ProblemMonitor {
 
   /** How many problems of that kind the latest poll found. */
   public int count(String kind) {
-    return (int) report.problems().stream().filter(problem -> problem.kind().equals(kind)).count();
+    return (int)
+        report.problems().stream()
+            .filter(problem -> problem.kind().equals(kind) && !problem.isPart())
+            .count();
   }
 
   /**
@@ -112,6 +122,7 @@ public final class ProblemMonitor {
       }
       troubles.addAll(found.getOrDefault(detector, List.of()));
     }
+    troubles = folding.apply(troubles, now);
     list(troubles, failure != null, now.shown());
     boolean awaitsMutes = !mutes.isLoaded() && polls++ < POLLS_WITHOUT_MUTES;
     var groups = new ProblemGroups(report.problems());

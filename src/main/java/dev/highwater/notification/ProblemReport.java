@@ -36,10 +36,10 @@ public record ProblemReport(List<Problem> problems, boolean partial) {
         reports.stream().anyMatch(ProblemReport::partial));
   }
 
-  /** The worst ones that a node reports at most. */
+  /** The worst ones that a node reports at most, without those that a destination's stands for. */
   ProblemReport cut() {
-    return problems.size() > MAX_PROBLEMS
-        ? new ProblemReport(problems.subList(0, MAX_PROBLEMS), true)
-        : this;
+    List<Problem> whole = problems.stream().filter(problem -> !problem.isPart()).toList();
+    return new ProblemReport(
+        whole.stream().limit(MAX_PROBLEMS).toList(), partial || whole.size() > MAX_PROBLEMS);
   }
 }

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives chat one start and one end for a sink that is down, stalled or failing, where a program
- * gets them for each of these. An incident is a trouble like any other, so a cluster announces it
- * once, whichever members have its parts.
+ * Gives chat one start and one end for a sink or destination that is down, stalled or failing,
+ * where a program gets them for each of these. An incident is a trouble like any other, so a
+ * cluster announces it once, whichever members have its parts.
  *
  * <p>Holds one entry per incident. Confined to the notification thread.
  */
@@ -44,8 +44,8 @@ final class SinkIncidents {
     Map<String, List<Trouble>> bySink = new HashMap<>();
     Set<String> withDeadLetters = new HashSet<>();
     for (Trouble trouble : troubles) {
-      String key = TroubleKind.SINK_INCIDENT.key(trouble.source(), trouble.sink());
-      if (PARTS.contains(trouble.kind())) {
+      String key = keyOf(trouble.source(), trouble.sink(), trouble.destination());
+      if (isPart(trouble)) {
         bySink.computeIfAbsent(key, _ -> new ArrayList<>()).add(trouble);
       } else if (trouble.kind().problem().equals(TroubleKind.DEAD_LETTER.problem())) {
         withDeadLetters.add(key);
@@ -61,7 +61,8 @@ final class SinkIncidents {
           String end = endOf(parts, ends.get(key));
           if (end != null) {
             latest.put(key, end);
-            String left = withDeadLetters.contains(key) ? " The sink has dead letters." : "";
+            String owner = parts.getFirst().source() == null ? " It" : " The sink";
+            String left = withDeadLetters.contains(key) ? owner + " has dead letters." : "";
             incidents.add(describe(parts.getFirst(), end + left));
           }
         });
@@ -94,9 +95,22 @@ final class SinkIncidents {
             ? head.message()
             : listed.summary() + ". " + Diagnosis.sentence(listed.cause()),
         end,
-        "",
+        head.subject(),
         null,
-        Problem.idOf(head.asListed(), null));
+        Problem.idOf(head.asListed(), null),
+        head.destination());
+  }
+
+  /** The {@link Trouble#key} of the incident. */
+  private static String keyOf(
+      @Nullable SourceRef source, @Nullable String sink, @Nullable String destination) {
+    return destination == null
+        ? TroubleKind.SINK_INCIDENT.key(source, sink)
+        : TroubleKind.SINK_INCIDENT.key(null, null) + " " + destination;
+  }
+
+  static boolean isPart(Trouble trouble) {
+    return PARTS.contains(trouble.kind());
   }
 
   static boolean isIncident(String type) {
@@ -108,11 +122,14 @@ final class SinkIncidents {
    * does not, or the last word in the chat would be its earlier end.
    */
   static boolean covers(Notification message, TroubleTracker tracker, Moment now) {
-    if (message.tenant() == null || message.source() == null) {
+    SourceRef source =
+        message.tenant() == null || message.source() == null
+            ? null
+            : new SourceRef(message.tenant(), message.source());
+    if (source == null && message.destination() == null) {
       return false;
     }
-    var source = new SourceRef(message.tenant(), message.source());
-    String key = TroubleKind.SINK_INCIDENT.key(source, message.sink());
+    String key = keyOf(source, message.sink(), message.destination());
     return !tracker.isHeldBack(key) && covers(message.type(), tracker.ageOf(key, now));
   }
 

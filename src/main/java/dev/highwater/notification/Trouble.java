@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param endMessage announces its end, if its kind does
  * @param subject tells several of one kind and source apart; usually empty
  * @param problem the id of the problem that it announces; null for the one that its kind gives it
+ * @param destination without a source, the destination that has it; with one, the destination whose
+ *     problem stands for it
  */
 public record Trouble(
     TroubleKind kind,
@@ -24,7 +26,8 @@ public record Trouble(
     String endMessage,
     String subject,
     @Nullable Diagnosis diagnosis,
-    @Nullable String problem) {
+    @Nullable String problem,
+    @Nullable String destination) {
   private static final Pattern STATUS = Pattern.compile(DeliveryOutcome.HTTP + "([1-5]\\d\\d)\\b");
 
   public Trouble(
@@ -34,7 +37,7 @@ public record Trouble(
       String message,
       String endMessage,
       String subject) {
-    this(kind, source, sink, message, endMessage, subject, null, null);
+    this(kind, source, sink, message, endMessage, subject, null, null, null);
   }
 
   public Trouble(
@@ -54,17 +57,34 @@ public record Trouble(
   /** A trouble that is listed but not announced. */
   public static Trouble unannounced(
       TroubleKind kind, @Nullable SourceRef source, @Nullable String sink, Diagnosis diagnosis) {
-    return new Trouble(kind, source, sink, "", "", "", diagnosis, null);
+    return new Trouble(kind, source, sink, "", "", "", diagnosis, null, null);
   }
 
   /** This trouble, listed with the diagnosis; with null, not listed. */
   public Trouble listed(@Nullable Diagnosis as) {
-    return new Trouble(kind, source, sink, message, endMessage, subject, as, problem);
+    return new Trouble(kind, source, sink, message, endMessage, subject, as, problem, destination);
   }
 
   /** This trouble with a subject, which becomes part of its problem's id. */
   public Trouble about(String newSubject) {
-    return new Trouble(kind, source, sink, message, endMessage, newSubject, diagnosis, problem);
+    return new Trouble(
+        kind, source, sink, message, endMessage, newSubject, diagnosis, problem, destination);
+  }
+
+  /** A trouble of a destination as a whole. */
+  static Trouble ofDestination(
+      TroubleKind kind, String name, String message, String endMessage, Diagnosis diagnosis) {
+    return new Trouble(kind, null, null, message, endMessage, name, diagnosis, null, name);
+  }
+
+  /** This trouble of a sink, listed only to those who ask for its source or tenant. */
+  Trouble partOf(String name) {
+    return new Trouble(kind, source, sink, message, endMessage, subject, diagnosis, problem, name);
+  }
+
+  Trouble silenced() {
+    return new Trouble(
+        kind, source, sink, "", endMessage, subject, diagnosis, problem, destination);
   }
 
   /** The diagnosis's HTTP status, or else the one that its cause or the message quotes. */

@@ -86,7 +86,10 @@ public enum TroubleKind {
   RELOAD("reload", WARNING, "reload.failed", "reload.recovered"),
   /** Changed settings remove something, so they wait for the command {@code reload}. */
   HELD_RELOAD("reload_held", WARNING, "reload.held", null),
-  /** A sink's circuit breaker is open, usually because its consumer is down. */
+  /**
+   * A sink's circuit breaker is open, usually because its consumer is down; or a destination is
+   * down.
+   */
   BREAKER("sink_down", CRITICAL, "breaker.opened", "breaker.closed"),
   /** A sink has had no success for four minutes after a failure, although its breaker is closed. */
   FAILING_SINK("failing", WARNING, "sink.failing", "sink.recovered"),
@@ -163,7 +166,9 @@ public enum TroubleKind {
   UNPULLED_SINK("not_pulled", WARNING, "sink.not_pulled", "sink.pulled"),
   /** Deliveries are kept for a sink that is no longer configured. */
   REMOVED_SINK("sink_removed", WARNING, "sink.backlog_kept", "sink.backlog_released"),
-  /** An operator has paused a sink. */
+  /** Stored sinks name a destination that a node lacks, or that they may not use. */
+  MISSING_DESTINATION("destination_missing", CRITICAL, "destination.missing", "destination.found"),
+  /** An operator has paused a sink or a destination. */
   PAUSED_SINK("paused", WARNING, null, null),
   /**
    * Deliveries have been due for over a minute, although their sink is not paused, down or stalled.

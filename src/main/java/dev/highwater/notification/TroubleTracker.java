@@ -244,7 +244,8 @@ final class TroubleTracker {
                   trouble.source(),
                   trouble.sink(),
                   entry.active ? trouble.message() : trouble.endMessage())
-              .about(entry.problem, entry.active ? trouble.status() : null);
+              .about(entry.problem, entry.active ? trouble.status() : null)
+              .ofDestination(trouble.source() == null ? trouble.destination() : null);
       entry.start = notification;
       announcer.accept(notification);
     }

@@ -8,6 +8,7 @@ import dev.highwater.operator.peers.ProbeBroadcaster;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -34,9 +35,15 @@ final class BreakerProbeBroadcaster implements ProbeBroadcaster {
     this.dispatcher = dispatcher;
   }
 
-  /** Asks the other nodes to probe the sink at their next poll. */
+  /** Asks the other nodes to probe the sinks at their next poll. */
   @Override
-  public void broadcast(SourceRef source, String sink) throws StoreException {
+  public void broadcast(List<Map.Entry<SourceRef, String>> sinks) throws StoreException {
+    // Sorted, so that two requests lock their rows in the same order.
+    String[] paths =
+        sinks.stream()
+            .map(sink -> SinkPath.of(sink.getKey(), sink.getValue()))
+            .sorted()
+            .toArray(String[]::new);
     database.transaction(
         transaction -> {
           transaction.update(
@@ -44,9 +51,9 @@ final class BreakerProbeBroadcaster implements ProbeBroadcaster {
               LIFETIME.toMillis());
           return transaction.update(
               """
-          INSERT INTO hw_breaker_probe (sink, sender) VALUES (?, ?)
+          INSERT INTO hw_breaker_probe (sink, sender) SELECT unnest(?::text[]), ?
           ON CONFLICT (sink) DO UPDATE SET sender = excluded.sender, requested_at = excluded.requested_at""",
-              SinkPath.of(source, sink),
+              paths,
               sender);
         });
   }

@@ -5,6 +5,7 @@ import dev.highwater.cluster.member.MemberSession;
 import dev.highwater.cluster.rows.DeliveryTimes;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.BreakerStatus;
+import dev.highwater.dispatch.DestinationStats;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
@@ -37,6 +38,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
   private final PeerLeaseObserver peerLeases;
   private volatile Map<String, SinkBacklog> bySink = Map.of();
   private volatile Set<String> configured = Set.of();
+  private volatile Map<String, Long> byDestination = Map.of();
 
   /**
    * Stored as JSON.
@@ -44,10 +46,15 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
    * @param sinks a member's sinks that have a backlog or an open breaker, by path
    * @param delivered its counts for the sinks whose breaker is open on a peer; 1.0.0 has none
    * @param leases a mark of the latest lease at each of its pull sinks; 1.0.0 has none
+   * @param destinations how many hooks it has delivered to each; 1.2.0 has none
    */
   record Report(
-      Map<String, SinkBacklog> sinks, Map<String, Long> delivered, Map<String, Long> leases) {
+      Map<String, SinkBacklog> sinks,
+      Map<String, Long> delivered,
+      Map<String, Long> leases,
+      Map<String, Long> destinations) {
     Report {
+      destinations = Objects.requireNonNullElse(destinations, Map.of());
       leases = Objects.requireNonNullElse(leases, Map.of());
       delivered = Objects.requireNonNullElse(delivered, Map.of());
     }
@@ -66,6 +73,11 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
   @Override
   public SinkBacklog of(SinkStats sink) {
     return current().getOrDefault(SinkPath.of(sink.source(), sink.sink()), SinkBacklog.EMPTY);
+  }
+
+  @Override
+  public long deliveredTo(String destination) {
+    return byDestination.getOrDefault(destination, 0L);
   }
 
   @Override
@@ -108,6 +120,7 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
     Map<String, SinkBacklog> sums = new HashMap<>(unowned);
     Map<Integer, Map<String, Long>> delivered = new HashMap<>();
     Map<Integer, Map<String, Long>> leases = new HashMap<>();
+    Map<String, Long> destinations = new HashMap<>();
     reports
         .exchange(self, localReport())
         .forEach(
@@ -116,12 +129,16 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
                 delivered.put(member, report.delivered());
                 leases.put(member, report.leases());
                 report
+                    .destinations()
+                    .forEach((name, count) -> destinations.merge(name, count, Long::sum));
+                report
                     .sinks()
                     .forEach((path, backlog) -> sums.merge(path, backlog, SinkBacklog::plus));
               }
             });
     configured = paths;
     bySink = sums;
+    byDestination = destinations;
     idleBreakers.update(delivered);
     peerLeases.update(leases);
   }
@@ -140,7 +157,12 @@ final class ClusterSinkBacklogs implements RemoteSinkBacklogs {
                     entry -> SinkPath.of(entry.getKey().source(), entry.getKey().sink()),
                     entry -> entry.getValue().withShortReason().earlierBy(lead))),
         idleBreakers.deliveredTo(openOnPeers()),
-        peerLeases.latestLeases(MAX_REPORTED_SINKS));
+        peerLeases.latestLeases(MAX_REPORTED_SINKS),
+        stats.sinks().stream()
+            .map(SinkStats::destination)
+            .filter(Objects::nonNull)
+            .distinct()
+            .collect(Collectors.toMap(DestinationStats::name, DestinationStats::delivered)));
   }
 
   private Set<String> openOnPeers() {

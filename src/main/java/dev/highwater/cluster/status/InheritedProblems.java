@@ -106,6 +106,8 @@ final class InheritedProblems {
     ProblemReport problems = report == null ? null : report.problems();
     return problems == null
         ? List.of()
-        : problems.problems().stream().filter(problem -> problem.source() != null).toList();
+        : problems.problems().stream()
+            .filter(problem -> problem.source() != null || problem.isOfDestination())
+            .toList();
   }
 }

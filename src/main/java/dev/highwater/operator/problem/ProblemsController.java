@@ -2,7 +2,11 @@ package dev.highwater.operator.problem;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.highwater.config.SettingValueParser;
+import dev.highwater.dispatch.DestinationService;
+import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.hook.ClusterClock;
+import dev.highwater.hook.Tenants;
+import dev.highwater.notification.DestinationTroubles;
 import dev.highwater.notification.Problem;
 import dev.highwater.notification.ProblemGroups;
 import dev.highwater.notification.ProblemMonitor;
@@ -11,8 +15,11 @@ import dev.highwater.notification.ProblemReport;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.peers.PeerSettings;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +28,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -44,9 +53,18 @@ final class ProblemsController {
   private final ProblemMutes mutes;
   private final PeerSettings cluster;
   private final InstantSource clock;
+  private final DestinationService destinations;
+  private final RemoteSinkBacklogs remote;
 
   ProblemsController(
-      ProblemMonitor monitor, ProblemMutes mutes, PeerSettings cluster, ClusterClock clock) {
+      ProblemMonitor monitor,
+      ProblemMutes mutes,
+      PeerSettings cluster,
+      ClusterClock clock,
+      DestinationService destinations,
+      RemoteSinkBacklogs remote) {
+    this.destinations = destinations;
+    this.remote = remote;
     this.monitor = monitor;
     this.mutes = mutes;
     this.cluster = cluster;
@@ -62,6 +80,7 @@ final class ProblemsController {
    * @param tenant the tenant concerned
    * @param source the source concerned
    * @param sink the sink concerned
+   * @param destination the destination concerned, if it is not one sink's problem
    * @param node with wal: dual, the member concerned
    * @param since when it began, or when a running node first saw it
    * @param count how many requests, deliveries or other things are affected
@@ -81,6 +100,7 @@ final class ProblemsController {
       @Nullable String tenant,
       @Nullable String source,
       @Nullable String sink,
+      @Nullable String destination,
       @Nullable String node,
       Instant since,
       @Nullable Long count,
@@ -99,6 +119,7 @@ final class ProblemsController {
           problem.tenant(),
           problem.source(),
           problem.sink(),
+          problem.isOfDestination() ? problem.destination() : null,
           problem.node(),
           problem.since(),
           problem.count(),
@@ -121,30 +142,56 @@ final class ProblemsController {
   @OpenApiName("Problems.List")
   record ListView(List<ProblemView> items, boolean partial) {}
 
-  /** Lists the current problems of all nodes, each with its cause and the action that helps. */
+  /**
+   * Lists the current problems of all nodes, each with its cause and the action that helps. A
+   * destination's problem stands for those of its sinks, which only a filter by tenant or source
+   * lists.
+   */
   @OpenApiName("listProblems")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ListView list(
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
       @RequestParam(required = false) @Nullable Boolean muted) {
+    Tenants tenants = AuthenticatedCaller.currentTenants().narrowedTo(tenant);
     // A filter must also find what the limit on a node's problems would cut off.
-    ProblemReport all =
-        cluster.problemsWith(
-            tenant == null && source == null ? monitor.report() : monitor.uncutReport());
+    boolean isWhole = tenants.isAll() && source == null;
+    ProblemReport all = cluster.problemsWith(isWhole ? monitor.report() : monitor.uncutReport());
+    BiPredicate<@Nullable String, @Nullable String> isWanted =
+        (itsTenant, itsSource) ->
+            tenants.includes(itsTenant) && (source == null || source.equals(itsSource));
     Instant now = clock.instant();
     var groups = new ProblemGroups(all.problems());
     return new ListView(
         all.problems().stream()
-            .filter(problem -> tenant == null || tenant.equals(problem.tenant()))
-            .filter(problem -> source == null || source.equals(problem.source()))
+            .flatMap(
+                problem ->
+                    problem.isOfDestination() && !isWhole
+                        ? narrowed(problem, isWanted).stream()
+                        : Stream.of(problem)
+                            .filter(_ -> isWanted.test(problem.tenant(), problem.source())))
             .map(
                 problem ->
                     ProblemView.of(problem, groups.mutedUntil(problem.id(), mutes, now), groups))
             .filter(view -> muted == null || muted == (view.mutedUntil() != null))
             .toList(),
         all.partial());
+  }
+
+  /** A destination's problem as it affects the wanted sinks. Of a group, they have their parts. */
+  private Optional<Problem> narrowed(
+      Problem problem, BiPredicate<@Nullable String, @Nullable String> isWanted) {
+    return destinations.find(String.valueOf(problem.destination())).stream()
+        .flatMap(destination -> destination.sinks().stream())
+        .filter(
+            sink ->
+                isWanted.test(sink.source().tenant(), sink.source().name())
+                    && DestinationTroubles.affects(problem, sink))
+        .map(sink -> sink.pending() + remote.of(sink).pending())
+        .reduce(Long::sum)
+        .map(waiting -> problem.narrowed(waiting, !AuthenticatedCaller.currentTenants().isAll()));
   }
 
   /**
@@ -163,6 +210,7 @@ final class ProblemsController {
   @OpenApiName("muteProblem")
   @PutMapping("/{id}/mute")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   ProblemView mute(@PathVariable String id, @RequestBody MuteRequest request)
       throws StoreException {
     String text = Objects.requireNonNullElse(request.duration(), "");
@@ -173,8 +221,7 @@ final class ProblemsController {
     if (time == null || time.toSeconds() < 1 || time.compareTo(MAX_MUTE) > 0) {
       throw ApiException.invalid("for must be a duration from 1s to 30d, such as 1h.");
     }
-    Problem problem =
-        find(id).or(() -> monitor.findEnded(id)).orElseThrow(ProblemsController::noSuchProblem);
+    Problem problem = findRecent(id).orElseThrow(ProblemsController::noSuchProblem);
     Instant now = clock.instant();
     Instant until = now.plus(time).truncatedTo(ChronoUnit.MILLIS);
     if (!mutes.mute(problem.muteKey(), until, now)) {
@@ -189,10 +236,12 @@ final class ProblemsController {
   @OpenApiName("unmuteProblem")
   @DeleteMapping("/{id}/mute")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.FILTERED)
   @ResponseStatus(HttpStatus.NO_CONTENT)
   void unmute(@PathVariable String id) throws StoreException {
+    boolean mayBeOwn = AuthenticatedCaller.currentTenants().isAll() || findRecent(id).isPresent();
     // A peer may have muted it a moment ago, so this node's copy does not decide.
-    if (!(Problem.isId(id) && unmuteBoth(id)) && find(id).isEmpty()) {
+    if (!(mayBeOwn && Problem.isId(id) && unmuteBoth(id)) && find(id).isEmpty()) {
       throw noSuchProblem();
     }
   }
@@ -207,7 +256,16 @@ final class ProblemsController {
   }
 
   private Optional<Problem> find(String id) {
-    return all().stream().filter(problem -> problem.id().equals(id)).findAny();
+    return all().stream().filter(problem -> problem.id().equals(id) && isOwn(problem)).findAny();
+  }
+
+  private Optional<Problem> findRecent(String id) {
+    return find(id).or(() -> monitor.findEnded(id).filter(ProblemsController::isOwn));
+  }
+
+  /** A mute holds for everybody, so a limited caller gets none for what tenants share. */
+  private static boolean isOwn(Problem problem) {
+    return AuthenticatedCaller.currentTenants().includes(problem.tenant());
   }
 
   private static ApiException noSuchProblem() {

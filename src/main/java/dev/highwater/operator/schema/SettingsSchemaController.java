@@ -6,10 +6,12 @@ import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
 import dev.highwater.operator.security.TenantRule;
+import dev.highwater.source.DestinationDefinition;
 import dev.highwater.source.sample.SampleEventTypes;
 import dev.highwater.source.schema.SourceDescription;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.MediaType;
@@ -25,9 +27,12 @@ final class SettingsSchemaController {
    * What the source form shows.
    *
    * @param eventTypes examples for each provider whose hooks state their type
+   * @param settingsOfSink those that a sink keeps if it names a destination
    */
   record SourceForm(
-      @JsonUnwrapped SourceDescription description, Map<String, List<String>> eventTypes) {}
+      @JsonUnwrapped SourceDescription description,
+      Map<String, List<String>> eventTypes,
+      Set<String> settingsOfSink) {}
 
   /** Returns the JSON Schema of the settings file, for editors. */
   @OpenApiName("getSettingsSchema")
@@ -47,6 +52,7 @@ final class SettingsSchemaController {
   @RequiresRole(Role.VIEWER)
   @ForTenants(TenantRule.OPEN)
   Object form() {
-    return new SourceForm(SourceDescription.INSTANCE, SampleEventTypes.BY_PROVIDER);
+    return new SourceForm(
+        SourceDescription.INSTANCE, SampleEventTypes.BY_PROVIDER, DestinationDefinition.OF_SINK);
   }
 }

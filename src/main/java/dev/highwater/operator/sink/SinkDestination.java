@@ -3,6 +3,7 @@ package dev.highwater.operator.sink;
 import static dev.highwater.config.SettingDescription.uniform;
 
 import dev.highwater.hook.SourceRef;
+import dev.highwater.operator.security.AuthenticatedCaller;
 import dev.highwater.redaction.RequestSecrets;
 import dev.highwater.source.SinkDefinition;
 import java.util.ArrayList;
@@ -28,39 +29,51 @@ public final class SinkDestination {
 
   private SinkDestination() {}
 
+  /**
+   * For the caller of this request, who if limited may not learn a shared destination's address.
+   */
+  static @Nullable String shown(SourceRef source, SinkDefinition sink) {
+    return sink.destination() == null || AuthenticatedCaller.currentTenants().isAll()
+        ? of(source, sink)
+        : null;
+  }
+
   /** Returns null for a sink without a destination, such as the log. */
   public static @Nullable String of(SourceRef source, SinkDefinition sink) {
+    return sink.type().equals("pull")
+        ? "from /pull/%s/%s/%s on the public port"
+            .formatted(source.tenant(), source.name(), sink.name())
+        : of(sink.settings());
+  }
+
+  static @Nullable String of(Map<String, String> settings) {
     List<String> parts = new ArrayList<>();
-    String url = setting(sink, "url");
+    String url = setting(settings, "url");
     Matcher parsed = URL.matcher(url == null ? "" : url.strip());
     if (parsed.matches()) {
       boolean isPublic =
-          "false".equalsIgnoreCase(setting(sink, "secret-url"))
+          "false".equalsIgnoreCase(setting(settings, "secret-url"))
               && !RequestSecrets.hasCatchUrl(parsed.group());
       String rest = isPublic ? parsed.group(3).split("#", -1)[0] : RequestSecrets.HIDDEN;
       parts.add(parsed.group(1) + parsed.group(2) + (parsed.group(3).isEmpty() ? "" : "/" + rest));
     }
     for (String name : NAMES) {
-      String value = setting(sink, name);
+      String value = setting(settings, name);
       if (value != null && !value.isBlank()) {
         parts.add(name.replace('-', ' ') + " " + value);
       }
     }
-    String queue = setting(sink, "queue-url");
+    String queue = setting(settings, "queue-url");
     if (queue != null && queue.matches("[^?#]*/[\\w.-]+")) {
       parts.add("queue " + queue.substring(queue.lastIndexOf('/') + 1));
     }
-    if (sink.type().equals("pull")) {
-      parts.add(
-          "from /pull/%s/%s/%s on the public port"
-              .formatted(source.tenant(), source.name(), sink.name()));
-    }
+
     return parts.isEmpty() ? null : String.join(", ", parts);
   }
 
   /** Of a list, its first entry. */
-  private static @Nullable String setting(SinkDefinition sink, String name) {
-    for (Map.Entry<String, String> entry : sink.settings().entrySet()) {
+  private static @Nullable String setting(Map<String, String> settings, String name) {
+    for (Map.Entry<String, String> entry : settings.entrySet()) {
       if (uniform(entry.getKey().replace("[0]", "")).equals(uniform(name))) {
         return entry.getValue();
       }

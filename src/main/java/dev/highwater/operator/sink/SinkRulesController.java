@@ -4,8 +4,10 @@ import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.source.SourceDirectory;
@@ -30,6 +32,7 @@ final class SinkRulesController {
    * A sink's settings in words. The texts are for people and may change.
    *
    * @param destination of a URL, only the origin unless the sink has secret-url: false
+   * @param destinationName the shared destination that it names
    * @param filter the conditions that a hook must all meet
    * @param transform absent if hooks are sent as received
    */
@@ -38,6 +41,7 @@ final class SinkRulesController {
       String name,
       String type,
       @Nullable String destination,
+      @Nullable String destinationName,
       List<String> filter,
       String ordering,
       String retry,
@@ -48,7 +52,8 @@ final class SinkRulesController {
       return new RulesView(
           sink.name(),
           sink.type(),
-          SinkDestination.of(source.ref(), sink),
+          SinkDestination.shown(source.ref(), sink),
+          sink.destination(),
           sink.common().filter().stream()
               .map(rule -> SinkRules.filter(rule, source.events(), source.secretLocations()))
               .toList(),
@@ -67,6 +72,7 @@ final class SinkRulesController {
   @OpenApiName("listSinkRules")
   @GetMapping("/api/v1/tenants/{tenant}/sources/{source}/sinks")
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.NAMED)
   RulesList list(@PathVariable String tenant, @PathVariable String source) {
     SourceRef ref = TenantAndSourceNameParser.parse(tenant, source);
     Source found = sources.find(ref);

@@ -1,6 +1,7 @@
 package dev.highwater.operator.sink;
 
 import dev.highwater.dispatch.BreakerStatus;
+import dev.highwater.dispatch.DestinationStats;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkBacklog;
@@ -8,6 +9,7 @@ import dev.highwater.dispatch.SinkPauseService;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.ClusterClock;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.hook.Tenants;
 import dev.highwater.notification.ProblemMonitor;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.operator.http.ApiPage;
@@ -16,8 +18,11 @@ import dev.highwater.operator.http.OpenApiName;
 import dev.highwater.operator.http.TenantAndSourceNameParser;
 import dev.highwater.operator.peers.PeerSettings;
 import dev.highwater.operator.peers.ProbeBroadcaster;
+import dev.highwater.operator.security.AuthenticatedCaller;
+import dev.highwater.operator.security.ForTenants;
 import dev.highwater.operator.security.RequiresRole;
 import dev.highwater.operator.security.Role;
+import dev.highwater.operator.security.TenantRule;
 import dev.highwater.queue.ClockHistory;
 import dev.highwater.queue.WriteQueueStatusReader;
 import dev.highwater.source.SinkDefinition;
@@ -104,7 +109,12 @@ final class SinksController {
     }
   }
 
-  private static @Nullable Instant timeOf(OptionalLong stamp, ClockHistory history) {
+  private static @Nullable String destinationOf(SinkStats sink) {
+    DestinationStats destination = sink.destination();
+    return destination == null ? null : destination.name();
+  }
+
+  static @Nullable Instant timeOf(OptionalLong stamp, ClockHistory history) {
     return stamp.isPresent() ? history.instantOf(stamp.getAsLong()) : null;
   }
 
@@ -124,7 +134,8 @@ final class SinksController {
    *
    * @param type absent once the sink is removed
    * @param destination where it sends, in words that may change
-   * @param paused whether an operator paused it
+   * @param destinationName the shared destination that it names
+   * @param paused whether an operator paused it, and not only its destination
    * @param pending pending deliveries, including those in flight
    * @param pendingBytes the body bytes of pending deliveries
    * @param inFlight attempts in progress
@@ -142,6 +153,7 @@ final class SinksController {
       String name,
       @Nullable String type,
       @Nullable String destination,
+      @Nullable String destinationName,
       boolean paused,
       BreakerView breaker,
       long pending,
@@ -166,8 +178,9 @@ final class SinksController {
           stats.source().name(),
           stats.sink(),
           sink == null ? null : sink.type(),
-          sink == null ? null : SinkDestination.of(stats.source(), sink),
-          stats.isPaused(),
+          sink == null ? null : SinkDestination.shown(stats.source(), sink),
+          destinationOf(stats),
+          stats.isPausedItself(),
           BreakerView.of(backlog.breaker(), history),
           backlog.pending(),
           backlog.pendingBytes(),
@@ -193,9 +206,9 @@ final class SinksController {
     return SinkBacklog.of(stats).earlierBy(queue.leadMillis()).plus(remoteBacklogs.of(stats));
   }
 
-  private Set<String> sinksWithProblems() {
+  private Set<String> sinksWithProblems(boolean withParts) {
     return peers.problemsWith(problems.uncutReport()).problems().stream()
-        .filter(problem -> problem.sink() != null)
+        .filter(problem -> problem.sink() != null && (withParts || !problem.isPart()))
         .map(problem -> problem.tenant() + "/" + problem.source() + "/" + problem.sink())
         .collect(Collectors.toSet());
   }
@@ -215,24 +228,36 @@ final class SinksController {
   /**
    * Lists sinks by tenant and source. With {@code troubled=true}, lists only sinks that are paused,
    * have an open or half-open breaker, are over a minute behind, or have dead letters or another
-   * problem.
+   * problem. With {@code folded=true}, lists the sinks of destinations only if they have problems
+   * of their own.
    */
   @OpenApiName("listSinks")
   @GetMapping
   @RequiresRole(Role.VIEWER)
+  @ForTenants(TenantRule.FILTERED)
   ApiPage<SinkView> list(
       @RequestParam(required = false) @Nullable String tenant,
       @RequestParam(required = false) @Nullable String source,
+      @RequestParam(required = false) @Nullable String destination,
       @RequestParam(defaultValue = "false") boolean troubled,
+      @RequestParam(defaultValue = "false") boolean folded,
       @RequestParam(defaultValue = ApiPage.DEFAULT_LIMIT) int limit,
       @RequestParam(required = false) @Nullable String cursor) {
+    Tenants tenants = AuthenticatedCaller.currentTenants().narrowedTo(tenant);
     long first = ApiPage.parseCursor(cursor, 0);
     int pageSize = ApiPage.limit(limit);
-    Set<String> withProblems = troubled ? sinksWithProblems() : Set.of();
+    Set<String> withProblems = troubled || folded ? sinksWithProblems(!folded) : Set.of();
     List<SinkView> rows =
         dispatcher.stats().sinks().stream()
-            .filter(stats -> tenant == null || tenant.equals(stats.source().tenant()))
+            .filter(stats -> tenants.includes(stats.source().tenant()))
             .filter(stats -> source == null || source.equals(stats.source().name()))
+            .filter(stats -> destination == null || destination.equals(destinationOf(stats)))
+            .filter(
+                stats ->
+                    !folded
+                        || stats.destination() == null
+                        || stats.isPausedItself()
+                        || withProblems.contains(stats.source() + "/" + stats.sink()))
             .filter(stats -> !troubled || needsAttention(stats, withProblems))
             .skip(first)
             .limit(pageSize + 1L)
@@ -249,6 +274,7 @@ final class SinksController {
   @OpenApiName("pauseSinks")
   @PostMapping("/{tenant}/{source}/{sink}/pause")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   SinkView pause(
       @PathVariable String tenant, @PathVariable String source, @PathVariable String sink) {
     return viewOrThrow(
@@ -259,6 +285,7 @@ final class SinksController {
   @OpenApiName("resumeSinks")
   @PostMapping("/{tenant}/{source}/{sink}/resume")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   SinkView resume(
       @PathVariable String tenant, @PathVariable String source, @PathVariable String sink) {
     return viewOrThrow(
@@ -273,6 +300,7 @@ final class SinksController {
   @OpenApiName("tryNowSinks")
   @PostMapping("/{tenant}/{source}/{sink}/try")
   @RequiresRole(Role.OPERATOR)
+  @ForTenants(TenantRule.NAMED)
   @ResponseStatus(HttpStatus.ACCEPTED)
   SinkView tryNow(
       @PathVariable String tenant, @PathVariable String source, @PathVariable String sink) {
@@ -280,6 +308,13 @@ final class SinksController {
     SinkView view = find(ref, sink);
     if (view.paused()) {
       throw ApiException.conflict("The sink is paused; resume it first.");
+    }
+    if (dispatcher
+        .stats()
+        .find(ref, sink)
+        .filter(stats -> stats.isPaused() || stats.lacksDestination())
+        .isPresent()) {
+      throw ApiException.conflict("The sink's destination is paused or missing.");
     }
     if (dispatcher.stats().sinksOf(ref).stream()
         .anyMatch(stats -> stats.sink().equals(sink) && stats.pull().isPull())) {

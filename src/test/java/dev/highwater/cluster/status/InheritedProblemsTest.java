@@ -33,7 +33,8 @@ class InheritedProblemsTest {
     Instant start = Instant.ofEpochSecond(since);
     var severity = Problem.Severity.CRITICAL;
     return new Problem(
-        kind, kind, severity, null, source, null, null, start, 7L, false, null, "", "", "", "");
+        kind, kind, severity, null, source, null, null, start, 7L, false, null, "", "", "", "",
+        null);
   }
 
   @SuppressWarnings("NullAway") // Only the problems of the report are read.
