@@ -58,3 +58,38 @@ tests:
         eval_time: 14m
         exp_samples:
           - {labels: '{alertname="HighwaterDown",namespace="hooks"}', value: 1}
+  - name: the sinks of a destination make one alert, and other sinks their own
+    interval: 1m
+    input_series:
+      - series: highwater_dispatch_oldest_due_seconds{namespace="hooks",service="highwater-operator",instance="a",tenant="acme",source="shop",sink="out"}
+        values: 1200x30
+      - series: highwater_dispatch_dead_total{namespace="hooks",service="highwater-operator",instance="a",tenant="acme",source="shop",sink="out"}
+        values: 0+1x30
+      - series: highwater_dispatch_attempts_seconds_count{namespace="hooks",service="highwater-operator",instance="a",tenant="acme",source="shop",sink="out",result="transient"}
+        values: 0+1x30
+      - series: highwater_dispatch_destination{namespace="hooks",service="highwater-operator",instance="a",tenant="acme",source="shop",sink="out",destination="app"}
+        values: 1x30
+      - series: highwater_dispatch_oldest_due_seconds{namespace="hooks",service="highwater-operator",instance="a",tenant="globex",source="shop",sink="out"}
+        values: 1200x30
+      - series: highwater_dispatch_dead_total{namespace="hooks",service="highwater-operator",instance="a",tenant="globex",source="shop",sink="out"}
+        values: 0+1x30
+      - series: highwater_dispatch_attempts_seconds_count{namespace="hooks",service="highwater-operator",instance="a",tenant="globex",source="shop",sink="out",result="transient"}
+        values: 0+1x30
+      - series: highwater_dispatch_destination{namespace="hooks",service="highwater-operator",instance="a",tenant="globex",source="shop",sink="out",destination="app"}
+        values: 1x30
+      - series: highwater_dispatch_oldest_due_seconds{namespace="hooks",service="highwater-operator",instance="a",tenant="default",source="shop",sink="out"}
+        values: 1200x30
+      - series: highwater_dispatch_dead_total{namespace="hooks",service="highwater-operator",instance="a",tenant="default",source="shop",sink="out"}
+        values: 0+1x30
+      - series: highwater_dispatch_attempts_seconds_count{namespace="hooks",service="highwater-operator",instance="a",tenant="default",source="shop",sink="out",result="transient"}
+        values: 0+1x30
+    promql_expr_test:
+      - expr: count by (alertname, destination, tenant) (ALERTS{alertstate="firing",alertname!="HighwaterDown"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="HighwaterSinkBehind",destination="app"}', value: 1}
+          - {labels: '{alertname="HighwaterSinkBehind",tenant="default"}', value: 1}
+          - {labels: '{alertname="HighwaterSinkFails",destination="app"}', value: 1}
+          - {labels: '{alertname="HighwaterSinkFails",tenant="default"}', value: 1}
+          - {labels: '{alertname="HighwaterDeadLetters",destination="app"}', value: 1}
+          - {labels: '{alertname="HighwaterDeadLetters",tenant="default"}', value: 1}

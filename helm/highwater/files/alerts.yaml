@@ -65,12 +65,19 @@ groups:
           summary: 'The p99 response time of {{ $labels.instance }} is {{ $value | humanizeDuration }}'
           runbook: docs/alerts.md#highwaterslowanswers
       - alert: HighwaterSinkBehind
-        expr: highwater_dispatch_oldest_due_seconds{job="highwater"} > 900
+        # Here and below, the sinks of a destination make one alert.
+        expr: |-
+          (
+            highwater_dispatch_oldest_due_seconds{job="highwater"} > 900
+          ) unless on (tenant, source, sink) highwater_dispatch_destination{job="highwater"}
+          or group by (destination) (highwater_dispatch_destination{job="highwater"} and on (tenant, source, sink) (
+            highwater_dispatch_oldest_due_seconds{job="highwater"} > 900
+          ))
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: 'Sink {{ $labels.sink }} of {{ $labels.source }} is {{ $value | humanizeDuration }} behind'
+          summary: '{{ with $labels.destination }}Sinks of destination {{ . }} are behind{{ else }}Sink {{ $labels.sink }} of {{ $labels.source }} is {{ $value | humanizeDuration }} behind{{ end }}'
           runbook: docs/alerts.md#highwatersinkbehind
       - alert: HighwaterSinkStalled
         expr: highwater_problems{job="highwater",problem="stalled"} > 0
@@ -82,24 +89,37 @@ groups:
           runbook: docs/alerts.md#highwatersinkstalled
       - alert: HighwaterSinkFails
         expr: |-
-          sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result=~"transient|permanent"}[10m]))
-            > 0.5 * sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result!="skipped"}[10m]))
+          (
+            sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result=~"transient|permanent"}[10m]))
+              > 0.5 * sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result!="skipped"}[10m]))
+          ) unless on (tenant, source, sink) highwater_dispatch_destination{job="highwater"}
+          or group by (destination) (highwater_dispatch_destination{job="highwater"} and on (tenant, source, sink) (
+            sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result=~"transient|permanent"}[10m]))
+              > 0.5 * sum by (tenant, source, sink) (rate(highwater_dispatch_attempts_seconds_count{job="highwater",result!="skipped"}[10m]))
+          ))
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: 'Most delivery attempts to sink {{ $labels.sink }} of {{ $labels.source }} are failing'
+          summary: '{{ with $labels.destination }}Sinks of destination {{ . }} are failing{{ else }}Most delivery attempts to sink {{ $labels.sink }} of {{ $labels.source }} are failing{{ end }}'
           runbook: docs/alerts.md#highwatersinkfails
       - alert: HighwaterDeadLetters
         # increase() misses what a new process counted before its first scrape.
         expr: |-
-          increase(highwater_dispatch_dead_total{job="highwater"}[15m]) > 0
-            or (highwater_dispatch_dead_total{job="highwater"} > 0
-              and on (instance) process_uptime_seconds{job="highwater"} < 900)
+          (
+            increase(highwater_dispatch_dead_total{job="highwater"}[15m]) > 0
+              or (highwater_dispatch_dead_total{job="highwater"} > 0
+                and on (instance) process_uptime_seconds{job="highwater"} < 900)
+          ) unless on (tenant, source, sink) highwater_dispatch_destination{job="highwater"}
+          or group by (destination) (highwater_dispatch_destination{job="highwater"} and on (tenant, source, sink) (
+            increase(highwater_dispatch_dead_total{job="highwater"}[15m]) > 0
+              or (highwater_dispatch_dead_total{job="highwater"} > 0
+                and on (instance) process_uptime_seconds{job="highwater"} < 900)
+          ))
         labels:
           severity: warning
         annotations:
-          summary: 'Sink {{ $labels.sink }} of {{ $labels.source }} has new dead letters'
+          summary: '{{ with $labels.destination }}Sinks of destination {{ . }} have new dead letters{{ else }}Sink {{ $labels.sink }} of {{ $labels.source }} has new dead letters{{ end }}'
           runbook: docs/alerts.md#highwaterdeadletters
       - alert: HighwaterUndeliveredRemoved
         expr: |-
@@ -179,7 +199,7 @@ groups:
           runbook: docs/alerts.md#highwatermaintenancefails
       - alert: HighwaterProblemPersists
         # The problems that no other rule sees. One burst of rejections is listed for 15 minutes.
-        expr: highwater_problems{job="highwater",problem=~"rejections|flagged|source_removed|source_unusable|sink_unusable|sink_removed|jwks|replay_paused|certificate_.*|open_files|claim_gone|reload|reload_held|notification_target|traces|backup_cleanup|two_primaries|key_rotation"} > 0
+        expr: highwater_problems{job="highwater",problem=~"rejections|flagged|source_removed|source_unusable|sink_unusable|sink_removed|destination_missing|jwks|replay_paused|certificate_.*|open_files|claim_gone|reload|reload_held|notification_target|traces|backup_cleanup|two_primaries|key_rotation"} > 0
         for: 20m
         labels:
           severity: warning

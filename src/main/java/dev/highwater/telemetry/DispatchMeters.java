@@ -64,6 +64,10 @@ final class DispatchMeters implements AttemptObserver {
     }
   }
 
+  void followDestinations() {
+    sinks.values().forEach(SinkMeters::followDestination);
+  }
+
   int count() {
     return sinks.size();
   }

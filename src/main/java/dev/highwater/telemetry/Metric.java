@@ -214,6 +214,15 @@ enum Metric {
       MetricLabel.TENANT,
       MetricLabel.SOURCE,
       MetricLabel.SINK),
+  DISPATCH_DESTINATION(
+      Kind.GAUGE,
+      "dispatch.destination",
+      "",
+      "Always 1, for each sink that names a destination; join on it to group by destination",
+      MetricLabel.TENANT,
+      MetricLabel.SOURCE,
+      MetricLabel.SINK,
+      MetricLabel.DESTINATION),
   DISPATCH_SUPERSEDED(
       Kind.COUNTER,
       "dispatch.superseded",

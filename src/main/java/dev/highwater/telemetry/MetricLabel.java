@@ -5,6 +5,7 @@ enum MetricLabel {
   TENANT("tenant", "The source's tenant; empty for an unknown source"),
   SOURCE("source", "The source's name; empty for an unknown source"),
   SINK("sink", "The sink's name within its source"),
+  DESTINATION("destination", "The name of a shared destination"),
   OUTCOME(
       "outcome",
       "`accepted`, `duplicate`, `quarantined`, `handshake`, `claimed`, or the error code of the "

@@ -21,7 +21,7 @@ class ScrapeConfiguration {
   @Bean
   StreamingScrapeExtension streamingScrapeExtension(
       PrometheusRegistry registry, DispatchMeters sinks) {
-    return new StreamingScrapeExtension(registry, new IdleSeriesFilter(sinks));
+    return new StreamingScrapeExtension(registry, sinks);
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package dev.highwater.telemetry;
 
+import dev.highwater.dispatch.DestinationStats;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.sink.DeliveryOutcome;
 import io.micrometer.core.instrument.Gauge;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,9 @@ final class SinkMeters {
 
   /** Guarded by this; null after removal. */
   private @Nullable List<Meter> registered = new ArrayList<>();
+
+  private @Nullable DestinationStats destination;
+  private @Nullable Gauge destinationGauge;
 
   SinkMeters(MeterRegistry registry, SinkStats sink) {
     this.registry = registry;
@@ -69,6 +74,27 @@ final class SinkMeters {
                 .register(registry),
             Metric.DISPATCH_DEAD.counterOf(sink, SinkStats::dead).tags(tags).register(registry));
     registered.addAll(meters);
+  }
+
+  /** A sink can move to another destination, or leave one, and remain the same sink. */
+  synchronized void followDestination() {
+    DestinationStats current = stats.destination();
+    if (registered == null || Objects.equals(current, destination)) {
+      return;
+    }
+    destination = current;
+    if (destinationGauge != null) {
+      registered.remove(destinationGauge);
+      registry.remove(destinationGauge);
+    }
+    if (current != null) {
+      destinationGauge =
+          Metric.DISPATCH_DESTINATION
+              .gaugeOf(stats, _ -> 1)
+              .tags(tags.and(MetricLabel.DESTINATION.key(), current.name()))
+              .register(registry);
+      registered.add(destinationGauge);
+    }
   }
 
   /** The same for the series that only pull sinks have. */

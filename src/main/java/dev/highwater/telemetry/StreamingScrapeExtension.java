@@ -16,16 +16,19 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.export.promethe
 @EndpointWebExtension(endpoint = PrometheusScrapeEndpoint.class)
 final class StreamingScrapeExtension {
   private final PrometheusRegistry registry;
+  private final DispatchMeters sinks;
   private final IdleSeriesFilter filter;
 
-  StreamingScrapeExtension(PrometheusRegistry registry, IdleSeriesFilter filter) {
-    this.filter = filter;
+  StreamingScrapeExtension(PrometheusRegistry registry, DispatchMeters sinks) {
+    this.sinks = sinks;
+    this.filter = new IdleSeriesFilter(sinks);
     this.registry = registry;
   }
 
   @ReadOperation(producesFrom = PrometheusOutputFormat.class)
   WebEndpointResponse<ScrapeWriter.Scrape> scrape(
       PrometheusOutputFormat format, @Nullable Set<String> includedNames) {
+    sinks.followDestinations();
     var scrape =
         new ScrapeWriter.Scrape(
             format,
