@@ -37,6 +37,10 @@ final class CommandOutput {
     }
   }
 
+  boolean isJson() {
+    return json;
+  }
+
   void json(Object value) {
     if (json) {
       jsonLine(JsonMapper.shared().writeValueAsString(value));

@@ -29,6 +29,12 @@ final class DeadLettersCommand implements Runnable {
   @Option(names = "--groups", description = "List one sink's groups, with their ids for --group.")
   private boolean groups;
 
+  @Option(
+      names = "--destination",
+      paramLabel = "NAME",
+      description = "Only the sinks of this destination.")
+  private @Nullable String destination;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -37,7 +43,7 @@ final class DeadLettersCommand implements Runnable {
       printGroups();
       return;
     }
-    var all = new ApiQuery("/api/v1/dead-letters/causes");
+    var all = new ApiQuery("/api/v1/dead-letters/causes").with("destination", destination);
     JsonNode causes =
         node.get(scope == null ? all : all.with(scope.source()).with("sink", scope.sink()));
     JsonNode items = causes.path("items");

@@ -92,7 +92,8 @@ final class EraseCommand implements Callable<Integer> {
       return eraseHook(hookId);
     }
     boolean isWhole =
-        matching == null && Set.of("tenant", "source").containsAll(selection.keySet());
+        matching == null
+            && Set.of("tenant", "source", "destination").containsAll(selection.keySet());
     if (hookId != null || isWhole || !selection.containsKey("tenant")) {
       throw filter.mistake(
           "Give a SOURCE or --tenant with --matching, --event-id or another selection; or only --hook-id.");

@@ -26,7 +26,7 @@ final class HookFilterOptions extends SelectionOptions {
     } else if (argument != null) {
       setSource(argument);
     }
-    if (!selectionOfAnySinks().containsKey("tenant")) {
+    if (!selectionOfAnySinks().containsKey("tenant") && !has("--destination")) {
       throw mistake("SOURCE is missing: name it as " + SourceOrSink.FORMS + ".");
     }
   }

@@ -127,16 +127,18 @@ record JobFollower(OperatorApiClient node, CommandOutput out, boolean awaitsDeli
 
   /** The replay's sinks at which something is pending. One from the quarantine lists none. */
   private List<JsonNode> busySinksOf(JsonNode job) {
+    String destination = job.at("/selection/destination").asString(null);
     // A job for a whole tenant names only the source that it has come to.
     boolean spansSources = job.has("selection") && !job.path("selection").has("source");
     List<JsonNode> served = spansSources ? List.of() : job.path("sinks").valueStream().toList();
     var sinks =
         new ApiQuery("/api/v1/sinks")
-            .with("tenant", job.path("tenant").asString())
+            .with(
+                "tenant",
+                (destination == null ? job : job.path("selection")).path("tenant").asString(null))
+            .with("destination", destination)
             .with("source", spansSources ? null : job.path("source").asString());
-    return node.get(sinks.with("limit", "200"))
-        .path("items")
-        .valueStream()
+    return node.getAll(sinks).stream()
         .filter(sink -> served.isEmpty() || served.contains(sink.path("name")))
         .filter(sink -> sink.path("pending").asLong() > 0)
         .toList();

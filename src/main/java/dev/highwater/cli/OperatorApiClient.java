@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -95,12 +96,41 @@ final class OperatorApiClient {
     }
   }
 
+  /** Whether the caller is limited to some tenants, and so is refused what concerns the node. */
+  boolean isLimited() {
+    return getIfKnown("/api/v1/me").has("tenants");
+  }
+
+  /** Returns an empty object if the node refuses, as one of an older release may. */
+  JsonNode getIfKnown(String path) {
+    try {
+      return get(path);
+    } catch (ApiClientException e) {
+      if (e.status() == 0 || e.status() == UNAUTHORIZED) {
+        throw e;
+      }
+      return JSON.createObjectNode();
+    }
+  }
+
   JsonNode get(ApiQuery query) {
     return get(query.target());
   }
 
   JsonNode get(String path) {
     return call("GET", path, null);
+  }
+
+  /** Returns the items of all pages of a list. */
+  List<JsonNode> getAll(ApiQuery query) {
+    List<JsonNode> items = new ArrayList<>();
+    String cursor = null;
+    do {
+      JsonNode page = get(query.with("limit", 200).with("cursor", cursor));
+      page.path("items").forEach(items::add);
+      cursor = page.path("next").asString(null);
+    } while (cursor != null);
+    return items;
   }
 
   JsonNode delete(ApiQuery query) {

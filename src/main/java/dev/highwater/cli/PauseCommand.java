@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 @Command(
     name = "pause",
-    description = "Pause delivery to a sink.",
+    description = "Pause delivery to a sink or a destination.",
     footer = "%nHooks are still accepted and stored. The pause survives restarts.")
 final class PauseCommand implements Runnable {
   @Mixin private OperatorApiClient node = new OperatorApiClient();

@@ -19,14 +19,15 @@ import tools.jackson.databind.JsonNode;
 /** Lists, mutes and unmutes problems. */
 @Command(
     name = "problems",
-    description = "List what is wrong, with the cause and what helps; or mute a problem.")
+    description =
+        "List what is wrong, with the cause and what helps; or mute or dismiss a problem.")
 final class ProblemsCommand implements Runnable {
   static final String PATH = "/api/v1/problems";
 
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("mute", "unmute").iterator();
+      return List.of("mute", "unmute", "dismiss").iterator();
     }
   }
 
@@ -38,10 +39,9 @@ final class ProblemsCommand implements Runnable {
   @Parameters(
       index = "0",
       arity = "0..1",
-      paramLabel = "SOURCE|mute|unmute",
+      paramLabel = "SOURCE|mute|unmute|dismiss",
       completionCandidates = Actions.class,
-      description =
-          "List only those of " + SourceOrSink.FORMS + "; or mute or unmute the problem ID.")
+      description = "List only those of " + SourceOrSink.FORMS + "; or act on the problem ID.")
   private @Nullable String sourceOrAction;
 
   @Parameters(
@@ -67,9 +67,10 @@ final class ProblemsCommand implements Runnable {
   public void run() {
     boolean mute = "mute".equals(sourceOrAction);
     boolean unmute = "unmute".equals(sourceOrAction);
-    if ((mute || unmute) != (id != null) || (duration != null && !mute)) {
+    boolean dismiss = "dismiss".equals(sourceOrAction);
+    if ((mute || unmute || dismiss) != (id != null) || (duration != null && !mute)) {
       throw usage(
-          "Use problems [SOURCE], problems mute ID [--for DURATION] or problems unmute ID.");
+          "Use problems [SOURCE], problems mute ID [--for DURATION] or problems unmute|dismiss ID.");
     }
     if (id != null && !id.matches("\\w[\\w.-]*")) {
       throw usage("ID must be an id from the list, such as rejections.default.stripe.");
@@ -83,6 +84,13 @@ final class ProblemsCommand implements Runnable {
     } else if (unmute) {
       node.delete(PATH + "/" + id + "/mute");
       out.println("Unmuted " + id + ".");
+    } else if (dismiss) {
+      if (!"restored".equals(id)) {
+        throw usage(
+            "Only the problem restored can be dismissed. Others end with their cause, and can be muted.");
+      }
+      node.delete(PATH + "/" + id);
+      out.println("Dismissed " + id + ".");
     } else {
       JsonNode list = list(scope);
       list.path("items").forEach(out::json);
@@ -116,7 +124,10 @@ final class ProblemsCommand implements Runnable {
 
   /** A cluster dates everything by its database's clock. */
   private Instant now() {
-    JsonNode cluster = node.get("/api/v1/node").has("member") ? node.get("/api/v1/cluster") : null;
+    JsonNode cluster =
+        node.get("/api/v1/node").has("member") && !node.isLimited()
+            ? node.get("/api/v1/cluster")
+            : null;
     return cluster != null && cluster.has("time")
         ? Instant.parse(cluster.path("time").asString())
         : clock.instant();

@@ -7,13 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Starts a replay, and waits for its deliveries. */
@@ -25,21 +22,9 @@ import tools.jackson.databind.JsonNode;
           + " when the delivery became a dead letter. Otherwise they mean when the hook arrived.",
       "%nExample: replay shop --event-type 'invoice.*' --dry-run"
     })
-final class ReplayCommand implements Callable<Integer> {
+final class ReplayCommand extends SelectionJobCommand {
   /** What a replay selects without a search. Every release can run such a job. */
   private static final Set<String> PLAIN = Set.of("tenant", "source", "sink", "since", "until");
-
-  @Mixin private OperatorApiClient node = new OperatorApiClient();
-  @Mixin private CommandOutput out = new CommandOutput();
-
-  @Parameters(
-      index = "0",
-      arity = "0..1",
-      paramLabel = "SOURCE",
-      description = "What to replay, as " + SourceOrSink.FORMS + ".")
-  private @Nullable String source;
-
-  @Mixin private HookFilterOptions filter;
 
   @Option(
       names = "--kind",
@@ -59,16 +44,12 @@ final class ReplayCommand implements Callable<Integer> {
               + "filtered. Repeatable. Default: delivered and dead.")
   private List<String> was = List.of();
 
-  @Mixin private JobOptions job;
-
   ReplayCommand(Clock clock) {
-    this.filter = new HookFilterOptions(clock);
-    this.job = new JobOptions(node, out, filter);
+    super(clock);
   }
 
   @Override
-  public Integer call() {
-    filter.requireSource(source);
+  int runJob() {
     Map<String, String> selection = filter.selectionOfAnySinks();
     String kind = kindOf(selection);
     Map<String, Object> request = requestFor(selection, kind);

@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-@Command(name = "resume", description = "Resume delivery to a paused sink.")
+@Command(name = "resume", description = "Resume delivery to a paused sink or destination.")
 final class ResumeCommand implements Runnable {
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();

@@ -49,6 +49,12 @@ class SelectionOptions {
   private @Nullable String tenant;
 
   @Option(
+      names = "--destination",
+      paramLabel = "NAME",
+      description = "Only the deliveries to the sinks of this destination.")
+  private @Nullable String destination;
+
+  @Option(
       names = "--sink",
       paramLabel = "NAME",
       split = "\\s*,\\s*",
@@ -140,7 +146,9 @@ class SelectionOptions {
     String hint = hintForNoMatch();
     if (source != null && source.isUnknownTo(node)) {
       out.note("There is no source " + source + ". If it was deleted, search by TEXT or --header.");
-    } else if (since != null && times.convert(since).isAfter(currentTimeOf(node))) {
+    } else if (since != null
+        && !node.isLimited()
+        && times.convert(since).isAfter(currentTimeOf(node))) {
       out.note(
           "--since is in the future: it is "
               + times.convert(since)
@@ -208,6 +216,9 @@ class SelectionOptions {
     if (sinks.isEmpty() && has("--sink")) {
       throw mistake("--sink must not be empty.");
     }
+    if (destination != null && destination.isBlank()) {
+      throw mistake("--destination must not be empty.");
+    }
     sinks.forEach(sink -> source = sink.narrow(source));
     if (tenant != null && source != null) {
       throw mistake("--tenant selects all its sources. For one, write TENANT/SOURCE instead.");
@@ -233,6 +244,7 @@ class SelectionOptions {
     put.accept("since", since == null ? null : convert("--since", since, times::convert));
     put.accept("until", until == null ? null : convert("--until", until, times::end));
     put.accept("sink", sinks.size() == 1 ? sinks.getFirst().name() : null);
+    put.accept("destination", destination);
     put.accept("group", group);
     return selection;
   }

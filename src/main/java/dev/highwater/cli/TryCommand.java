@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 /** Probes a sink now. */
 @Command(
     name = "try",
-    description = "Attempt one of a sink's waiting deliveries now.",
+    description = "Attempt a waiting delivery of a sink or a destination now.",
     footer = "%nA failure uses no attempt. After a success the other deliveries follow.")
 final class TryCommand implements Runnable {
   @Mixin private OperatorApiClient node = new OperatorApiClient();
@@ -25,6 +25,8 @@ final class TryCommand implements Runnable {
                 + (isOpen
                     ? " The next one tests the consumer, so send a hook or start a replay."
                     : "")
-            : "Trying one delivery; `status` shows the result.");
+            : "Trying one delivery"
+                + (before.has("sinks") ? " of each sink" : "")
+                + "; `status` shows the result.");
   }
 }

@@ -509,7 +509,7 @@ class CliRunnerTest extends FakeNodeFixture {
   @ParameterizedTest
   @CsvSource({
     "listen --ev, --event-type",
-    "problems '', mute unmute",
+    "problems '', mute unmute dismiss",
     "search --state '', pending delivered dead discarded superseded filtered",
     "export --progress re, retrying"
   })
