@@ -34,6 +34,15 @@ export const me = () => person;
 /** Whether somebody may do what needs that role. What may not be done is not offered. */
 export const may = (role) => (ranks[person.role] ?? 0) >= ranks[role];
 
+/** Whether the caller has only some tenants, and so is refused what concerns the whole node. */
+export const isLimited = () => 'tenants' in person;
+
+/** The tenant of a source that is named without one. */
+export function usualTenant() {
+  const { tenants = ['default'] } = /** @type {{ tenants?: string[] }} */ (person);
+  return tenants.includes('default') ? 'default' : tenants[0];
+}
+
 /** Finds out who is asking; again after each change of the token. */
 export async function introduce() {
   person = await get('me');

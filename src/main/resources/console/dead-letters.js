@@ -1,15 +1,18 @@
 // The tab of dead letters under Hooks: for each sink their causes, and below them the list.
 
-import { get, path, post } from './api.js';
+import { get, isLimited, path, post } from './api.js';
 import { previewAndStart } from './bulk-action.js';
+import { foldedSinks, listDestinations } from './destinations.js';
 import { field, say, valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
 import { failureGroups } from './failure-groups.js';
 import { count, number, shortId, time } from './format.js';
+import { filteredPage, sinkName } from './names.js';
 import { every, look } from './node.js';
-import { refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
+import { destinationField, refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
 import { hookTabs } from './hook-tabs.js';
 import { button, card, empty, head, pages, state, table } from './parts.js';
+import { problemsOf } from './problems.js';
 import { visible } from './visible.js';
 
 /**
@@ -24,7 +27,7 @@ import { visible } from './visible.js';
 const MAX_OPEN = 3;
 
 /** @param {SinkRef} ref */
-const nameOf = ({ tenant, source, sink }) => `${tenant === 'default' ? '' : `${tenant}/`}${source}/${sink}`;
+const nameOf = ({ tenant, source, sink }) => sinkName({ tenant, source, name: sink });
 
 /**
  * @param {string} role
@@ -37,9 +40,9 @@ const slim = (role, label) => ({ role, tone: 'slim', key: label, label });
  * @param {{ query: URLSearchParams, signal: AbortSignal }} route
  */
 export async function deadLetters(view, { query, signal }) {
-  const names = await sourceNames(signal).catch(() => []);
   const filter = Object.fromEntries(query);
-  const scope = { ...refOf(filter.source), sink: filter.sink?.trim() };
+  const [names, destinations] = await Promise.all([sourceNames(signal).catch(() => []), destinationField(filter.destination, signal)]);
+  const scope = { ...refOf(filter.source), sink: filter.sink?.trim(), destination: filter.destination };
   // A card's buttons act on all of its sink's dead letters, so a narrower search shows none.
   const sinks = filter.cause || filter.period ? undefined : sinkCards(scope, signal, refresh);
   const list = pages({
@@ -57,18 +60,18 @@ export async function deadLetters(view, { query, signal }) {
   swap(
     view,
     head('Hooks', 'Dead letters are deliveries that failed permanently or ran out of retries. Replay or discard them here.'),
-    h('div', { class: 'inspector-bar' }, hookTabs({ source: filter.source ?? '', sink: filter.sink ?? '', progress: 'dead' }, signal).node),
+    h('div', { class: 'inspector-bar' }, hookTabs({ source: filter.source ?? '', sink: filter.sink ?? '', destination: filter.destination ?? '', progress: 'dead' }, signal).node),
     sinks?.node,
-    card('By delivery', h('div', {}, searchForm(filter, names), list.node)),
+    card('By delivery', h('div', {}, searchForm(filter, names, destinations), list.node)),
   );
   await Promise.all([sinks?.refresh(), list.reload()]);
   every(5000, signal, refresh);
 }
 
 /**
- * A card for each sink that has dead letters. Cards stay in place, so that their groups are not read again.
+ * A card for each sink or destination that has dead letters. Cards stay in place, so that their groups are not read again.
  *
- * @param {Partial<SinkRef>} scope
+ * @param {Partial<SinkRef> & { destination?: string }} scope
  * @param {AbortSignal} signal
  * @param {Refresh} refreshPage
  */
@@ -81,8 +84,11 @@ function sinkCards(scope, signal, refreshPage) {
   let causesFor = '';
 
   async function find() {
-    /** @type {{ items: { tenant: string, source: string, name: string, deadLetters: number }[], next?: string }} */
-    const page = await get('sinks', { tenant: scope.tenant, source: scope.source, troubled: true, limit: 200 }, signal);
+    const query = { tenant: scope.tenant, source: scope.source, destination: scope.destination, troubled: true, limit: 200 };
+    const page = await (scope.sink ? get('sinks', query, signal) : foldedSinks(query, signal));
+    if (scope.destination && !scope.source && !scope.sink && !isLimited()) {
+      page.items.unshift(...(await listDestinations(signal)).filter(({ name }) => name === scope.destination));
+    }
     /** @type {DeadSink[]} */
     const current = page.items
       .filter(({ name, deadLetters: letters }) => letters > 0 && (!scope.sink || name === scope.sink))
@@ -95,7 +101,9 @@ function sinkCards(scope, signal, refreshPage) {
     }
     const found = new Map(current.map((sink) => [nameOf(sink), sink]));
     const listed = new Set(found.keys());
-    for (const cause of causes.filter((one) => !listed.has(nameOf(one)))) {
+    // A sink without a row may also be one that a destination stands for. Its own problem names a removed one.
+    const isFolded = page.next || current.some(({ source }) => !source);
+    for (const cause of causes.filter((one) => !listed.has(nameOf(one)) && (!isFolded || problemsOf(one).some(({ kind }) => kind === 'dead_letters')))) {
       found.set(nameOf(cause), { ...cause, isRemoved: true, count: cause.count + (found.get(nameOf(cause))?.count ?? 0) });
     }
     return found;
@@ -141,7 +149,11 @@ function sinkCard({ tenant, source, sink, isRemoved }, isOpen, pageSignal, refre
   const total = h('span', { class: 'soft small' });
   const body = h('div', {});
   const open = () => swap(body, failureGroups({ ...ref, state: 'dead' }, signal, refresh));
-  if (isOpen) {
+  const selection = source ? ref : { destination: sink };
+  if (!source) {
+    const page = filteredPage('dead-letters', selection);
+    swap(body, location.hash !== page && h('div', { class: 'pad' }, h('a', { class: 'button slim', href: page }, 'Show its sinks')));
+  } else if (isOpen) {
     open();
   } else {
     swap(body, h('div', { class: 'pad' }, button('Show causes', open, slim('viewer', `Show the causes of ${name}`))));
@@ -153,8 +165,8 @@ function sinkCard({ tenant, source, sink, isRemoved }, isOpen, pageSignal, refre
     name,
     body,
     total,
-    button('Replay all', () => previewAndStart({ action: 'replay', kind: 'dead-letters', tenant, source, sinks: [sink] }, subject), replayOptions),
-    button('Discard all', () => previewAndStart({ action: 'discard', selection: ref }, subject), discardOptions),
+    button('Replay all', () => previewAndStart({ action: 'replay', kind: 'dead-letters', ...(source ? { tenant, source, sinks: [sink] } : { selection }) }, subject), replayOptions),
+    button('Discard all', () => previewAndStart({ action: 'discard', selection }, subject), discardOptions),
   );
   return {
     node,
@@ -173,8 +185,9 @@ function sinkCard({ tenant, source, sink, isRemoved }, isOpen, pageSignal, refre
 /**
  * @param {Record<string, string>} filter
  * @param {string[]} names the sources to offer
+ * @param {HTMLElement | false} destinations
  */
-function searchForm(filter, names) {
+function searchForm(filter, names, destinations) {
   const plain = { hint: undefined, options: undefined };
   /** @type {HTMLElement} */
   const form = h(
@@ -190,6 +203,7 @@ function searchForm(filter, names) {
     },
     sourceField(filter.source, names),
     field({ ...plain, name: 'sink', label: 'Sink', value: filter.sink, placeholder: 'Any' }),
+    destinations,
     filter.cause && field({ ...plain, name: 'cause', label: 'Cause', value: filter.cause }),
     field({
       ...plain,

@@ -1,6 +1,7 @@
 // The source and period by which lists are filtered.
 
-import { get } from './api.js';
+import { get, usualTenant } from './api.js';
+import { listDestinations } from './destinations.js';
 import { field } from './dialog.js';
 import { h } from './dom.js';
 import { withoutDefaultTenant } from './names.js';
@@ -40,7 +41,7 @@ export function refOf(text) {
   const parts = (text ?? '').trim().split('/');
   return parts.length > 1
     ? { tenant: parts[0], source: parts[1] }
-    : { tenant: parts[0] ? 'default' : undefined, source: parts[0] || undefined };
+    : { tenant: parts[0] ? usualTenant() : undefined, source: parts[0] || undefined };
 }
 
 /**
@@ -57,3 +58,14 @@ export const sourceField = (value, names) => [
   filterField({ name: 'source', label: 'Source', value: value && withoutDefaultTenant(value), list: 'sources', placeholder: 'Any' }),
   h('datalist', { id: 'sources' }, names.map((name) => h('option', { value: name }))),
 ];
+
+/**
+ * The choice of a destination, where there are any.
+ * @param {string | undefined} value
+ * @param {AbortSignal} signal
+ */
+export async function destinationField(value, signal) {
+  const found = await listDestinations(signal).catch(() => []);
+  const names = [...new Set([...found.map(({ name }) => name), value || []].flat())];
+  return names.length > 0 && filterField({ name: 'destination', label: 'Destination', value, options: [['', 'Any'], ...names.map((name) => [name, name])] });
+}

@@ -88,7 +88,7 @@ export function actionButtons(criteria, isFiltered) {
  * @param {Criteria} criteria
  */
 async function erase({ q, ...rest }) {
-  const isNarrow = Object.entries(rest).some(([name, value]) => value && !['tenant', 'source'].includes(name));
+  const isNarrow = Object.entries(rest).some(([name, value]) => value && !['tenant', 'source', 'destination'].includes(name));
   const required = Boolean(q) || !isNarrow;
   const need = required ? `Required${q ? '' : ', unless you first narrow the search, such as by time or event type'}.` : 'Leave it empty to erase all of these hooks.';
   const wish = await ask({

@@ -33,8 +33,10 @@ export function addressOf(filter, id, page = 'hooks') {
  * Dead letters are grouped by cause, which a search for hooks cannot narrow.
  * @param {Filter} filter
  */
-const tabAddress = ({ progress, source = '', sink = '', ...search }) =>
-  progress === 'dead' && !Object.values(search).some(Boolean) ? addressOf({ source, sink }, undefined, 'dead-letters') : addressOf({ source, sink, ...search, progress });
+const tabAddress = ({ progress, source = '', sink = '', destination = '', ...search }) =>
+  progress === 'dead' && !Object.values(search).some(Boolean)
+    ? addressOf({ source, sink, destination }, undefined, 'dead-letters')
+    : addressOf({ source, sink, destination, ...search, progress });
 
 /**
  * @param {Filter} filter a link may still name a `state`, which then has a tab of its own

@@ -1,10 +1,10 @@
 // The frame, and which page is in it.
 
-import { introduce, isSignedIn, may, me, signOut, Silent, takeTokenFromLink } from './api.js';
+import { introduce, isLimited, isSignedIn, may, me, signOut, Silent, takeTokenFromLink } from './api.js';
 import { messages } from './dialog.js';
 import { h, swap } from './dom.js';
 import { span } from './format.js';
-import { counter, navigation, setTitle } from './navigation.js';
+import { counter, navigation, NODE_PAGES, setTitle } from './navigation.js';
 import { begin, look, node, watch } from './node.js';
 import { audit } from './page-audit.js';
 import { cluster } from './page-cluster.js';
@@ -145,6 +145,9 @@ async function show(focus) {
   try {
     if (!found) {
       throw new Error('Page not found.');
+    }
+    if (isLimited() && NODE_PAGES.includes(first)) {
+      throw new Error('This page concerns the whole node, and your access is limited to some tenants.');
     }
     if (!may(found.role)) {
       throw new Error(`This page requires the role ${found.role}; yours is ${me().role}.`);

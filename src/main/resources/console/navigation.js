@@ -1,6 +1,6 @@
 // The links to the pages, with the counts of problems, and the title of the browser's tab.
 
-import { get, path } from './api.js';
+import { get, isLimited, path } from './api.js';
 import { h } from './dom.js';
 import { compact, count } from './format.js';
 import { icon } from './icons.js';
@@ -10,6 +10,9 @@ import { isComplete, isCurrent, openProblems, toneOf } from './problems.js';
 /** @import { Problem } from './problems.js' */
 
 const PAGES = ['', 'hooks', 'replays', 'rejections', 'quarantine', 'sources', 'sinks', 'limits', 'settings', 'cluster', 'engine', 'audit'];
+
+/** The pages that concern the whole node. */
+export const NODE_PAGES = ['settings', 'cluster', 'engine', 'audit'];
 
 /** @param {string} list */
 const hasItems = async (list) => (await get(list, { limit: 1 }, undefined)).items.length > 0;
@@ -42,7 +45,7 @@ const USE_CHECK_MILLIS = 30_000;
 const COUNTED = {
   '': () => true,
   sources: ({ source, sink }) => source && !sink,
-  sinks: ({ sink }) => sink,
+  sinks: ({ sink, destination }) => sink ?? destination,
 };
 
 let pageLabel = '';
@@ -84,7 +87,7 @@ export function navigation(labelOf) {
   const links = PAGES.map((page) =>
     h(
       'a',
-      { href: `#/${page}`, 'data-page': page, class: page in IS_USED && 'unused', hidden: page === 'cluster' },
+      { href: `#/${page}`, 'data-page': page, class: page in IS_USED && 'unused', hidden: NODE_PAGES.includes(page) },
       icon(page || 'overview'),
       labelOf(page),
       page in COUNTED && counter(page),
@@ -105,7 +108,9 @@ export function navigation(labelOf) {
   }
 
   watch(new AbortController().signal, () => {
-    nav.querySelector('[data-page=cluster]').hidden = !isCluster();
+    for (const page of NODE_PAGES) {
+      nav.querySelector(`[data-page=${page}]`).hidden = isLimited() || (page === 'cluster' && !isCluster());
+    }
     setTitle(pageLabel);
     if (isCurrent() && !document.hidden && Date.now() - checkedAt > USE_CHECK_MILLIS) {
       void revealUsed();

@@ -1,7 +1,7 @@
 // What every page knows of the node: its version and its problems. Asked for every few
 // seconds while somebody looks, and once a minute for the title of a tab in the background.
 
-import { get } from './api.js';
+import { get, isLimited, request } from './api.js';
 
 const EVERY = 3000;
 const EVERY_UNSEEN = 60_000;
@@ -44,9 +44,12 @@ let clock = { measuredAt: 0, lead: 0 };
 /** The time by the clock that dates hooks, from which the browser's can be far off. */
 export const nodeNow = () => Date.now() + clock.lead;
 
+/** A caller who may not ask the queue gets the time to the second. */
+const readClock = async (signal) => (isLimited() ? (await request('GET', 'me', { signal })).headers.get('Date') : (await get('queue', {}, signal)).time);
+
 async function measureClock(signal) {
   if (Math.abs(Date.now() - clock.measuredAt) >= EVERY_UNSEEN) {
-    const { time } = await get('queue', {}, signal).catch(() => ({}));
+    const time = await readClock(signal).catch(() => null);
     if (time) {
       clock = { measuredAt: Date.now(), lead: Date.parse(time) - Date.now() };
     }

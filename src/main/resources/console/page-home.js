@@ -1,11 +1,12 @@
 // The overview: what is wrong first, then what was received and delivered, then the latest hooks.
 
-import { get, may } from './api.js';
+import { get, isLimited, may, path, usualTenant } from './api.js';
 import { activity } from './activity.js';
+import { foldedSinks } from './destinations.js';
 import { h, swap } from './dom.js';
 import { number } from './format.js';
 import { hookLinks, rowsOf } from './hook-list.js';
-import { filteredPage, sinkName, sinkPage, sourcePage } from './names.js';
+import { filteredPage, sinkName, sinkPage, sourcePage, subjectOf } from './names.js';
 import { listen } from './live-events.js';
 import { every, hookPath, publicAddress, watch } from './node.js';
 import { refOf, sourceNames } from './hook-filters.js';
@@ -36,7 +37,7 @@ export async function overview(view, { query, signal }, maxProblems = MAX_PROBLE
   const content = h('div', {});
   let welcomes = false;
   function heading() {
-    const first = { tone: 'water', title: 'Set up your first source', text: 'This node has no sources yet, so it answers every hook with 404.' };
+    const first = { tone: 'water', title: 'Set up your first source', text: `${isLimited() ? 'There are no sources yet, so the node' : 'This node has no sources yet, so it'} answers every hook with 404.` };
     return welcomes && isCurrent() && openProblems().length === 0 ? first : verdict();
   }
   const listed = () => allProblems().filter(({ mutedUntil }, i) => !mutedUntil || i < maxProblems);
@@ -120,7 +121,7 @@ async function traffic(place, query, signal) {
 
   async function refreshFigures() {
     const [chosen, filter] = [source + range, { ...refOf(source), range }];
-    const page = await get('sinks', { ...refOf(source), limit: 200 }, signal).catch((error) => error);
+    const page = await foldedSinks({ ...refOf(source), limit: 200 }, signal).catch((error) => error);
     const waiting = await backlogOf(page, filter, signal).catch(() => undefined);
     if (chosen === source + range) {
       sinks = page;
@@ -175,11 +176,13 @@ async function backlogOf(page, filter, signal) {
   if (page instanceof Error) {
     return undefined;
   }
-  const deadLetters = page.items.reduce((sum, sink) => sum + sink.deadLetters, 0);
+  // A destination's row includes its sinks.
+  const rows = page.items.filter(({ destinationName }) => !page.items.some(({ source, name }) => !source && name === destinationName));
+  const deadLetters = rows.reduce((sum, sink) => sum + sink.deadLetters, 0);
   if (!page.next) {
-    return { pending: page.items.reduce((sum, sink) => sum + sink.pending, 0), deadLetters };
+    return { pending: rows.reduce((sum, sink) => sum + sink.pending, 0), deadLetters };
   }
-  const pending = filter.source ? undefined : (await get('history', {}, signal)).samples.at(-1)?.backlog;
+  const pending = filter.source || isLimited() ? undefined : (await get('history', {}, signal)).samples.at(-1)?.backlog;
   return pending === undefined ? undefined : { pending, deadLetters };
 }
 
@@ -189,13 +192,11 @@ function sinkTable(sinks) {
     return empty('No sinks. Hooks are stored but not delivered.');
   }
   /** @param {Sink} sink */
-  const subject = ({ tenant, source, name }) => ({ tenant, source, sink: name });
-  /** @param {Sink} sink */
-  const troubled = (sink) => Math.sign(problemsOf(subject(sink)).length);
+  const troubled = (sink) => Math.sign(problemsOf(subjectOf(sink)).length);
   /** @type {{ label: string, kind?: string, cell: (sink: Sink) => unknown }[]} */
   const columns = [
     { label: 'Sink', cell: (sink) => h('a', { href: sinkPage(sink), 'data-key': sinkName(sink) }, sinkName(sink)) },
-    { label: 'State', cell: (sink) => badges(subject(sink)) },
+    { label: 'State', cell: (sink) => badges(subjectOf(sink)) },
     { label: 'Pending', kind: 'num', cell: (sink) => number(sink.pending) },
   ];
   const sorted = sinks.toSorted((one, other) => troubled(other) - troubled(one) || other.pending - one.pending);
@@ -212,11 +213,11 @@ async function latestHooks(filter, signal) {
     return empty('No hooks yet. Send a test from the page of ', h('a', { href: sourcePage(filter.tenant, filter.source) }, filter.source), '.');
   }
   /** @type {{ items: { name: string, settings: { type?: string }, usualUrlClosed: boolean }[] }} */
-  const { items } = await get('tenants/default/sources', { limit: 200 }, signal);
+  const { items } = await get(path('tenants', usualTenant(), 'sources'), { limit: 200 }, signal);
   const open = items.find(({ settings, usualUrlClosed }) => settings.type === 'none' && !usualUrlClosed);
   if (!open) {
     return empty('No hooks yet. Point a sender at the address of a ', h('a', { href: '#/sources' }, 'source'), ', or send a test from its page.');
   }
-  const command = `curl -d '{"hello":"world"}' -H 'Content-Type: application/json' ${publicAddress()}${hookPath('default', open.name, open.settings)}`;
+  const command = `curl -d '{"hello":"world"}' -H 'Content-Type: application/json' ${publicAddress()}${hookPath(usualTenant(), open.name, open.settings)}`;
   return empty(h('p', {}, 'No hooks yet. Send one, and it appears here:'), h('pre', { class: 'text', tabindex: '0' }, command), copy(command, 'The command'));
 }

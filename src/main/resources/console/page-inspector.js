@@ -4,7 +4,7 @@ import { get } from './api.js';
 import { valuesOf } from './dialog.js';
 import { h, swap } from './dom.js';
 import { showHook } from './hook-detail.js';
-import { filterField, refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
+import { destinationField, filterField, refOf, sinceOf, sourceField, sourceNames } from './hook-filters.js';
 import { hookList } from './hook-list.js';
 import { isHookId, modeOf, progressIn } from './hook-search.js';
 import { actionButtons, exportButton } from './hook-search-actions.js';
@@ -37,8 +37,9 @@ const moment = (local) => (local && Date.parse(local) ? new Date(local).toISOStr
 /**
  * @param {Filter} filter
  * @param {string[]} names of sources
+ * @param {HTMLElement | false} destinations
  */
-function searchForm(filter, names) {
+function searchForm(filter, names, destinations) {
   const range = h(
     'div',
     { class: 'fields', hidden: filter.period !== 'own' },
@@ -76,6 +77,7 @@ function searchForm(filter, names) {
       }),
       sourceField(filter.source, names),
       filterField({ name: 'sink', label: 'Sink', value: filter.sink, placeholder: 'Any', autocapitalize: 'none' }),
+      destinations,
       filterField({ name: 'period', label: 'Received', value: filter.period, options: PERIODS }),
       filterField({ name: 'header', label: 'Header', value: filter.header, placeholder: 'Name: value' }),
       h('button', { class: 'button first', type: 'submit' }, 'Search'),
@@ -142,7 +144,7 @@ export async function inspector(view, { id, query, signal }) {
     }
     return;
   }
-  const names = await sourceNames(signal).catch(() => []);
+  const [names, destinations] = await Promise.all([sourceNames(signal).catch(() => []), destinationField(filter.destination, signal)]);
   if (signal.aborted) {
     return;
   }
@@ -155,6 +157,7 @@ export async function inspector(view, { id, query, signal }) {
   const criteria = () => ({
     ...refOf(filter.source),
     sink: filter.sink?.trim(),
+    destination: filter.destination,
     group: filter.group,
     state: filter.state,
     progress: filter.progress,
@@ -195,7 +198,7 @@ export async function inspector(view, { id, query, signal }) {
     'div',
     { class: 'inspector' },
     head('Hooks', `Stored hooks, newest first.${filter.q ? '' : ' The list updates automatically.'}`),
-    h('div', { class: 'inspector-tools' }, searchForm(filter, names), group, extent, kept, h('div', { class: 'inspector-bar' }, tabs.node, actions)),
+    h('div', { class: 'inspector-tools' }, searchForm(filter, names, destinations), group, extent, kept, h('div', { class: 'inspector-bar' }, tabs.node, actions)),
     panes,
   );
   let selection = new AbortController();

@@ -89,6 +89,7 @@ function diagnosis(found) {
       ['How many', found.count ? (amountOf(found) ?? number(found.count)) : undefined],
       ['Source', source && link(sourcePage(tenant, source), tenant === 'default' ? source : `${tenant}/${source}`)],
       ['Sink', source && name && link(sinkPage({ tenant, source, name }), sinkName({ tenant, source, name }))],
+      ['Destination', found.destination && link(sinkPage({ name: found.destination }), found.destination)],
       ['Traffic', source && link(filteredPage('', { tenant, source }), 'Last 24 hours')],
       ['Node', found.node],
       ['Muted until', found.mutedUntil && time(found.mutedUntil)],

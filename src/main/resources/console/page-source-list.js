@@ -1,13 +1,13 @@
 // The sources by tenant, with their problems, traffic and addresses.
 
-import { get, may, path } from './api.js';
+import { get, may, path, usualTenant } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { compact, span } from './format.js';
 import { filteredPage, sourcePage } from './names.js';
 import { hookPath, nodeNow, publicAddress, setPublicAddress } from './node.js';
 import { button, card, copy, empty, head, pages, table } from './parts.js';
-import { liveBadges } from './problems.js';
+import { destinationsIn, liveBadges } from './problems.js';
 import { ask } from './question.js';
 
 /** @typedef {{ tenant: string, name: string, usualUrlClosed?: boolean, settings: { type?: string, sinks?: { name: string }[] } }} Source */
@@ -23,7 +23,7 @@ const TENANTS_AT_ONCE = 10;
 export async function sources(view, { signal }) {
   /** @type {{ name: string }[]} */
   const tenants = await get('tenants', undefined, signal);
-  const names = tenants.length > 0 ? tenants.map(({ name }) => name) : ['default'];
+  const names = tenants.length > 0 ? tenants.map(({ name }) => name) : [usualTenant()];
   const cards = h('div', {});
   const more = h('div', {});
   let shown = 0;
@@ -108,7 +108,7 @@ const columns = (signal) => [
       type !== name && h('p', { class: 'soft small' }, type?.trim().toLowerCase() === 'none' ? 'No verification' : type),
     ],
   },
-  { label: 'State', cell: ({ tenant, name }) => liveBadges({ tenant, source: name }, signal) },
+  { label: 'State', cell: ({ tenant, name, settings }) => liveBadges({ tenant, source: name, destination: destinationsIn(settings) }, signal) },
   { label: 'Hooks in 24 h', kind: 'num', cell: ({ volume }) => volume },
   { label: 'Last event', kind: 'fixed', cell: ({ last }) => last },
   { label: 'Sinks', kind: 'extra', cell: ({ settings }) => (settings.sinks ?? []).map(({ name }) => name).join(', ') || 'No sinks' },

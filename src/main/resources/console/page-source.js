@@ -10,7 +10,7 @@ import { hookPath, publicAddress } from './node.js';
 import { back, button, card, copy, head, putOnClipboard, state } from './parts.js';
 import { pathMisses } from './path-misses.js';
 import { problemList } from './problem-list.js';
-import { liveBadges, problemsOf } from './problems.js';
+import { destinationsIn, liveBadges, problemsOf } from './problems.js';
 import { recovery } from './recovery.js';
 import { egressNotice } from './source-egress.js';
 import { backlogIn, deadLettersNext, sourceForm } from './source-form.js';
@@ -33,6 +33,7 @@ export async function source(view, values) {
   const seenTypes = canEdit && (await seenEventTypes({ tenant, source: name }, signal));
   const secrets = await secretsOf({ tenant, source: name }, signal).catch(() => []);
   const egress = await egressNotice({ tenant, name, signal });
+  const subject = { tenant, source: name, destination: destinationsIn(found.settings) };
 
   swap(
     view,
@@ -46,12 +47,12 @@ export async function source(view, values) {
           : found.settings.type?.trim().toLowerCase() === 'none'
             ? `No verification: anyone who knows ${found.usualUrlClosed ? 'a catch URL' : 'the address'} can send hooks.`
             : `Verifies every request with the ${found.settings.type} scheme.`,
-      liveBadges({ tenant, source: name }, signal),
+      liveBadges(subject, signal),
       canEdit && button('Copy as YAML', () => copyYaml(tenant, name)),
       canEdit && button('Delete', () => deleteSource(tenant, name, tag), { tone: 'danger' }),
     ),
     egress,
-    problemList(() => problemsOf({ tenant, source: name }), signal),
+    problemList(() => problemsOf(subject), signal),
     !found.usualUrlClosed && card(
       'Address',
       h(

@@ -1,6 +1,6 @@
 // The buttons of a problem: those that fix it, and muting. Each is offered only to a role that may use it.
 
-import { get, may, path, put, remove } from './api.js';
+import { get, isLimited, may, path, put, remove } from './api.js';
 import { say } from './dialog.js';
 import { h, swap } from './dom.js';
 import { filteredPage, sourcePage } from './names.js';
@@ -28,11 +28,19 @@ export async function refreshProblems() {
 const link = (text, href, problem) =>
   h('a', { class: 'button slim', href, 'aria-label': `${text}: ${problem.summary}` }, text);
 
+/** @param {Problem} problem a destination's is not for one of its tenants to act on */
+const isShared = (problem) => isLimited() && !problem.source;
+
 /** @param {Problem} problem */
 export function fixButtons(problem) {
-  const { tenant = '', source = '', sink: name = '' } = problem;
+  const { tenant = '', source = '', sink: name = problem.destination ?? '' } = problem;
   const sink = { tenant, source, name };
+  if (isShared(problem)) {
+    return pageLink(problem);
+  }
   switch (problem.kind) {
+    case 'restored':
+      return operatorButton('Dismiss', `Dismiss: ${problem.summary}`, () => remove(path('problems', problem.id)).then(refreshProblems));
     case 'rejections':
       return [
         secretLink(problem),
@@ -94,6 +102,9 @@ function secretLink(problem) {
 
 /** @param {Problem} problem */
 export function muteButton(problem) {
+  if (isShared(problem)) {
+    return null;
+  }
   const urls = [problem.id, ...(problem.includes ?? [])].map((id) => path('problems', id, 'mute'));
   async function mute() {
     const sure = await ask({

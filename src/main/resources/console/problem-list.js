@@ -118,6 +118,7 @@ function row(first, page) {
   const verbs = first.kind === 'dead_letters' ? 'Replay or discard' : 'Replay or give up';
   const text = may('operator') && first.kind !== 'sink_down' ? verbs : 'See failures';
   const disclosure =
+    first.source &&
     GROUPS[first.kind] &&
     h('button', { class: 'button slim', type: 'button', 'aria-expanded': 'false', 'aria-label': `${text}: ${first.summary}`, onclick: toggle }, text);
   const node = h(

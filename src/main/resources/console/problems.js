@@ -14,6 +14,7 @@ import { isCluster, node, watch } from './node.js';
  * @property {string} [tenant]
  * @property {string} [source]
  * @property {string} [sink]
+ * @property {string} [destination] without a source, the problem is the destination's
  * @property {string} [node]
  * @property {string} since
  * @property {number} [count]
@@ -27,6 +28,7 @@ import { isCluster, node, watch } from './node.js';
  * @property {string[]} [includes] the ids of the problems that the console shows as parts of this one
  */
 
+/** @typedef {{ tenant?: string, source?: string, sink?: string, destination?: string | string[] }} Subject */
 /** @typedef {{ tone: string, title: string, text: string }} Verdict */
 
 /**
@@ -55,6 +57,7 @@ const KINDS = {
   source_removed: ['Source removed', 'request'],
   sink_removed: ['Sink removed', 'delivery waits', 'deliveries wait'],
   sink_unusable: ['Unusable'],
+  destination_missing: ['Destination missing', 'delivery waits', 'deliveries wait'],
   sink_down: ['Down', 'delivery waits', 'deliveries wait'],
 };
 
@@ -98,17 +101,38 @@ const shortened = (problem) => ({
   node: isCluster() ? problem.node : undefined,
 });
 
+/** @type {{ of: unknown, problems: Problem[] }} every row of a long list asks for it */
+let latest = { of: null, problems: [] };
+
 /** The latest list: critical problems first, muted ones last. */
-export const allProblems = () => joinParts(response()?.items ?? []).map(shortened).toSorted((one, other) => rank(one) - rank(other));
+export function allProblems() {
+  if (latest.of !== response()) {
+    latest = { of: response(), problems: joinParts(response()?.items ?? []).map(shortened).toSorted((one, other) => rank(one) - rank(other)) };
+  }
+  return latest.problems;
+}
 
 export const openProblems = () => allProblems().filter(({ mutedUntil }) => !mutedUntil);
 
 /**
- * The problems of a sink, or of a source and all its sinks.
- * @param {{ tenant: string, source: string, sink?: string }} subject
+ * The problems of a sink, or of a source and all its sinks, with those of their destinations; or of a destination alone.
+ * @param {Subject} subject
  */
-export const problemsOf = ({ tenant, source, sink }) =>
-  allProblems().filter((one) => one.tenant === tenant && one.source === source && (!sink || one.sink === sink));
+export const problemsOf = ({ tenant, source, sink, destination }) =>
+  allProblems().filter((one) => {
+    if (one.source) {
+      return one.tenant === tenant && one.source === source && (!sink || one.sink === sink);
+    }
+    // The dead letters of a destination need not be this sink's.
+    return one.destination && [destination].flat().includes(one.destination) && !(source && one.kind.startsWith('dead_letters'));
+  });
+
+/**
+ * The destinations that a source's settings name.
+ * @param {{ sinks?: unknown }} settings
+ * @returns {string[]}
+ */
+export const destinationsIn = ({ sinks }) => (Array.isArray(sinks) ? sinks.flatMap((sink) => sink?.destination ?? []) : []);
 
 /** @param {Problem} problem */
 export const toneOf = (problem) => ['bad', 'warn', 'muted'][rank(problem)];
@@ -158,7 +182,7 @@ export function verdict() {
 
 /**
  * Links to the problems of a source or sink, one for each kind and sink.
- * @param {{ tenant: string, source: string, sink?: string }} subject
+ * @param {Subject} subject
  */
 export function badges(subject) {
   if (!isCurrent()) {
@@ -168,7 +192,7 @@ export function badges(subject) {
     h(
       'a',
       { class: `badge ${toneOf(problem)}`, href: problemPage(problem), title: problem.summary, 'data-key': `badge-${problem.id}` },
-      problem.sink && !subject.sink && `${problem.sink}: `,
+      subject.source && (problem.sink ? !subject.sink && `${problem.sink}: ` : problem.destination && `${problem.destination}: `),
       labelOf(problem),
       problem.mutedUntil && ' (muted)',
     ),
@@ -179,7 +203,7 @@ export function badges(subject) {
 
 /**
  * Badges that follow the list until the signal aborts.
- * @param {{ tenant: string, source: string, sink?: string }} subject
+ * @param {Subject} subject
  * @param {AbortSignal} signal
  */
 export function liveBadges(subject, signal) {

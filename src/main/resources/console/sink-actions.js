@@ -1,4 +1,4 @@
-// The buttons that pause, resume and probe a sink.
+// The buttons that pause, resume and probe a sink or a destination.
 
 import { get, path, post } from './api.js';
 import { say } from './dialog.js';
@@ -14,7 +14,7 @@ const PROBE_POLL_MILLIS = 1000;
 const PROBE_POLLS = 60;
 
 /** @param {SinkRef} sink @param {string} action */
-const send = ({ tenant, source, name }, action) => post(`sinks/${path(tenant, source, name)}/${action}`);
+const send = ({ tenant, source, name }, action) => post(source ? path('sinks', tenant, source, name, action) : path('destinations', name, action));
 
 /**
  * A small button for operators. Buttons with the same key pass the focus on when one replaces the other.
@@ -33,7 +33,7 @@ export function pauseButton(sink, refresh) {
   async function pause() {
     const sure = await ask({
       title: `Pause ${name}?`,
-      text: 'Hooks are still accepted and stay queued until you resume the sink, even across restarts. Attempts in flight will finish.',
+      text: `Hooks are still accepted and stay queued until you resume the ${sink.source ? 'sink' : 'destination'}, even across restarts. Attempts in flight will finish.`,
       action: 'Pause',
       act: () => send(sink, 'pause'),
     });
@@ -81,7 +81,7 @@ async function sayOutcome(sink, before) {
   for (let polls = 0; polls < PROBE_POLLS; polls++) {
     await new Promise((resolve) => setTimeout(resolve, PROBE_POLL_MILLIS));
     /** @type {{ items: SinkState[] }} */
-    const { items } = await get('sinks', { tenant: sink.tenant, source: sink.source, limit: 200 });
+    const { items } = await (sink.source ? get('sinks', { tenant: sink.tenant, source: sink.source, limit: 200 }) : get('destinations'));
     const now = items.find((one) => one.name === sink.name);
     if (!now) {
       break;

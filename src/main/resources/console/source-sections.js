@@ -1,6 +1,7 @@
 // The two parts of the source form: who sends, and where the hooks go.
 
 import { get } from './api.js';
+import { listDestinations } from './destinations.js';
 import { h, swap } from './dom.js';
 import { eventTypesField, withOwnExamples } from './event-types.js';
 import { publicAddress } from './node.js';
@@ -29,16 +30,24 @@ import { Draft } from './source-draft.js';
  * @property {Setting[]} settings
  * @property {Setting[]} sinkSettings
  * @property {Setting[]} sinkTypes
+ * @property {string[]} settingsOfSink those that a sink keeps if it names a destination
+ * @property {{ name: string, type?: string }[]} destinations
  * @property {Record<string, string[] | undefined>} eventTypes examples for each provider whose hooks state their type
  */
 
 const PRIVATE_HOST = /^\w+:\/\/(127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\]|([\w-]+|[\w.-]+\.(internal|local|svc))[:/])/i;
 
+/** Marks a destination among the types of sink. */
+const SHARED = 'destination ';
+
 /** @type {WeakMap<Draft, Map<string, Draft[]>>} what was entered for the other types of a sink */
 const fieldsByType = new WeakMap();
 
 /** @type {(signal: AbortSignal) => Promise<Description>} */
-export const loadDescription = (signal) => get('source-form', undefined, signal);
+export async function loadDescription(signal) {
+  const [description, destinations] = await Promise.all([get('source-form', undefined, signal), listDestinations(signal)]);
+  return { ...description, destinations };
+}
 
 /**
  * What to do at the provider.
@@ -144,9 +153,11 @@ function sinkEntry(form, description, source, sink, eventTypes) {
   const title = `Sink ${sinks.children.indexOf(sink) + 1}`;
   const type = description.sinkTypes.find(({ name }) => name === sink.field('type').keyword);
   const isGitHub = source.field('type').keyword === 'github';
-  const [name, typeSetting, ...common] = description.sinkSettings.map((setting) =>
+  const [name, typeSetting, destinationSetting, ...all] = description.sinkSettings.map((setting) =>
     setting.name === 'filter' && !isGitHub ? withOwnExamples(setting, eventTypes?.[0]) : setting,
   );
+  const isShared = sink.field('destination').isSet;
+  const common = all.filter((setting) => !isShared || description.settingsOfSink.includes(setting.name));
   const settings = [name, ...offeredSettings(description, source, sink, type?.fields ?? []), ...common];
   const box = fieldset(
     form,
@@ -154,12 +165,12 @@ function sinkEntry(form, description, source, sink, eventTypes) {
     sink,
     eventTypesField(form, sink, eventTypes),
     grid(
-      labelled(form, { ...typeSetting, help: type?.help }, sink.field('type'), sinkTypeSelect(form, description, sink)),
+      labelled(form, { ...typeSetting, help: isShared ? 'The destination has the address, credentials, retries and limits.' : type?.help }, sink.field('type'), sinkTypeSelect(form, description, sink)),
       mainFields(form, settings, sink),
     ),
     h('p', { class: 'hint', role: 'status' }),
     foldedFields(form, 'More sink options', settings, sink),
-    otherSettingsNote([typeSetting, ...settings], sink),
+    otherSettingsNote([typeSetting, destinationSetting, ...settings], sink),
     sinks.children.length > 1 && removeButton(form, title, sinks, sink),
   );
   box.classList.add('entry');
@@ -179,15 +190,23 @@ function noteEgress(sink, box) {
 }
 
 /** @type {(form: Form, description: Description, sink: Draft) => HTMLElement} */
-function sinkTypeSelect(form, { sinkTypes, sinkSettings }, sink) {
+function sinkTypeSelect(form, { sinkTypes, sinkSettings, settingsOfSink, destinations }, sink) {
   const type = sink.field('type');
+  const destination = sink.field('destination');
+  const current = () => (destination.isSet ? SHARED + destination.text : type.keyword);
   const options = sinkTypes.map(({ name, title }) => [name, name === 'kafka' ? `${title} (configuration file only)` : title]);
-  const control = select(options, type.keyword, (name) => {
+  options.push(...destinations.filter((one) => one.type).map(({ name }) => [SHARED + name, name, 'Destinations']));
+  const control = select(options, current(), (name) => {
+    const isShared = name.startsWith(SHARED);
     const common = sinkSettings.map((setting) => sink.field(setting.name));
     const entered = fieldsByType.get(sink) ?? new Map();
-    fieldsByType.set(sink, entered.set(type.keyword, sink.children.filter((child) => !common.includes(child))));
+    fieldsByType.set(sink, entered.set(current(), sink.children.filter((child) => !common.includes(child))));
     sink.children = [...common, ...(entered.get(name) ?? [])];
-    type.value = name;
+    for (const setting of sinkSettings.filter((one) => !['name', 'type', 'destination', ...settingsOfSink].includes(one.name))) {
+      sink.field(setting.name).disabled = isShared;
+    }
+    type.value = isShared ? undefined : name;
+    destination.value = isShared ? name.slice(SHARED.length) : undefined;
     form.redraw(type.id);
   });
   // The addresses that a Kafka cluster advertises cannot be checked against the egress policy.

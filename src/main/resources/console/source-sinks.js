@@ -10,7 +10,7 @@ import { liveBadges, redraw } from './problems.js';
 import { visible } from './visible.js';
 
 /**
- * @typedef {{ name: string, type: string, destination?: string, filter: string[], ordering: string,
+ * @typedef {{ name: string, type: string, destination?: string, destinationName?: string, filter: string[], ordering: string,
  *   retry: string, transform?: string, rateLimit?: string }} Rules
  * @typedef {{ tenant: string, source: string }} SourceRef
  */
@@ -37,17 +37,22 @@ const filterText = (conditions) =>
  * @param {AbortSignal} signal
  */
 function sinkPart(ref, rules, signal) {
-  const { name, type, destination } = rules;
+  const { name, type, destination, destinationName } = rules;
   const last = h('span', {}, 'Loading…');
   const title = h('h3', {}, h('a', { href: sinkPage({ ...ref, name }) }, name));
   const node = h(
     'div',
     { class: 'source-sink' },
-    h('div', { class: 'row' }, title, liveBadges({ ...ref, sink: name }, signal)),
+    h('div', { class: 'row' }, title, liveBadges({ ...ref, sink: name, destination: destinationName }, signal)),
     h(
       'dl',
       {},
-      fact('Destination', [type !== 'http' && `${type} `, destination && h('span', { class: 'mono' }, visible(destination))]),
+      fact(
+        'Destination',
+        destinationName
+          ? h('a', { href: sinkPage({ name: destinationName }) }, destinationName)
+          : [type !== 'http' && `${type} `, destination && h('span', { class: 'mono' }, visible(destination))],
+      ),
       fact('Filter', filterText(rules.filter)),
       fact('Order', visible(rules.ordering)),
       fact('Retries', rules.retry),
