@@ -228,7 +228,7 @@ class DestinationsTest {
 
         String id = a.send(tenant + "/shop", "{}", "stripe-signature", sent);
 
-        String renewed = consumer.awaitDelivery(id).headers().get("stripe-signature");
+        String renewed = consumer.awaitDelivery(id).headers().getOrDefault("stripe-signature", "");
         assertThat(renewed)
             .isNotEqualTo(sent)
             .isEqualTo(stripeSignature(secret, Long.parseLong(renewed.split("[=,]", -1)[1])));

@@ -107,7 +107,8 @@ public final class BreakerUpdater {
   }
 
   private static void endOutage(DeliveryLane lane) {
-    if (lane.destination() instanceof DestinationLaneQueue destination) {
+    DestinationLaneQueue destination = lane.destination();
+    if (destination != null) {
       destination.outage().end();
     }
   }

@@ -397,7 +397,8 @@ public final class DeliveryLane implements OrderedLane {
   }
 
   public void attemptStarted(DueDelivery row) {
-    if (bucket() instanceof LaneRateLimiter bucket) {
+    LaneRateLimiter bucket = bucket();
+    if (bucket != null) {
       bucket.started(row);
     }
   }
@@ -520,7 +521,8 @@ public final class DeliveryLane implements OrderedLane {
     DueDelivery row = firstReady();
     rows.take(row);
     rows.countSlot(row, 1);
-    if (bucket() instanceof LaneRateLimiter bucket) {
+    LaneRateLimiter bucket = bucket();
+    if (bucket != null) {
       bucket.taken(row);
     }
     return row;
@@ -536,14 +538,16 @@ public final class DeliveryLane implements OrderedLane {
 
   /** Frees the rate limit's token if this unattempted row held one. */
   public void notStarted(DueDelivery row) {
-    if (bucket() instanceof LaneRateLimiter bucket) {
+    LaneRateLimiter bucket = bucket();
+    if (bucket != null) {
       bucket.returned(row);
     }
   }
 
   /** Frees the token of an attempt that gave the consumer nothing. */
   public void sentNothing(long attemptNanos) {
-    if (bucket() instanceof LaneRateLimiter bucket) {
+    LaneRateLimiter bucket = bucket();
+    if (bucket != null) {
       bucket.sentNothing(attemptNanos);
     }
   }

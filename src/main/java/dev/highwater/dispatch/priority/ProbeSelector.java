@@ -90,10 +90,8 @@ final class ProbeSelector {
     if (breaker.isHolding()) {
       newHooks.scan(lane, 0, now);
     }
-    SharedOutage outage =
-        needsTurn && lane.destination() instanceof DestinationLaneQueue shared
-            ? shared.outage()
-            : null;
+    DestinationLaneQueue shared = lane.destination();
+    SharedOutage outage = needsTurn && shared != null ? shared.outage() : null;
     if ((outage != null && !outage.hasTurn(lane.id(), now))
         || (needsTurn && !acquireTurn(lane, sink, now))) {
       retryAfter(plan, TURN_POLL, now);

@@ -92,7 +92,8 @@ final class AttemptConcurrencyLimiter {
 
   /** How many attempts this node may run for the lane; 0 without a sink. */
   int capOf(DeliveryLane lane) {
-    if (lane.destination() instanceof DestinationLaneQueue shared) {
+    DestinationLaneQueue shared = lane.destination();
+    if (shared != null) {
       return shared.cap();
     }
     SinkInstance sink = lane.sinkInstance();
@@ -108,7 +109,8 @@ final class AttemptConcurrencyLimiter {
   }
 
   private AdaptiveConcurrencyLimit limitOf(DeliveryLane lane, SinkInstance sink) {
-    if (lane.destination() instanceof DestinationLaneQueue shared) {
+    DestinationLaneQueue shared = lane.destination();
+    if (shared != null) {
       return shared.concurrency();
     }
     AdaptiveConcurrencyLimit limit = lane.concurrency();
@@ -176,7 +178,8 @@ final class AttemptConcurrencyLimiter {
     rows++;
     lane.tenant().usage().addAttempts(1);
     sink.addAttempts(1);
-    if (lane.destination() instanceof DestinationLaneQueue shared) {
+    DestinationLaneQueue shared = lane.destination();
+    if (shared != null) {
       shared.acquire(row, nanoTime.getAsLong());
     }
     memory.acquire(row);
@@ -187,7 +190,8 @@ final class AttemptConcurrencyLimiter {
     running--;
     row.lane().tenant().usage().addAttempts(-1);
     row.lane().usage().addAttempts(-1);
-    if (row.lane().destination() instanceof DestinationLaneQueue shared) {
+    DestinationLaneQueue shared = row.lane().destination();
+    if (shared != null) {
       shared.release(row);
     }
     memory.release(row);
