@@ -249,7 +249,7 @@ cluster:
 {{- if .Values.reloadConfig -}}
 {{- $config := include "highwater.config" . | fromYaml -}}
 {{- range $key := keys $config.highwater -}}
-{{- if regexMatch "^(sources|tenants|notifications)($|[.[])" $key }}{{ $_ := unset $config.highwater $key }}{{ end -}}
+{{- if regexMatch "^(sources|destinations|tenants|notifications)($|[.[])" $key }}{{ $_ := unset $config.highwater $key }}{{ end -}}
 {{- end -}}
 {{- toYaml $config -}}
 {{- else -}}

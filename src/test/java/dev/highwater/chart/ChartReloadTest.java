@@ -27,6 +27,8 @@ class ChartReloadTest {
     JsonNode pod = pod("", "");
     assertThat(pod.toString()).doesNotContain("subPath");
     assertThat(pod("", source)).isEqualTo(pod);
+    assertThat(pod("", "destinations: {app: {type: http, url: 'https://app.internal'}}"))
+        .isEqualTo(pod);
     assertThat(pod("", "dispatch: {slots: 8}")).isNotEqualTo(pod);
     assertThat(pod("reloadConfig: false,", source)).isNotEqualTo(pod("reloadConfig: false,", ""));
   }
