@@ -3,10 +3,8 @@ package dev.highwater.hook;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of a job that acts on many hooks or quarantine entries. Each step that
@@ -68,10 +66,11 @@ public record ReplayJob(
   public ReplayJob {
     if (state.isFinished() && choice.search() != null) {
       // The text is part of a body, which an erasure could not remove from here.
-      Search search = choice.search();
+      JobSearch search = choice.search();
       choice =
           choice.with(
-              new Search(search.action(), search.criteria(), "", search.asOf(), search.isRetry()));
+              new JobSearch(
+                  search.action(), search.criteria(), "", search.asOf(), search.isRetry()));
     }
     boolean waits = state == State.RUNNING && note.startsWith(WAITING_FOR);
     progress =
@@ -150,30 +149,6 @@ public record ReplayJob(
     }
   }
 
-  /** A hook's outcome at a sink before the replay. */
-  public enum PriorOutcome {
-    DELIVERED((byte) 1),
-    DEAD((byte) 2),
-    /** Filtered out, or the sink did not exist. Replayed if the current filter matches. */
-    FILTERED((byte) 4),
-    /**
-     * Waiting for a retry or behind an open breaker. A replay attempts it now and resets its
-     * attempts. Excludes deliveries that are only queued, or behind another of their order key.
-     */
-    WAITING((byte) 8);
-
-    private final byte bit;
-
-    PriorOutcome(byte bit) {
-      this.bit = bit;
-    }
-
-    /** Its bit in the stored mask; must not change. */
-    public byte bit() {
-      return bit;
-    }
-  }
-
   /** What a job does. The names are stored. */
   public enum Action {
     REPLAY,
@@ -184,65 +159,6 @@ public record ReplayJob(
     RELEASE_UNVERIFIED,
     /** Deletes quarantined requests. */
     DELETE
-  }
-
-  /**
-   * A job's selection in the words of the search.
-   *
-   * @param criteria encoded by the API, without the text
-   * @param text to find in bodies; empty if there is none or the job has ended
-   * @param asOf the timestamp of the preview; deliveries that changed later are left alone
-   * @param isRetry whether dead letters {@linkplain Delivery#asRetriedDeadLetter give way} to newer
-   *     state
-   */
-  public record Search(Action action, String criteria, String text, long asOf, boolean isRetry) {
-
-    /** Omits the text. */
-    @Override
-    public String toString() {
-      return action + " as of " + asOf;
-    }
-  }
-
-  /**
-   * Selects the hooks to replay.
-   *
-   * @param was the outcomes to include; at least one
-   * @param filter header and body conditions in sink-filter syntax; empty matches all
-   * @param search null for a job that every release can run
-   */
-  public record HookSelection(
-      Set<PriorOutcome> was, Map<String, String> filter, @Nullable Search search) {
-
-    /** Everything that went to the sink. */
-    public static final HookSelection DEFAULT =
-        new HookSelection(Set.of(PriorOutcome.DELIVERED, PriorOutcome.DEAD), Map.of());
-
-    public HookSelection {
-      if (was.isEmpty()) {
-        throw new IllegalArgumentException("at least one delivery outcome must be selected");
-      }
-      was = Set.copyOf(was);
-      filter = Map.copyOf(filter);
-    }
-
-    public HookSelection(Set<PriorOutcome> was, Map<String, String> filter) {
-      this(was, filter, null);
-    }
-
-    HookSelection with(Search other) {
-      return new HookSelection(was, filter, other);
-    }
-
-    /** Whether the job adds deliveries, and so needs its sinks and waits for them. */
-    public boolean sends() {
-      return search == null || search.action() == Action.REPLAY;
-    }
-
-    /** Whether selecting runs its own filter or those of the sinks. */
-    public boolean needsBodies() {
-      return !filter.isEmpty() || was.contains(PriorOutcome.FILTERED);
-    }
   }
 
   /** Legal transitions: running and paused to each other and to cancelled, running to done. */
@@ -320,19 +236,19 @@ public record ReplayJob(
     return choice.sends();
   }
 
-  /** See {@link Search#isRetry}. */
+  /** See {@link JobSearch#isRetry}. */
   public boolean isRetry() {
     return kind == Kind.DEAD_LETTERS || (choice.search() != null && choice.search().isRetry());
   }
 
   /** Returns a copy whose range ends at that time, and whose search is as of that timestamp. */
   public ReplayJob until(long end, long asOf) {
-    Search search = choice.search();
+    JobSearch search = choice.search();
     HookSelection next =
         search == null
             ? choice
             : choice.with(
-                new Search(
+                new JobSearch(
                     search.action(), search.criteria(), search.text(), asOf, search.isRetry()));
     return new ReplayJob(
         id, key, kind, source, sinks, next, from, end, lastSeq, total, perSecond, createdAt, cursor,

@@ -3,7 +3,7 @@ package dev.highwater.replay;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.DeliveryNote;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.NewlyDueCount;
 import dev.highwater.queue.command.Decision;

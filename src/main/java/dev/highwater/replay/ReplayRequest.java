@@ -1,5 +1,6 @@
 package dev.highwater.replay;
 
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.rules.FilterSettings;
@@ -13,7 +14,7 @@ import java.util.Map;
  * @param sinks sink names, or empty for all current sinks; must be empty for quarantine, where sink
  *     filters decide
  * @param choice selects stored hooks; archive replays use only its filter, and other kinds require
- *     {@link ReplayJob.HookSelection#DEFAULT}
+ *     {@link HookSelection#DEFAULT}
  * @param from start of the range in Unix milliseconds: when a delivery was dead-lettered, or a hook
  *     or quarantine entry arrived
  * @param to end of the range; {@link Long#MAX_VALUE} means the present
@@ -24,7 +25,7 @@ public record ReplayRequest(
     ReplayJob.Kind kind,
     SourceRef source,
     List<String> sinks,
-    ReplayJob.HookSelection choice,
+    HookSelection choice,
     long from,
     long to,
     int perSecond) {
@@ -42,7 +43,7 @@ public record ReplayRequest(
       long from,
       long to,
       int perSecond) {
-    this(key, kind, source, sinks, ReplayJob.HookSelection.DEFAULT, from, to, perSecond);
+    this(key, kind, source, sinks, HookSelection.DEFAULT, from, to, perSecond);
   }
 
   public ReplayRequest {
@@ -58,7 +59,7 @@ public record ReplayRequest(
         "sinks cannot be set for a quarantine replay: released hooks go to every "
             + "matching sink");
     check(
-        kind == ReplayJob.Kind.STORED || choice.was().equals(ReplayJob.HookSelection.DEFAULT.was()),
+        kind == ReplayJob.Kind.STORED || choice.was().equals(HookSelection.DEFAULT.was()),
         "only stored hooks can be selected by delivery state, so set the kind to stored");
     check(
         kind == ReplayJob.Kind.STORED

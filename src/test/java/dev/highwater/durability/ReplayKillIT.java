@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayOutcomeCounts;
 import dev.highwater.hook.SourceRef;
@@ -124,7 +125,7 @@ class ReplayKillIT {
         ReplayJob.Kind.DEAD_LETTERS,
         SourceRef.of("shop"),
         List.of("out"),
-        ReplayJob.HookSelection.DEFAULT,
+        HookSelection.DEFAULT,
         0,
         now,
         Long.MAX_VALUE - 1,

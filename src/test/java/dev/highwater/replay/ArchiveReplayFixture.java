@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
-import dev.highwater.hook.ReplayJob.HookSelection;
 import dev.highwater.retention.HookEraser;
 import dev.highwater.retention.archive.ArchiveRig;
 import dev.highwater.store.StoreException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.queue.command.Decision;
 import dev.highwater.queue.command.StaleReadDetector;
@@ -52,7 +53,7 @@ class RedeliveryObligationsTest {
     assertCountedWhenApplied(
         RedeliverOrDiscardWriteCommand.redelivering(
             List.of(new RedeliverOrDiscardWriteCommand.Target(found(), id, ReplayRig.SOURCE)),
-            ReplayJob.HookSelection.DEFAULT.was(),
+            HookSelection.DEFAULT.was(),
             rig.obligations));
   }
 

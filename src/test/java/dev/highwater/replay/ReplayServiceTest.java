@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.highwater.dispatch.BreakerStatus;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.State;
 import dev.highwater.hook.SourceRef;
@@ -110,9 +112,7 @@ class ReplayServiceTest {
     rig.acceptForBoth(bodies(100));
     rig.settle();
     rig.failsPermanently("main");
-    var choice =
-        new ReplayJob.HookSelection(
-            Set.of(ReplayJob.PriorOutcome.WAITING, ReplayJob.PriorOutcome.DELIVERED), Map.of());
+    var choice = new HookSelection(Set.of(PriorOutcome.WAITING, PriorOutcome.DELIVERED), Map.of());
     HookId job =
         created(
             new ReplayRequest(

@@ -8,7 +8,7 @@ import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.dispatch.DeliveryRequest.Action;
 import dev.highwater.dispatch.OutcomeObserver;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.UndeliveredRemoval;
 import dev.highwater.hook.UndeliveredRemoval.Reason;

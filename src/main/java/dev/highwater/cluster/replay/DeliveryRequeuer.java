@@ -6,7 +6,7 @@ import dev.highwater.cluster.rows.HookTable;
 import dev.highwater.cluster.rows.SinkPath;
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.RedeliveryBatch;
 import dev.highwater.replay.job.JobSelector;

@@ -2,9 +2,10 @@ package dev.highwater.operator.replay;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.JobSearch;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Action;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.hook.OtherEventCounter;
 import dev.highwater.operator.hook.SearchParameters;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobCriteria {
   private final ReplayJob job;
-  private final ReplayJob.@Nullable Search search;
+  private final @Nullable JobSearch search;
   private final JobSelector selector;
   private final ClockHistory history;
   private final HookQuery query;
@@ -59,7 +60,7 @@ final class JobCriteria {
   }
 
   private static HookQuery queryOf(ReplayJob job, SelectionParser parser) {
-    ReplayJob.Search search = job.choice().search();
+    JobSearch search = job.choice().search();
     if (search == null) {
       SourceRef source = job.source();
       return job.kind() == ReplayJob.Kind.DEAD_LETTERS

@@ -1,9 +1,10 @@
 package dev.highwater.operator.replay;
 
-import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.HookSelection;
+import dev.highwater.hook.JobSearch;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob.Action;
 import dev.highwater.hook.ReplayJob.Kind;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.Tenants;
 import dev.highwater.operator.hook.SearchParameters;
@@ -95,7 +96,7 @@ record JobPlanner(SelectionParser parser) {
     // A release has the format of every version, which has room for its whole selection.
     var search =
         action == Action.DELETE
-            ? new ReplayJob.Search(
+            ? new JobSearch(
                 action, new StoredSearch(selection, false, false).encode(), "", 0, false)
             : null;
     return request(
@@ -162,7 +163,7 @@ record JobPlanner(SelectionParser parser) {
                             && (selection.sink() == null || sink.name().equals(selection.sink())));
     String text = action == Action.ERASE ? body.matching() : selection.q();
     var search =
-        new ReplayJob.Search(
+        new JobSearch(
             action,
             new StoredSearch(selection, Boolean.TRUE.equals(body.wholeBatch()), newestFirst)
                 .encode(),
@@ -193,11 +194,10 @@ record JobPlanner(SelectionParser parser) {
     return JobCriteria.outcomeOf(query.progress());
   }
 
-  private static ReplayJob.HookSelection choiceOf(
-      CreateRequest body, @Nullable PriorOutcome selected, ReplayJob.@Nullable Search search) {
-    Set<PriorOutcome> usual =
-        selected == null ? ReplayJob.HookSelection.DEFAULT.was() : Set.of(selected);
-    return new ReplayJob.HookSelection(
+  private static HookSelection choiceOf(
+      CreateRequest body, @Nullable PriorOutcome selected, @Nullable JobSearch search) {
+    Set<PriorOutcome> usual = selected == null ? HookSelection.DEFAULT.was() : Set.of(selected);
+    return new HookSelection(
         Objects.requireNonNullElse(body.was(), usual), body.filterSettings(), search);
   }
 
@@ -213,7 +213,7 @@ record JobPlanner(SelectionParser parser) {
       Kind kind,
       SourceRef source,
       @Nullable List<String> sinks,
-      ReplayJob.HookSelection choice,
+      HookSelection choice,
       @Nullable Instant since,
       @Nullable Instant until) {
     long from = ApiTimestamps.millis(since, 0);

@@ -1,5 +1,6 @@
 package dev.highwater.operator.replay;
 
+import dev.highwater.hook.JobSearch;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Action;
 import dev.highwater.hook.Tenants;
@@ -42,7 +43,7 @@ record JobPreviewer(SearchingJobSelector selector, QuarantineOperations quaranti
 
   /** Previews the job that was drafted for the request. */
   Preview of(ReplayRequest request, ReplayJob job) throws StoreException {
-    ReplayJob.Search search = job.choice().search();
+    JobSearch search = job.choice().search();
     long fingerprint = PreviewToken.fingerprintOf(request);
     long asOf = search == null ? 0 : search.asOf();
     var token =
@@ -113,7 +114,7 @@ record JobPreviewer(SearchingJobSelector selector, QuarantineOperations quaranti
     Count(ReplayJob job) {
       this.job = job;
       this.criteria = new JobCriteria(job, selector);
-      ReplayJob.Search search = job.choice().search();
+      JobSearch search = job.choice().search();
       this.leavesBatches =
           search != null
               && search.action() == Action.ERASE

@@ -1,5 +1,7 @@
 package dev.highwater.operator.replay;
 
+import dev.highwater.hook.HookSelection;
+import dev.highwater.hook.JobSearch;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.operator.http.ApiException;
 import dev.highwater.replay.ReplayRequest;
@@ -13,13 +15,13 @@ import java.util.TreeSet;
  *
  * @param request see {@link #fingerprintOf}
  * @param to see {@link ReplayJob#to}
- * @param asOf see {@link ReplayJob.Search#asOf}
+ * @param asOf see {@link JobSearch#asOf}
  */
 record PreviewToken(long request, long to, long asOf, long firstSeq, long lastSeq, long total) {
 
   /** Catches a token of another request, whose bounds would silently leave hooks out. */
   static long fingerprintOf(ReplayRequest request) {
-    ReplayJob.HookSelection choice = request.choice();
+    HookSelection choice = request.choice();
     return Integer.toUnsignedLong(
         Arrays.asList(
                 request.kind(),

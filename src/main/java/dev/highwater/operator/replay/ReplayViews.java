@@ -1,7 +1,8 @@
 package dev.highwater.operator.replay;
 
+import dev.highwater.hook.JobSearch;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.operator.hook.HookViews;
 import dev.highwater.operator.hook.RetentionNotice;
 import dev.highwater.operator.hook.SearchParameters;
@@ -102,7 +103,7 @@ final class ReplayViews {
     static JobView of(ReplayStatus view, ClockHistory history, EventRule events) {
       ReplayJob job = view.job();
       ClockHistory range = job.kind() == ReplayJob.Kind.DEAD_LETTERS ? history : ClockHistory.NONE;
-      ReplayJob.Search search = job.choice().search();
+      JobSearch search = job.choice().search();
       boolean erases = job.action() == ReplayJob.Action.ERASE;
       return new JobView(
           job.id().toString(),

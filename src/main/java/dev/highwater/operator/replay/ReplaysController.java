@@ -7,6 +7,7 @@ import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.RemoteSinkBacklogs;
 import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.JobSearch;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.Tenants;
 import dev.highwater.operator.hook.HookRedactor;
@@ -136,7 +137,7 @@ final class ReplaysController {
 
   /** Null for a job that may span tenants, whose source is only the one that it has come to. */
   private static @Nullable String tenantOf(ReplayJob job) {
-    ReplayJob.Search search = job.choice().search();
+    JobSearch search = job.choice().search();
     return search == null || job.kind().isQuarantine()
         ? job.source().tenant()
         : StoredSearch.of(search).selection().tenant();

@@ -1,13 +1,13 @@
 package dev.highwater.operator.replay;
 
-import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.JobSearch;
 import dev.highwater.operator.hook.SearchParameters;
 import dev.highwater.operator.http.ApiSerializationSetup;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The {@linkplain ReplayJob.Search#criteria criteria} of a job. Stored as JSON, so component names
- * must not change.
+ * The {@linkplain JobSearch#criteria criteria} of a job. Stored as JSON, so component names must
+ * not change.
  *
  * @param selection with a placeholder for its text, which the job keeps only until it ends
  * @param wholeBatch whether an erasure takes hooks that hold other events too
@@ -19,7 +19,7 @@ record StoredSearch(SearchParameters selection, boolean wholeBatch, boolean newe
     selection = selection.withText(selection.q() == null ? null : "(hidden)");
   }
 
-  static StoredSearch of(ReplayJob.Search search) {
+  static StoredSearch of(JobSearch search) {
     return JSON.readValue(search.criteria(), StoredSearch.class);
   }
 

@@ -1,7 +1,7 @@
 package dev.highwater.replay.deadletter;
 
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.store.StoreException;
 import java.util.List;

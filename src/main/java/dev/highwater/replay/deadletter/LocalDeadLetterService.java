@@ -4,7 +4,7 @@ import dev.highwater.dispatch.DeliveryRequest;
 import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.hook.UndeliveredRemoval;
 import dev.highwater.hook.UndeliveredRemoval.Reason;

@@ -7,7 +7,7 @@ import dev.highwater.hook.HookHead;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.IngestErrorCode;
 import dev.highwater.hook.IntakeResult;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.SourceRef;
 import dev.highwater.queue.NewlyDueCount;
 import dev.highwater.queue.WriteQueueStatusReader;

@@ -5,6 +5,7 @@ import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.dispatch.SinkStats;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.replay.ReplayStatus;
 import dev.highwater.source.SinkDefinition;
@@ -159,7 +160,7 @@ public final class ReplayThrottle {
 
   /** Whether the job selects pending deliveries, which it must move behind an open breaker too. */
   public static boolean retriesWaiting(ReplayJob job) {
-    return job.choice().was().contains(ReplayJob.PriorOutcome.WAITING);
+    return job.choice().was().contains(PriorOutcome.WAITING);
   }
 
   /**

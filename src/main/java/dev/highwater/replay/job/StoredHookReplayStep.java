@@ -1,7 +1,7 @@
 package dev.highwater.replay.job;
 
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
-import dev.highwater.hook.ReplayJob.PriorOutcome;
 import dev.highwater.queue.command.Decision;
 import dev.highwater.queue.command.RedeliveryRetentionGuard;
 import dev.highwater.queue.command.StaleReadDetector;

@@ -1,6 +1,9 @@
 package dev.highwater.store.codec;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
+import dev.highwater.hook.JobSearch;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
 import java.util.ArrayList;
@@ -64,13 +67,13 @@ public final class ReplayJobCodec {
         .toBytesWithChecksum();
   }
 
-  private static void encode(ByteWriter writer, ReplayJob.HookSelection choice) {
+  private static void encode(ByteWriter writer, HookSelection choice) {
     int was = 0;
-    for (ReplayJob.PriorOutcome one : choice.was()) {
+    for (PriorOutcome one : choice.was()) {
       was |= one.bit();
     }
     Map<String, String> settings = new TreeMap<>(choice.filter());
-    ReplayJob.Search search = choice.search();
+    JobSearch search = choice.search();
     if (search != null) {
       settings.put("search.action", search.action().name());
       settings.put("search.criteria", search.criteria());
@@ -82,10 +85,10 @@ public final class ReplayJobCodec {
     settings.forEach((key, value) -> writer.shortText(key).text(value));
   }
 
-  private static ReplayJob.HookSelection readSelection(ByteReader reader) {
+  private static HookSelection readSelection(ByteReader reader) {
     int bits = reader.u8();
-    Set<ReplayJob.PriorOutcome> was = EnumSet.noneOf(ReplayJob.PriorOutcome.class);
-    for (ReplayJob.PriorOutcome one : ReplayJob.PriorOutcome.values()) {
+    Set<PriorOutcome> was = EnumSet.noneOf(PriorOutcome.class);
+    for (PriorOutcome one : PriorOutcome.values()) {
       if ((bits & one.bit()) != 0) {
         was.add(one);
       }
@@ -94,9 +97,9 @@ public final class ReplayJobCodec {
     for (int left = reader.u16(); left > 0; left--) {
       filter.put(reader.shortText(), reader.text());
     }
-    ReplayJob.Search search =
+    JobSearch search =
         filter.containsKey("search.action")
-            ? new ReplayJob.Search(
+            ? new JobSearch(
                 ReplayJob.Action.valueOf(filter.get("search.action")),
                 filter.getOrDefault("search.criteria", ""),
                 filter.getOrDefault("search.text", ""),
@@ -104,7 +107,7 @@ public final class ReplayJobCodec {
                 Boolean.parseBoolean(filter.get("search.retry")))
             : null;
     filter.keySet().removeIf(key -> key.startsWith("search."));
-    return new ReplayJob.HookSelection(was, filter, search);
+    return new HookSelection(was, filter, search);
   }
 
   /**

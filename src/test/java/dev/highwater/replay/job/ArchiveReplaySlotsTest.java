@@ -3,6 +3,7 @@ package dev.highwater.replay.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.SourceRef;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class ArchiveReplaySlotsTest {
             ReplayJob.Kind.ARCHIVED,
             SourceRef.of("shop"),
             List.of(),
-            ReplayJob.HookSelection.DEFAULT,
+            HookSelection.DEFAULT,
             0,
             0,
             0,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.highwater.dispatch.DispatchProperties;
 import dev.highwater.dispatch.SinkBacklog;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayOutcomeCounts;
 import dev.highwater.hook.SourceRef;
@@ -123,7 +124,7 @@ class ReplayThrottleTest {
         ReplayJob.Kind.ARCHIVED,
         SourceRef.of("shop"),
         List.of("paused", "neighbour"),
-        ReplayJob.HookSelection.DEFAULT,
+        HookSelection.DEFAULT,
         0,
         1,
         1,

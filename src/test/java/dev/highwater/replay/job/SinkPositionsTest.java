@@ -3,6 +3,7 @@ package dev.highwater.replay.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Cursor;
 import dev.highwater.hook.ReplaySinkProgress;
@@ -61,7 +62,7 @@ class SinkPositionsTest {
             ReplayJob.Kind.DEAD_LETTERS,
             SourceRef.of("shop"),
             SINKS,
-            ReplayJob.HookSelection.DEFAULT,
+            HookSelection.DEFAULT,
             0,
             99,
             99,

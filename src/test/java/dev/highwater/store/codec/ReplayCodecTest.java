@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.highwater.hook.Delivery;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.HookSelection;
+import dev.highwater.hook.JobSearch;
+import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayOutcomeCounts;
 import dev.highwater.hook.ReplaySinkProgress;
@@ -31,9 +34,7 @@ class ReplayCodecTest {
           ReplayJob.Kind.STORED,
           new SourceRef("acme", "shop"),
           List.of("a", "bc"),
-          new ReplayJob.HookSelection(
-              Set.of(ReplayJob.PriorOutcome.DEAD, ReplayJob.PriorOutcome.FILTERED),
-              Map.of("f", "v")),
+          new HookSelection(Set.of(PriorOutcome.DEAD, PriorOutcome.FILTERED), Map.of("f", "v")),
           1,
           2,
           3,
@@ -46,8 +47,8 @@ class ReplayCodecTest {
 
   @Test
   void aJobWithASearchHasItsOwnFormatAndItsTextOnlyUntilItEnds() {
-    var search = new ReplayJob.Search(ReplayJob.Action.ERASE, "{}", "ann@example.com", 7, false);
-    var choice = new ReplayJob.HookSelection(JOB.choice().was(), JOB.choice().filter(), search);
+    var search = new JobSearch(ReplayJob.Action.ERASE, "{}", "ann@example.com", 7, false);
+    var choice = new HookSelection(JOB.choice().was(), JOB.choice().filter(), search);
     var job =
         new ReplayJob(
             ID,

@@ -1,0 +1,20 @@
+package dev.highwater.hook;
+
+/**
+ * A job's selection in the words of the search.
+ *
+ * @param criteria encoded by the API, without the text
+ * @param text to find in bodies; empty if there is none or the job has ended
+ * @param asOf the timestamp of the preview; deliveries that changed later are left alone
+ * @param isRetry whether dead letters {@linkplain Delivery#asRetriedDeadLetter give way} to newer
+ *     state
+ */
+public record JobSearch(
+    ReplayJob.Action action, String criteria, String text, long asOf, boolean isRetry) {
+
+  /** Omits the text. */
+  @Override
+  public String toString() {
+    return action + " as of " + asOf;
+  }
+}
