@@ -10,7 +10,21 @@ package dev.highwater.hook;
  *     state
  */
 public record JobSearch(
-    ReplayJob.Action action, String criteria, String text, long asOf, boolean isRetry) {
+    ReplayJob.Action action,
+    String criteria,
+    String text,
+    long asOf,
+    boolean isRetry,
+    SourceOrder order) {
+
+  public JobSearch(
+      ReplayJob.Action action, String criteria, String text, long asOf, boolean isRetry) {
+    this(action, criteria, text, asOf, isRetry, SourceOrder.START);
+  }
+
+  public JobSearch with(SourceOrder next) {
+    return new JobSearch(action, criteria, text, asOf, isRetry, next);
+  }
 
   /** Omits the text. */
   @Override

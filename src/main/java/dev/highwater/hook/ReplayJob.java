@@ -1,5 +1,7 @@
 package dev.highwater.hook;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -255,12 +257,25 @@ public record ReplayJob(
         state, note);
   }
 
-  /** Returns a copy at the start of another source, with the same counts. */
-  public ReplayJob atSource(SourceRef next, List<String> nextSinks) {
-    var start = new Cursor(0, 0, 0, cursor.passed(), cursor.moved(), cursor.skipped());
+  /** Returns a copy at that seq of a source of its search, with the same counts. */
+  public ReplayJob atSource(SourceRef next, List<String> nextSinks, long seq, SourceOrder order) {
+    var start = new Cursor(0, 0, seq, cursor.passed(), cursor.moved(), cursor.skipped());
     return new ReplayJob(
-        id, key, kind, next, nextSinks, choice, from, to, lastSeq, total, perSecond, createdAt,
-        start, state, note);
+        id,
+        key,
+        kind,
+        next,
+        nextSinks,
+        choice.with(requireNonNull(choice.search()).with(order)),
+        from,
+        to,
+        lastSeq,
+        total,
+        perSecond,
+        createdAt,
+        start,
+        state,
+        note);
   }
 
   /** Whether the job delivers to this sink. */
@@ -362,9 +377,13 @@ public record ReplayJob(
    * its time range from the start when resumed. A finished job is returned as it is.
    */
   public ReplayJob rewound(String reason) {
-    return state.isFinished() || isRewound()
-        ? this
-        : withRange(0, -1, total).withState(State.PAUSED, reason);
+    if (state.isFinished() || isRewound()) {
+      return this;
+    }
+    JobSearch search = choice.search();
+    return (search == null ? this : atSource(source, sinks, 0, search.order().rewound()))
+        .withRange(0, -1, total)
+        .withState(State.PAUSED, reason);
   }
 
   /** Whether its range of seqs must be measured before it runs. */

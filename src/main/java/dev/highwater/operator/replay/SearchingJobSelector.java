@@ -2,8 +2,11 @@ package dev.highwater.operator.replay;
 
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
+import dev.highwater.hook.JobSearch;
 import dev.highwater.hook.ReplayJob;
 import dev.highwater.hook.ReplayJob.Action;
+import dev.highwater.hook.SourceOrder;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.operator.hook.SelectionParser;
 import dev.highwater.operator.search.CorruptHook;
 import dev.highwater.operator.search.DeliverySummary.AtSink;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -104,22 +108,51 @@ public record SearchingJobSelector(
   }
 
   @Override
-  public UnaryOperator<ReplayJob> atNextSource(ReplayJob job) throws StoreException {
+  public @Nullable UnaryOperator<ReplayJob> atNextSource(
+      ReplayJob job, BiPredicate<SourceRef, String> isPaused) throws StoreException {
+    JobSearch search = Objects.requireNonNull(job.choice().search());
     HookQuery query = new JobCriteria(job, this).query();
-    String only = StoredSearch.of(Objects.requireNonNull(job.choice().search())).selection().sink();
+    String only = StoredSearch.of(search).selection().sink();
+    List<Source> all = parser.sourcesOf(query, only);
+    String reached =
+        search.order().reached().isEmpty() ? job.source().toString() : search.order().reached();
+    boolean isThrough = job.cursor().seq() > job.lastSeq();
+    Map<String, Long> waiting = new HashMap<>(search.order().waiting());
+    if (!isThrough) {
+      waiting.put(job.source().toString(), job.cursor().seq());
+    }
     long deadline = System.nanoTime() + MAX_STEP.toNanos();
-    for (Source source : parser.sourcesOf(query, only)) {
-      if (source.ref().toString().compareTo(job.source().toString()) > 0) {
+    for (Source source : all) {
+      String name = source.ref().toString();
+      if (name.compareTo(reached) > 0) {
         HookPage first = hooks.page(query.narrowed(source.ref(), 0), job.lastSeq() + 1, 1);
         if (!first.hooks().isEmpty()
             || first.next().isPresent()
             || System.nanoTime() - deadline > 0) {
           List<String> sinks = SelectionParser.sinksOf(query, source, only);
-          return stored -> stored.atSource(source.ref(), sinks);
+          return stored -> stored.atSource(source.ref(), sinks, 0, new SourceOrder(name, waiting));
         }
       }
     }
-    return stored -> stored.after(ReplayJob.Cursor.from(stored.cursor().seq()), true);
+    for (Source source : all) {
+      List<String> sinks = SelectionParser.sinksOf(query, source, only);
+      Long seq = waiting.get(source.ref().toString());
+      if (seq != null
+          && (isThrough
+              || (!source.ref().equals(job.source())
+                  && sinks.stream().noneMatch(sink -> isPaused.test(source.ref(), sink))))) {
+        waiting.remove(source.ref().toString());
+        return stored ->
+            stored.atSource(source.ref(), sinks, seq, new SourceOrder(SourceOrder.END, waiting));
+      }
+    }
+    if (isThrough) {
+      return stored -> stored.after(ReplayJob.Cursor.from(stored.cursor().seq()), true);
+    }
+    var searched = new SourceOrder(SourceOrder.END, search.order().waiting());
+    return searched.equals(search.order())
+        ? null
+        : stored -> stored.atSource(job.source(), job.sinks(), job.cursor().seq(), searched);
   }
 
   @Override

@@ -3,10 +3,12 @@ package dev.highwater.replay.job;
 import dev.highwater.hook.Hook;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.source.SinkDefinition;
 import dev.highwater.source.Source;
 import dev.highwater.store.StoreException;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +47,12 @@ public interface JobSelector {
   ReplayCandidates<Pick> next(ReplayJob job, Source source, List<SinkDefinition> sinks, int limit)
       throws StoreException;
 
-  /** Returns the change that moves a replay on to the next source of its search, or ends it. */
-  UnaryOperator<ReplayJob> atNextSource(ReplayJob job) throws StoreException;
+  /**
+   * Returns the change that moves a replay on to another source of its search, or ends it. Null if
+   * it has more to send at its source, and nothing that it could send elsewhere.
+   */
+  @Nullable UnaryOperator<ReplayJob> atNextSource(
+      ReplayJob job, BiPredicate<SourceRef, String> isPaused) throws StoreException;
 
   /** Reads a hook or an envelope to filter it. Null if it is gone or corrupt. */
   Hook.@Nullable Content contentOf(HookId id) throws StoreException;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.highwater.dispatch.DispatchStats;
 import dev.highwater.hook.HookId;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceRef;
 import dev.highwater.replay.ReplayOperationResult;
 import dev.highwater.replay.ReplayService;
 import dev.highwater.replay.ReplayStatus;
@@ -21,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,6 +184,13 @@ public final class ReplayAdvancer {
       positions = new SinkPositions(job, sinks);
     }
     SinkPositions.Pass pass = rotation.nextPass(positions, room);
+    if (pass == null
+        && job.choice().search() != null
+        && job.kind() == ReplayJob.Kind.STORED
+        && targets.stream().anyMatch(ReplayThrottle.Target::isPaused)
+        && changeSource(job, throttle)) {
+      return Turn.FULL;
+    }
     if (pass == null) {
       skipAhead(job, source, positions, rotation, now);
       return Turn.HELD;
@@ -218,9 +228,7 @@ public final class ReplayAdvancer {
       throws StoreException {
     try {
       if (job.sends()) {
-        replays.advance(job, ReadBudget.PROCESS.inBackground(() -> selector.atNextSource(job)));
-        throttle.forgetSinks();
-        return Turn.FULL;
+        return changeSource(job, throttle) ? Turn.FULL : Turn.HELD;
       }
       int allowed = throttle.available(job, now);
       if (allowed < 1) {
@@ -252,6 +260,30 @@ public final class ReplayAdvancer {
     } catch (RuntimeException e) {
       return fail(job, e);
     }
+  }
+
+  /** Moves a replay on to another source of its search. Returns false if the job is unchanged. */
+  private boolean changeSource(ReplayJob job, ReplayThrottle throttle) throws StoreException {
+    try {
+      UnaryOperator<ReplayJob> change =
+          ReadBudget.PROCESS.<@Nullable UnaryOperator<ReplayJob>, StoreException>inBackground(
+              () -> selector.atNextSource(job, this::isPaused));
+      if (change != null) {
+        replays.advance(job, change);
+        throttle.forgetSinks();
+      }
+      return change != null;
+    } catch (ReadBudgetExceededException _) {
+      return false;
+    } catch (RuntimeException e) {
+      fail(job, e);
+      return false;
+    }
+  }
+
+  private boolean isPaused(SourceRef source, String name) {
+    return stats.sinksOf(source).stream()
+        .anyMatch(sink -> sink.sink().equals(name) && sink.isPaused());
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.highwater.hook.HookSelection;
 import dev.highwater.hook.JobSearch;
 import dev.highwater.hook.PriorOutcome;
 import dev.highwater.hook.ReplayJob;
+import dev.highwater.hook.SourceOrder;
 import dev.highwater.hook.SourceRef;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -26,6 +27,8 @@ import java.util.TreeMap;
 public final class ReplayJobCodec {
   private static final int VERSION = 1;
   private static final int VERSION_WITH_SEARCH = 2;
+
+  private static final String WAITING = "search.waiting.";
 
   private ReplayJobCodec() {}
 
@@ -80,6 +83,13 @@ public final class ReplayJobCodec {
       settings.put("search.text", search.text());
       settings.put("search.as-of", Long.toString(search.asOf()));
       settings.put("search.retry", Boolean.toString(search.isRetry()));
+      if (!search.order().equals(SourceOrder.START)) {
+        settings.put("search.reached", search.order().reached());
+        search
+            .order()
+            .waiting()
+            .forEach((source, seq) -> settings.put(WAITING + source, seq.toString()));
+      }
     }
     writer.u8(was).u16(settings.size());
     settings.forEach((key, value) -> writer.shortText(key).text(value));
@@ -104,10 +114,22 @@ public final class ReplayJobCodec {
                 filter.getOrDefault("search.criteria", ""),
                 filter.getOrDefault("search.text", ""),
                 Long.parseLong(filter.getOrDefault("search.as-of", "")),
-                Boolean.parseBoolean(filter.get("search.retry")))
+                Boolean.parseBoolean(filter.get("search.retry")),
+                orderIn(filter))
             : null;
     filter.keySet().removeIf(key -> key.startsWith("search."));
     return new HookSelection(was, filter, search);
+  }
+
+  private static SourceOrder orderIn(Map<String, String> settings) {
+    Map<String, Long> waiting = new HashMap<>();
+    settings.forEach(
+        (key, seq) -> {
+          if (key.startsWith(WAITING)) {
+            waiting.put(key.substring(WAITING.length()), Long.parseLong(seq));
+          }
+        });
+    return new SourceOrder(settings.getOrDefault("search.reached", ""), waiting);
   }
 
   /**

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TestConsumer;
+import dev.highwater.dispatch.Dispatcher;
+import dev.highwater.dispatch.SinkStats;
 import dev.highwater.operator.ConformanceNode;
 import dev.highwater.operator.TestApiClient.ApiResponse;
 import dev.highwater.operator.http.ApiRoute;
@@ -113,7 +115,7 @@ abstract class TenantAccessConformance {
     consumer.respondWith("app", 500);
     consumer.respondWith("own", 500);
     for (String tenant : TENANTS) {
-      pause(tenant, "resume");
+
       String hook = send(tenant, "shop");
       String request = send(tenant, "signed");
       await().until(() -> statesOf(hook).equals(List.of("dead", "dead")));
@@ -131,7 +133,7 @@ abstract class TenantAccessConformance {
   @Test
   void everyRouteStatesARuleAndNeitherShowsNorChangesAnotherTenant() {
     Things other = of("globex");
-    call(ADMIN, "PUT", "tenants/acme/rate-limit", "{'hooksPerSecond':1000}").is(200);
+    call(ADMIN, "PUT", "tenants/acme/rate-limit", "{'hooks-per-second':1000}").is(200);
     List<String> before = stateOf(other);
     Map<String, ApiRoute> routes =
         ApiRoute.all().stream()
@@ -415,6 +417,33 @@ abstract class TenantAccessConformance {
     assertThat(ids(ADMIN, "dead-letters?sink=own")).contains(hook, of("initech").hook);
   }
 
+  @Test
+  void aReplayPassesATenantWhoseSinkIsPausedAndReturnsToIt() {
+    List<String> many = Stream.generate(() -> send("acme", "shop")).limit(80).toList();
+    await().until(() -> ids(ADMIN, "dead-letters?destination=app&limit=200").containsAll(many));
+    call(ADMIN, "POST", "sinks/acme/shop/out/pause", null);
+    await()
+        .until(
+            () ->
+                Stream.of(intake, node)
+                    .allMatch(
+                        one ->
+                            one.beans().getBean(Dispatcher.class).stats().sinks().stream()
+                                .anyMatch(SinkStats::isPaused)));
+    consumer.respondWith("app", 204);
+
+    // At this rate, a job has at most 64 deliveries outstanding at a sink.
+    String job = start(ADMIN, "{'selection':{'destination':'app','state':'dead'},'rate':64}");
+    consumer.awaitDeliveries(List.of(of("globex").hook, of("initech").hook));
+    await().until(() -> get(ADMIN, "replays/" + job).path("note").asString("").contains("paused"));
+    call(ADMIN, "POST", "sinks/acme/shop/out/resume", null);
+
+    awaitDone(job);
+    consumer.awaitDeliveries(many);
+    assertThat(many).allMatch(hook -> consumer.deliveriesOf(hook).size() == 1);
+    awaitDone(start(ADMIN, "{'action':'discard','selection':{'tenant':'acme'},'rate':10000}"));
+  }
+
   private Things of(String tenant) {
     return Objects.requireNonNull(things.get(tenant));
   }
@@ -426,10 +455,6 @@ abstract class TenantAccessConformance {
         .json()
         .path("id")
         .asString();
-  }
-
-  private void pause(String tenant, String action) {
-    call(ADMIN, "POST", "sinks/" + tenant + "/shop/out/" + action, null);
   }
 
   /** At the sinks out and own, in that order. */
