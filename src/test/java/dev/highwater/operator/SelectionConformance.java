@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.hook.SourceRef;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -344,6 +345,36 @@ public abstract class SelectionConformance extends OperatorConformance {
         .contains("holds secrets");
     assertThat(refusal("'action':'discard','preview':'" + token + "','selection':{" + own + "}"))
         .contains("same request");
+  }
+
+  @Test
+  protected void thePeriodOfAReplayOfDeadLettersIsThatOfTheirFailureAlsoWithAFilter() {
+    String hook = deadLetters(1, "out").getFirst();
+    Instant failed =
+        Instant.parse(OperatorCalls.listAll(a, letters).getFirst().path("diedAt").asString());
+    await().until(() -> Instant.now().isAfter(failed.plusMillis(2)));
+    consumer.respondWith(source, 500);
+    a.post("/api/v1/hooks/" + hook + "/redeliver", null).is(202);
+    await().until(() -> consumer.attemptsOf(hook).size() == 2);
+    OperatorCalls.awaitState(a, hook, "dead");
+    consumer.respondWith(source, 204);
+    String request =
+        "{'kind':'dead-letters','selection':{'source':'"
+            + source
+            + "','header':'x-n','%s':'"
+            + failed.plusMillis(1)
+            + "'}}";
+
+    assertThat(
+            awaitReplay(a, OperatorCalls.startReplay(a, request.formatted("until")), "done")
+                .path("due")
+                .asInt())
+        .isZero();
+    assertThat(
+            awaitReplay(a, OperatorCalls.startReplay(a, request.formatted("since")), "done")
+                .path("delivered")
+                .asInt())
+        .isOne();
   }
 
   @Test

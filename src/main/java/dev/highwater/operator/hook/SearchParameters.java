@@ -11,8 +11,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 /**
  * Selects hooks, with the same names in a query and in the request for a job.
  *
- * @param since the earliest arrival
- * @param until the latest arrival
+ * @param since the earliest arrival; in a job of the kind dead-letters, the earliest failure
+ * @param until the latest such time
  * @param q a text in the body
  * @param sink only hooks with a delivery to this sink, which alone then decides state and progress
  * @param destination like sink, for every sink that delivers to this destination
@@ -61,6 +61,23 @@ public record SearchParameters(
         progress,
         since,
         until,
+        header,
+        eventId,
+        eventType,
+        q,
+        sink,
+        destination,
+        group);
+  }
+
+  public SearchParameters withoutPeriod() {
+    return new SearchParameters(
+        tenant,
+        source,
+        state,
+        progress,
+        null,
+        null,
         header,
         eventId,
         eventType,

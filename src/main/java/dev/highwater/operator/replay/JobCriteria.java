@@ -43,6 +43,7 @@ final class JobCriteria {
   private final ClockHistory history;
   private final HookQuery query;
   private final @Nullable String onlySink;
+  private final boolean byFailure;
   private final HookFilter filter;
   private final OtherEventCounter events;
   private final ScannedEnvelope envelope = new ScannedEnvelope();
@@ -52,6 +53,7 @@ final class JobCriteria {
     this.job = job;
     this.search = job.choice().search();
     this.onlySink = search == null ? null : StoredSearch.of(search).selection().sink();
+    this.byFailure = search != null && StoredSearch.of(search).byFailure();
     this.selector = selector;
     this.history = selector.queue().clockHistory();
     this.query = queryOf(job, selector.parser());
@@ -74,7 +76,9 @@ final class JobCriteria {
               Math.max(job.from(), job.to()),
               null);
     }
-    SearchParameters selection = StoredSearch.of(search).selection();
+    StoredSearch stored = StoredSearch.of(search);
+    SearchParameters selection =
+        stored.byFailure() ? stored.selection().withoutPeriod() : stored.selection();
     String text = search.text().isEmpty() ? null : search.text();
     HookQuery query =
         search.action() == Action.ERASE
@@ -203,7 +207,9 @@ final class JobCriteria {
       return job.kind() != ReplayJob.Kind.DEAD_LETTERS
           || (job.from() <= delivery.changedAt() && delivery.changedAt() <= job.to());
     }
-    return (query.state() == null || query.state() == delivery.progress().state())
+    long changedAt = history.timeOf(delivery.changedAt());
+    return (!byFailure || (job.from() <= changedAt && changedAt <= job.to()))
+        && (query.state() == null || query.state() == delivery.progress().state())
         && (query.progress() == null || query.progress() == delivery.progress())
         && delivery.changedAt() <= search.asOf()
         && (query.progress() != HookProgress.RETRYING

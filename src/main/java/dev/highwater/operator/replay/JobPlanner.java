@@ -97,7 +97,7 @@ record JobPlanner(SelectionParser parser) {
     var search =
         action == Action.DELETE
             ? new JobSearch(
-                action, new StoredSearch(selection, false, false).encode(), "", 0, false)
+                action, new StoredSearch(selection, false, false, false).encode(), "", 0, false)
             : null;
     return request(
         body,
@@ -165,7 +165,11 @@ record JobPlanner(SelectionParser parser) {
     var search =
         new JobSearch(
             action,
-            new StoredSearch(selection, Boolean.TRUE.equals(body.wholeBatch()), newestFirst)
+            new StoredSearch(
+                    selection,
+                    Boolean.TRUE.equals(body.wholeBatch()),
+                    newestFirst,
+                    isDeadLetters && query.state() == AggregateDeliveryStatus.DEAD)
                 .encode(),
             Objects.requireNonNullElse(text, ""),
             0,

@@ -11,8 +11,10 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param selection with a placeholder for its text, which the job keeps only until it ends
  * @param wholeBatch whether an erasure takes hooks that hold other events too
+ * @param byFailure whether since and until mean when a delivery became a dead letter
  */
-record StoredSearch(SearchParameters selection, boolean wholeBatch, boolean newestFirst) {
+record StoredSearch(
+    SearchParameters selection, boolean wholeBatch, boolean newestFirst, boolean byFailure) {
   private static final JsonMapper JSON = ApiSerializationSetup.mapper().build();
 
   StoredSearch {
