@@ -198,7 +198,7 @@ async function closeGap() {
   say('the automatic check asked Stripe for the 50 events of the gap, and for no other');
 }
 
-/** Copies the backups once one has everything so far, since a later one must not hold more. */
+/** Copies the location once it has everything so far, as if it then became unreachable. Otherwise the restore would lack nothing. */
 async function setBackupAside() {
   await until('no delivery is pending', async () => (await get('/actuator/health/dispatch')).details.backlog === 0);
   const from = Date.now();
@@ -274,6 +274,10 @@ await main(async () => {
     say(`${source}: the consumer has all ${events.length}, and the 200 that were lost with the disk also under a new webhook-id`);
   }
   assert.equal(consumed.size, 2 * 500);
+
+  assert.match(await highwater('problems'), /has everything up to/);
+  await highwater('problems', 'dismiss', 'restored');
+  await until('the restore is no problem any more', async () => !/has everything up to/.test(await highwater('problems')));
 }, () => {
   node?.child.kill('SIGKILL');
   fs.rmSync(work, { recursive: true, force: true, maxRetries: 5 });

@@ -199,7 +199,7 @@ groups:
           runbook: docs/alerts.md#highwatermaintenancefails
       - alert: HighwaterProblemPersists
         # The problems that no other rule sees. One burst of rejections is listed for 15 minutes.
-        expr: highwater_problems{job="highwater",problem=~"rejections|flagged|source_removed|source_unusable|sink_unusable|sink_removed|destination_missing|jwks|replay_paused|certificate_.*|open_files|claim_gone|reload|reload_held|notification_target|traces|backup_cleanup|two_primaries|key_rotation"} > 0
+        expr: highwater_problems{job="highwater",problem=~"rejections|flagged|source_removed|source_unusable|sink_unusable|sink_removed|destination_missing|jwks|replay_paused|certificate_.*|open_files|claim_gone|reload|reload_held|notification_target|traces|backup_cleanup|restored|two_primaries|key_rotation"} > 0
         for: 20m
         labels:
           severity: warning

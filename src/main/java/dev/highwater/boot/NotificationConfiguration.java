@@ -36,6 +36,7 @@ import dev.highwater.notification.RefusedSinkDetector;
 import dev.highwater.notification.RejectionRunDetector;
 import dev.highwater.notification.ReloadTroubleDetector;
 import dev.highwater.notification.RemovedSourceDetector;
+import dev.highwater.notification.RestoreDetector;
 import dev.highwater.notification.SinkTroubleDetector;
 import dev.highwater.notification.SourceCorrections;
 import dev.highwater.notification.StoreTroubleDetector;
@@ -57,6 +58,7 @@ import dev.highwater.replay.ReplayService;
 import dev.highwater.retention.ErasedDataCompactor;
 import dev.highwater.retention.archive.Archiver;
 import dev.highwater.retention.backup.BackupScheduler;
+import dev.highwater.retention.backup.RestoreNotice;
 import dev.highwater.retention.objectstore.CheckOnlyModeMarker;
 import dev.highwater.sink.ReloadingEgressSinkFactory;
 import dev.highwater.sink.SinkFactory;
@@ -164,6 +166,11 @@ class NotificationConfiguration {
   @Bean
   TroubleDetector backupCleanupDetector(BackupScheduler backups) {
     return new BackupCleanupDetector(backups::cleanupError);
+  }
+
+  @Bean
+  TroubleDetector restoreDetector(RestoreNotice notice) {
+    return new RestoreDetector(notice::open);
   }
 
   @Bean

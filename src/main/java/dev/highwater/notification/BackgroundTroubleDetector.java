@@ -61,12 +61,18 @@ public final class BackgroundTroubleDetector implements TroubleDetector {
     List<Trouble> found = new ArrayList<>();
     BackupTrouble backups = backup.get();
     if (backups != null) {
+      Instant since = backups.behindSince();
+      String cause =
+          since == null
+              ? backups.cause()
+              : Diagnosis.sentence(backups.cause())
+                  + " A restore would lack what was acknowledged after "
+                  + since.truncatedTo(ChronoUnit.SECONDS)
+                  + ".";
+      String summary = since == null ? "Backups are failing" : "The backup is behind";
       found.add(
-          Trouble.ofNode(
-                  TroubleKind.BACKUP,
-                  "Backups are failing: " + backups.cause(),
-                  "A backup has succeeded.")
-              .listed(Diagnosis.of("Backups are failing", backups.cause(), actionFor(backups))));
+          Trouble.ofNode(TroubleKind.BACKUP, summary + ": " + cause, "A backup has succeeded.")
+              .listed(Diagnosis.of(summary, cause, actionFor(backups))));
     }
     String archiveError = archive.get();
     if (archiveError != null) {

@@ -43,10 +43,15 @@ public enum TroubleKind {
    * and not for a node that was drained or has retired.
    */
   TAKEOVER("takeover", WARNING, "members.taken_over", null),
-  /** The last backup failed, or none has completed for three intervals and at least 30 minutes. */
+  /**
+   * The backup is 90 s behind, the last snapshot failed, or none has completed for three intervals
+   * and at least 30 minutes.
+   */
   BACKUP("backup", WARNING, "backup.failed", "backup.recovered"),
   /** Old backups cannot be deleted. That does not stop new ones. */
   BACKUP_CLEANUP("backup_cleanup", WARNING, "backup.cleanup_failed", "backup.cleanup_recovered"),
+  /** A single node was restored from its backup, and nobody has dismissed what it may lack. */
+  RESTORE("restored", WARNING, "backup.restored", null),
   /** The last attempt to archive hooks failed. */
   ARCHIVE("archive", WARNING, "archive.failed", "archive.recovered"),
   /**

@@ -45,6 +45,7 @@
       "dispatch::transform",
       "retention",
       "retention::archive",
+      "retention::backup",
       "recovery",
       "replay",
       "replay::deadletter",

@@ -103,6 +103,7 @@ final class WriteGroup {
   /** Adds hooks and quarantine entries; adds none if it throws. */
   void add(List<? extends PendingWrite> pending) throws StoreException {
     Lookups lookups = lookUpDedupeKeys(pending);
+    batch.setPurpose(StoreBatch.Purpose.AWAITED);
     batch.reserve(pending.stream().mapToLong(WriteGroup::bufferBytesFor).sum());
     for (PendingWrite write : pending) {
       switch (write) {
@@ -300,6 +301,7 @@ final class WriteGroup {
     long seq = lastSeq();
     addReply(write, reply);
     onApplied = decision.onApplied();
+    batch.setPurpose(write.command().purpose());
     decision.changes().forEach(change -> HookRows.apply(batch, change));
     decision.due().forEach(rows -> dueRows.merge(rows.sinkId(), rows, NewlyDueCount::plus));
     undo = former;

@@ -6,6 +6,7 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.Store;
+import dev.highwater.store.StoreBatch.Purpose;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.HookKeyCodec;
@@ -73,7 +74,7 @@ public final class LocalRecoveryStore implements RecoveryStore {
 
   private void write(List<WriteCommand.Change> changes) throws StoreException {
     writer
-        .execute(WriteCommand.of(changes))
+        .execute(WriteCommand.of(changes, Purpose.HOUSEKEEPING))
         .orElseThrow(
             refusal -> new StoreException("the store refused the write: " + refusal.code().code()));
   }

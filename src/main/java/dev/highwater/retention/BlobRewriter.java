@@ -4,6 +4,7 @@ import dev.highwater.queue.command.WriteCommand.Change;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.DeletedDataCompaction;
 import dev.highwater.store.Store;
+import dev.highwater.store.StoreBatch.Purpose;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreFailureKind;
 import dev.highwater.store.StoreHandle;
@@ -123,7 +124,7 @@ final class BlobRewriter {
     while (remaining.hasNext()) {
       makeSpace(2L * ErasureCleanupWriter.MAX_BYTES);
       long began = System.nanoTime();
-      writes.commit(view -> copyNext(view, file.family(), remaining));
+      writes.commit(Purpose.COPIES, view -> copyNext(view, file.family(), remaining));
       needsCompaction = true;
       // Leaves at least half of the write path's time to intake.
       LockSupport.parkNanos(this, System.nanoTime() - began);

@@ -16,6 +16,7 @@ import dev.highwater.queue.rows.VersionRows;
 import dev.highwater.store.HookReader;
 import dev.highwater.store.RowKind;
 import dev.highwater.store.StorageEngine.Cursor;
+import dev.highwater.store.StoreBatch.Purpose;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import dev.highwater.store.codec.ClusterKeyCodec;
@@ -54,6 +55,12 @@ record EraseWriteCommand(
   @Override
   public boolean isRepeatable() {
     return true;
+  }
+
+  /** Nobody repeats it after a restore. */
+  @Override
+  public Purpose purpose() {
+    return Purpose.AWAITED;
   }
 
   @Override

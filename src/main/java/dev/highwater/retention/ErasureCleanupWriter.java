@@ -4,6 +4,7 @@ import dev.highwater.queue.WriterService;
 import dev.highwater.queue.command.Decision;
 import dev.highwater.queue.command.WriteCommand;
 import dev.highwater.queue.command.WriteCommand.Change;
+import dev.highwater.store.StoreBatch.Purpose;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import java.util.List;
@@ -23,6 +24,10 @@ record ErasureCleanupWriter(WriterService writer) {
 
   /** Returns when the changes, and all that were applied before them, are durable. */
   void commit(Changes changes) throws StoreException {
+    commit(Purpose.HOUSEKEEPING, changes);
+  }
+
+  void commit(Purpose purpose, Changes changes) throws StoreException {
     var command =
         new WriteCommand<Boolean>() {
           @Override
@@ -33,6 +38,11 @@ record ErasureCleanupWriter(WriterService writer) {
           @Override
           public boolean isRepeatable() {
             return true;
+          }
+
+          @Override
+          public Purpose purpose() {
+            return purpose;
           }
 
           @Override

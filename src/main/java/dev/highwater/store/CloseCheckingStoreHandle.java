@@ -157,6 +157,12 @@ final class CloseCheckingStoreHandle implements StoreHandle {
     engine.checkpoint(directory);
   }
 
+  /** See {@link StoreService#tap}. */
+  void tap(WriteTap tap) {
+    checkHeld();
+    engine.tap(tap);
+  }
+
   /** Valid until this handle is returned. */
   EngineFiles files() throws StoreException {
     checkHeld();

@@ -4,6 +4,7 @@ import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
 import dev.highwater.store.codec.UnreadableValueException;
 import dev.highwater.store.disk.DataDirectory;
+import dev.highwater.store.rocks.RocksEngine;
 import dev.highwater.store.rocks.RocksEngineFactory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -50,6 +51,16 @@ public final class RestoreTarget implements AutoCloseable {
     return settings.directory().resolve("restoring");
   }
 
+  /** Opens the staged files, and so changes them. Close it before {@link #adopt}. */
+  public StagedDatabase openStaged() throws StoreException {
+    return new StagedDatabase(openEngine());
+  }
+
+  private RocksEngine openEngine() throws StoreException {
+    return RocksEngineFactory.openDatabase(
+        stagingDirectory(), settings, WALRecoveryMode.TolerateCorruptedTailRecords, () -> {});
+  }
+
   /**
    * Validates the staged database and moves it into place. Seqs and revisions that may have been
    * assigned since the backup are skipped, so that none is reused.
@@ -66,9 +77,7 @@ public final class RestoreTarget implements AutoCloseable {
     }
     try {
       Files.createDirectories(stagingDirectory());
-      var engine =
-          RocksEngineFactory.openDatabase(
-              stagingDirectory(), settings, WALRecoveryMode.TolerateCorruptedTailRecords, () -> {});
+      RocksEngine engine = openEngine();
       try {
         StoreFormat.CURRENT.checkAndMigrate(engine, stagingDirectory());
         advanceCounters(engine, durableSeq, firstNumber);

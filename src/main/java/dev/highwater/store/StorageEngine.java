@@ -94,6 +94,11 @@ public interface StorageEngine {
     throw new UnsupportedOperationException("this engine has no files");
   }
 
+  /** Passes every later write to the tap, which replaces any earlier one, until it is closed. */
+  default void tap(WriteTap tap) {
+    throw new UnsupportedOperationException("this engine has no sequence numbers");
+  }
+
   /** Maintenance of its files; null for an engine that has none. */
   default @Nullable EngineFiles files() {
     return null;

@@ -2,6 +2,7 @@ package dev.highwater.store;
 
 import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.SplitValue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,12 +33,27 @@ public final class StoreBatch {
   private static final int MAX_FRAMING_BYTES = 16;
 
   private final List<LargeValue> largeValues = new ArrayList<>();
+
+  /** For each large value, where its tag is in {@link #bytes} and where it belongs. */
+  private final List<int[]> largeOffsets = new ArrayList<>();
+
+  private Purpose purpose = Purpose.HOUSEKEEPING;
   private int largeBytes;
   private byte[] bytes;
   private int size = HEADER;
   private int count;
   private @Nullable BodyRowKey firstBodyRow;
   private @Nullable BodyRowKey lastBodyRow;
+
+  /** Why a batch is written, which decides how soon a backup must have it. */
+  public enum Purpose {
+    /** A sender or an operator is told that it is stored. */
+    AWAITED,
+    /** It is safe to lose. */
+    HOUSEKEEPING,
+    /** Housekeeping whose rows with bodies are written again unchanged. */
+    COPIES
+  }
 
   public StoreBatch() {
     this(4096);
@@ -68,9 +84,11 @@ public final class StoreBatch {
       putCopy(family, key, value.joined());
       return;
     }
+    int tagOffset = size;
     tag(family, (byte) (PUT | LARGE), (byte) (FAMILY_PUT | LARGE), key.length);
     key(family, key);
     varint(value.length());
+    largeOffsets.add(new int[] {tagOffset, size});
     largeValues.add(value);
     largeBytes = Math.addExact(largeBytes, value.length());
   }
@@ -120,6 +138,14 @@ public final class StoreBatch {
     return lastBodyRow;
   }
 
+  public Purpose purpose() {
+    return purpose;
+  }
+
+  public void setPurpose(Purpose purpose) {
+    this.purpose = purpose;
+  }
+
   /** The number of changes. */
   public int count() {
     return count;
@@ -152,6 +178,8 @@ public final class StoreBatch {
     size = HEADER;
     count = 0;
     largeValues.clear();
+    largeOffsets.clear();
+    purpose = Purpose.HOUSEKEEPING;
     largeBytes = 0;
     firstBodyRow = null;
     lastBodyRow = null;
@@ -205,23 +233,43 @@ public final class StoreBatch {
   }
 
   public byte[] encoded() {
-    if (hasLargeValues()) {
-      return copyOfAll().encoded();
-    }
-    bytes[8] = (byte) count;
-    bytes[9] = (byte) (count >>> 8);
-    bytes[10] = (byte) (count >>> 16);
-    bytes[11] = (byte) (count >>> 24);
-    return Arrays.copyOf(bytes, size);
+    var buffer = ByteBuffer.allocate(size());
+    encodeInto(buffer, 0);
+    return buffer.array();
   }
 
-  private StoreBatch copyOfAll() {
-    var copy = new StoreBatch(size() + MAX_FRAMING_BYTES);
+  /** Writes {@link #size} bytes at the buffer's position, with that sequence number. */
+  public void encodeInto(ByteBuffer buffer, long sequence) {
+    buffer.putLong(Long.reverseBytes(sequence)).putInt(Integer.reverseBytes(count));
+    int from = HEADER;
+    for (int i = 0; i < largeValues.size(); i++) {
+      int tag = largeOffsets.get(i)[0];
+      int value = largeOffsets.get(i)[1];
+      buffer.put(bytes, from, tag - from).put((byte) (bytes[tag] & ~LARGE));
+      largeValues.get(i).putInto(buffer.put(bytes, tag + 1, value - tag - 1));
+      from = value;
+    }
+    buffer.put(bytes, from, size - from);
+  }
+
+  /** The changes that alter what the store holds; see {@link Purpose#COPIES}. */
+  public StoreBatch withoutCopies() {
+    if (purpose != Purpose.COPIES) {
+      return this;
+    }
+    var copy = new StoreBatch();
     forEach(
         new Visitor() {
           @Override
           public void put(ColumnFamily family, byte[] key, byte[] value) {
-            copy.putCopy(family, key, value);
+            putLarge(family, key, SplitValue.whole(value));
+          }
+
+          @Override
+          public void putLarge(ColumnFamily family, byte[] key, LargeValue value) {
+            if (!BodyRowAccess.hasBodies(family)) {
+              copy.put(family, key, value);
+            }
           }
 
           @Override

@@ -149,6 +149,13 @@ public final class StoreService implements Store, AutoCloseable {
     }
   }
 
+  /** Passes every later write to the tap, until the store is reopened or gets another tap. */
+  public void tap(WriteTap tap) throws StoreException {
+    try (CloseCheckingStoreHandle handle = acquireChecked()) {
+      handle.tap(tap);
+    }
+  }
+
   /**
    * Whether the last checkpoint keeps erased data on the disk, so that its owner must delete it.
    */

@@ -8,6 +8,10 @@ import org.springframework.context.SmartLifecycle;
  * 2048 below the last phase, and the operator port at 1536. Their graceful shutdown is at 1024.
  */
 public enum Phase {
+  /** Uploads the end of the backup's log, once nothing writes or uploads any more. */
+  BACKUP_FINISH(4608),
+  /** The backup's log goes on while dispatch and the write path stop. */
+  BACKUP_LOG(4352),
   /** The writer and the syncer, which everything else needs. */
   WRITE_PATH(4096),
   /** Loads the stored sources, for which dispatch creates sinks. */

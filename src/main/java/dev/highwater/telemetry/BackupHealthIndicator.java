@@ -8,8 +8,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * The {@code backup} health component: the last backup's age and the current error. Always UP,
- * because rejecting hooks would not make them safer.
+ * The {@code backup} health component: the lag, the last snapshot's age and the current error.
+ * Always UP, because rejecting hooks would not make them safer.
  */
 final class BackupHealthIndicator implements HealthIndicator {
   private final BackupScheduler backups;
@@ -25,6 +25,7 @@ final class BackupHealthIndicator implements HealthIndicator {
       return Health.up().withDetail("configured", false).build();
     }
     var health = Health.up().withDetail("configured", true);
+    health.withDetail("lagSeconds", backups.lag().toSeconds());
     Instant last = stats.lastCheckpointAt();
     if (last == null) {
       health.withDetail("lastSuccess", "none since the start");

@@ -21,8 +21,9 @@ final class BackupMeters implements MeterBinder {
       return;
     }
     Metric.BACKUP_AGE.gaugeOf(this, BackupMeters::ageSeconds).register(registry);
+    Metric.BACKUP_LAG.gaugeOf(backups, b -> b.lag().toMillis() / 1000.0).register(registry);
     Metric.BACKUP_SIZE.gaugeOf(backups, b -> b.stats().lastBytes()).register(registry);
-    Metric.BACKUP_SENT.counterOf(backups, b -> b.stats().sentBytes()).register(registry);
+    Metric.BACKUP_SENT.counterOf(backups, BackupScheduler::sentBytes).register(registry);
     Metric.BACKUP_TROUBLE.gaugeOf(backups, b -> b.trouble() == null ? 0 : 1).register(registry);
     runs(registry, "made", BackupStats::completed);
     runs(registry, "failed", BackupStats::failed);

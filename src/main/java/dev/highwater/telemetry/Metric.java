@@ -372,7 +372,12 @@ enum Metric {
       Kind.GAUGE,
       "backup.age",
       "seconds",
-      "Age of the data in the last backup; NaN before the first"),
+      "Age of the data in the last snapshot; NaN before the first"),
+  BACKUP_LAG(
+      Kind.GAUGE,
+      "backup.lag",
+      "seconds",
+      "How far back a restore could lack acknowledged hooks, if the disk were lost now"),
   BACKUP_SIZE(
       Kind.GAUGE,
       "backup.size",

@@ -1,91 +1,290 @@
 package dev.highwater.durability;
 
+import static dev.highwater.store.DiskFaultInjector.EIO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.highwater.retention.objectstore.LocalS3Server;
+import dev.highwater.sink.BrokerProxy;
+import dev.highwater.store.DiskFaultInjector;
+import dev.highwater.testing.AdminTokens;
+import dev.highwater.testing.EnduranceMode;
 import dev.highwater.testing.HighwaterProcess;
+import dev.highwater.testing.HookSender;
+import dev.highwater.testing.HookSender.Reply;
+import dev.highwater.testing.RecordingSink;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
-import tools.jackson.databind.JsonNode;
 
-/** The jar loses its data directory and restores its backup. */
+/**
+ * The jar is killed under load, loses its data directory and restores its backup. Before the kill
+ * its location fails for a while, and so may its disk; the restore may be killed too.
+ *
+ * <p>{@code -DLostDiskIT.rounds} sets how often. {@code -DLostDiskIT.s3=http://127.0.0.1:8333}
+ * takes the bucket {@code backups} of that server, with the key {@code id} and the secret {@code
+ * secret}. Each round prints how many milliseconds of acknowledged hooks it lost.
+ */
 @Tag("full")
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 class LostDiskIT {
-  private static final int HOOKS = 20;
+  private static final int CLIENTS = 4;
+  private static final Pattern COMPLETE_AT = Pattern.compile("acknowledged after (\\S+) are lost");
 
   @TempDir Path home;
+  private final long seed = EnduranceMode.seed(LostDiskIT.class);
+  private final SplittableRandom random = new SplittableRandom(seed);
+  private final HookSender sender = new HookSender(seed);
+  private RecordingSink sink;
+  private DiskFaultInjector disk;
+
+  @SuppressWarnings("NullAway.Init") // Each test starts it, with its own location.
+  private HighwaterProcess node;
+
+  private record Sent(String id, Reply reply, Instant answeredAt) {}
+
+  private interface Step {
+    void run() throws Exception;
+  }
+
+  @BeforeEach
+  void prepare() throws IOException {
+    sink = new RecordingSink();
+    var injector = DiskFaultInjector.build(home);
+    Assumptions.assumeTrue(injector.isPresent(), "gcc is needed");
+    disk = injector.orElseThrow();
+  }
+
+  @AfterEach
+  void stop() {
+    if (node != null) {
+      node.close();
+    }
+    sender.close();
+    sink.close();
+  }
 
   @Test
-  void aNodeThatLostItsDiskRestoresItsBackup() throws Exception {
-    Path backups = Files.createDirectory(home.resolve("elsewhere"));
-    // Port 1 is closed, so each hook becomes a dead letter after one attempt.
+  void aNodeRestoresAllButItsLastMomentsFromADirectory() throws Exception {
+    Path mounted = Files.createDirectory(home.resolve("elsewhere"));
+    Path away = home.resolve("unmounted");
+    loseDisks(
+        "to: \"%s\"".formatted(mounted),
+        0,
+        () -> Files.move(mounted, away),
+        () -> Files.move(away, mounted));
+  }
+
+  @Test
+  void aNodeRestoresAllButItsLastMomentsFromS3() throws Exception {
+    try (var local = LocalS3Server.start()) {
+      local.createBucket("backups");
+      URI server = URI.create(System.getProperty("LostDiskIT.s3", local.endpoint().toString()));
+      try (var network =
+          new BrokerProxy(new InetSocketAddress(server.getHost(), server.getPort()))) {
+        loseDisks(
+            ("to: \"s3://backups/%s\", s3: {endpoint: \"http://127.0.0.1:%d\", path-style: true,"
+                    + " access-key-id: id, secret-access-key: secret}")
+                .formatted(UUID.randomUUID(), network.port()),
+            1,
+            network::stop,
+            network::start);
+      }
+    }
+  }
+
+  /** Each restored node is the one that the next round kills. */
+  private void loseDisks(String location, int firstRound, Step breakLocation, Step repairLocation)
+      throws Exception {
     HighwaterProcess.configure(
         home,
         """
-        backup: {to: "%s", every: 10s, take-over-after: 5s}
+        backup: {%s, every: 10s, keep: 2, take-over-after: 5s}
         sources:
           shop:
             type: none
-            sinks:
-              - {name: out, type: http, url: "http://127.0.0.1:1/", retry: {attempts: 1}, breaker: {failures: 1000}}
+            dedupe: {header: x-id}
+            sinks: [{name: out, type: http, url: "%s"}]
         """
-            .formatted(backups));
-    long last;
-    try (var highwater = HighwaterProcess.start(home)) {
-      for (int i = 0; i < HOOKS; i++) {
-        post(highwater, "kept " + i);
+            .formatted(location, sink.url()));
+    node = HighwaterProcess.start(home, disk.environment());
+    int rounds = Integer.getInteger("LostDiskIT.rounds", EnduranceMode.rounds(1, 20));
+    long worst = 0;
+    for (int round = firstRound; round < firstRound + rounds; round++) {
+      awaitBackupOf(Instant.now());
+      Queue<Sent> sent = new ConcurrentLinkedQueue<>();
+      List<Future<?>> clients = startLoad(sent);
+      if (round % 2 == 0) {
+        breakLocation.run();
+        pause(random.nextInt(1_100, 2_000));
+        repairLocation.run();
       }
-      highwater.awaitEverythingDelivered();
-      awaitBackupOf(highwater, Instant.now());
-      post(highwater, "too late");
-      last = highwater.queue("durableSeq");
-      highwater.kill();
-    }
-    assertThat(FileSystemUtils.deleteRecursively(home.resolve("data"))).isTrue();
+      if (round % 4 == 2) {
+        failDisk(1, sent);
+      }
+      String erased = eraseAHook();
+      awaitBackupOf(Instant.now());
+      pause(random.nextInt(1_000));
+      if (round % 4 == 1) {
+        failDisk(-1, sent);
+        awaitBackupOf(Instant.now());
+      }
+      long lastSeq = node.queue("appliedSeq");
+      node.kill();
+      Instant killedAt = Instant.now();
+      for (Future<?> client : clients) {
+        client.get();
+      }
+      disk.heal();
+      assertThat(FileSystemUtils.deleteRecursively(home.resolve("data"))).isTrue();
 
-    try (var highwater = HighwaterProcess.start(home)) {
-      assertThat(items(highwater, "/api/v1/hooks?limit=100").size()).isBetween(HOOKS, HOOKS + 1);
-      assertThat(items(highwater, "/api/v1/dead-letters?limit=100").size())
-          .isGreaterThanOrEqualTo(HOOKS);
-      assertThat(highwater.queue("durableSeq")).isGreaterThan(last);
-      assertThat(highwater.log()).contains("Restored backup manifests/");
-      post(highwater, "new");
+      String interrupted = round % 3 == 0 ? interruptRestore() : "";
+      node = HighwaterProcess.start(home, disk.environment());
+
+      assertThat(node.queue("durableSeq")).isGreaterThan(lastSeq);
+      assertThat(node.operator("/api/v1/hooks/" + erased).status()).isEqualTo(404);
+      long lost = lostMillis(sent, completeAt(interrupted + node.log()), killedAt);
+      worst = Math.max(worst, lost);
+      System.out.printf(
+          "LostDiskIT: round %d, %d requests, lost %d ms%n", round, sent.size(), lost);
+      dismissProblem();
+    }
+    System.out.printf("LostDiskIT: worst of %d rounds lost %d ms%n", rounds, worst);
+  }
+
+  private List<Future<?>> startLoad(Queue<Sent> sent) {
+    URI source = node.webhookUrl("shop");
+    List<Future<?>> clients = new ArrayList<>();
+    for (int i = 0; i < CLIENTS; i++) {
+      clients.add(
+          sender.async(
+              () -> {
+                while (true) {
+                  String id = sender.newId();
+                  Reply reply = sender.send(source, id, 1);
+                  if (reply instanceof Reply.None) {
+                    return true;
+                  }
+                  sent.add(new Sent(id, reply, Instant.now()));
+                  pause(50);
+                }
+              }));
+    }
+    await().until(() -> !sent.isEmpty());
+    return clients;
+  }
+
+  /** With -1, the disk stays broken. */
+  private void failDisk(int times, Queue<Sent> sent) throws IOException {
+    disk.fail("fdatasync", ".log", EIO, times);
+    await().until(() -> sent.stream().anyMatch(hook -> hook.reply() instanceof Reply.Refused));
+    if (times > 0) {
+      node.awaitReady();
     }
   }
 
-  private static void awaitBackupOf(HighwaterProcess highwater, Instant time) {
+  private String eraseAHook() throws Exception {
+    String id = ((Reply.Accepted) sender.send(node.webhookUrl("shop"))).hookId();
+    assertThat(delete("/api/v1/hooks/" + id)).isEqualTo(200);
+    return id;
+  }
+
+  private void awaitBackupOf(Instant time) {
     await()
-        .pollInterval(Duration.ofMillis(200))
         .until(
             () -> {
-              JsonNode details = highwater.health("backup").get("details");
-              String made = details.get("lastSuccess").asString();
-              return made.endsWith("Z") && Instant.parse(made).isAfter(time);
+              Instant asked = Instant.now();
+              long lag = Math.round(node.meter("highwater_backup_lag_seconds") * 1000);
+              return asked.minusMillis(lag).isAfter(time);
             });
   }
 
-  private static JsonNode items(HighwaterProcess highwater, String path) throws IOException {
-    return highwater.operator(path).json().get("items");
+  /** Returns the log of the process, which may have finished the restore. */
+  private String interruptRestore() throws Exception {
+    try (var restoring = HighwaterProcess.launch(home, Map.of())) {
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .until(
+              () ->
+                  Files.exists(home.resolve("data/restoring"))
+                      || Files.exists(home.resolve("data/db")));
+      pause(random.nextInt(400));
+      restoring.kill();
+      return restoring.log();
+    }
   }
 
-  private static void post(HighwaterProcess highwater, String body) throws Exception {
-    try (var client = HttpClient.newHttpClient()) {
-      var request =
-          HttpRequest.newBuilder(highwater.webhookUrl("shop"))
-              .POST(BodyPublishers.ofString(body))
-              .build();
-      assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(201);
+  private static Instant completeAt(String log) {
+    Matcher time = COMPLETE_AT.matcher(log);
+    assertThat(time.find()).as(log).isTrue();
+    return Instant.parse(time.group(1));
+  }
+
+  /** Sends every hook again: one that was restored is a duplicate, with its first id. */
+  private long lostMillis(Queue<Sent> sent, Instant completeAt, Instant killedAt) {
+    URI source = node.webhookUrl("shop");
+    long lost = 0;
+    for (Sent hook : sent) {
+      var again = (Reply.Accepted) sender.send(source, hook.id(), 2);
+      if (!(hook.reply() instanceof Reply.Accepted first)) {
+        assertThat(again.status()).as("the retry of %s", hook).isEqualTo("accepted");
+      } else if (again.status().equals("duplicate")) {
+        assertThat(again.hookId()).isEqualTo(first.hookId());
+      } else {
+        assertThat(hook.answeredAt()).as("the lost %s", hook).isAfterOrEqualTo(completeAt);
+        lost = Math.max(lost, Duration.between(hook.answeredAt(), killedAt).toMillis());
+      }
     }
+    return lost;
+  }
+
+  private void dismissProblem() throws Exception {
+    await().until(this::isProblemListed);
+    assertThat(delete("/api/v1/problems/restored")).isEqualTo(204);
+    await().until(() -> !isProblemListed());
+  }
+
+  private boolean isProblemListed() throws IOException {
+    return node.operator("/api/v1/problems").body().contains("\"id\":\"restored\"");
+  }
+
+  private int delete(String path) throws Exception {
+    try (var client = HttpClient.newHttpClient()) {
+      URI url = URI.create("http://127.0.0.1:" + node.operatorPort() + path);
+      return client
+          .send(AdminTokens.request(url).DELETE().build(), BodyHandlers.discarding())
+          .statusCode();
+    }
+  }
+
+  /** Spreads faults over time; nothing waits for it to be long enough. */
+  private static void pause(int millis) {
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
   }
 }

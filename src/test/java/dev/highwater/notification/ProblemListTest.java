@@ -603,12 +603,14 @@ class ProblemListTest {
 
   @Test
   void aFailedBackupSaysWhatHappensNext() {
-    assertThat(actionFor(new BackupTrouble("HTTP 403", Instant.ofEpochMilli(300_250), false)))
+    assertThat(actionFor(new BackupTrouble("HTTP 403", Instant.ofEpochMilli(300_250), false, null)))
         .endsWith("the next attempt begins at 1970-01-01T00:05:00Z.");
-    assertThat(actionFor(new BackupTrouble("HTTP 403", null, false))).endsWith("is running now.");
-    assertThat(actionFor(new BackupTrouble(BackupTrouble.DISK_FULL, null, false)))
+    assertThat(actionFor(new BackupTrouble("HTTP 403", null, false, null)))
+        .endsWith("is running now.");
+    assertThat(actionFor(new BackupTrouble(BackupTrouble.DISK_FULL, null, false, null)))
         .startsWith("Free space on the data volume");
-    assertThat(actionFor(new BackupTrouble("taken", null, true))).contains("restart the node");
+    assertThat(actionFor(new BackupTrouble("taken", null, true, null)))
+        .contains("restart the node");
   }
 
   private String actionFor(BackupTrouble backups) {

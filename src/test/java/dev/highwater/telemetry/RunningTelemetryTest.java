@@ -235,6 +235,7 @@ class RunningTelemetryTest {
         .contains(
             "archive",
             "backup",
+            "backup-log",
             "erasure",
             "event-index",
             "notifications",

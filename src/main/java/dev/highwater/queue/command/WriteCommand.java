@@ -5,6 +5,7 @@ import dev.highwater.hook.HookId;
 import dev.highwater.queue.UnsyncedWriter;
 import dev.highwater.store.ColumnFamily;
 import dev.highwater.store.RowKind;
+import dev.highwater.store.StoreBatch.Purpose;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreHandle;
 import java.util.List;
@@ -39,6 +40,11 @@ public interface WriteCommand<R> {
     return false;
   }
 
+  /** Decides how soon a backup has it. */
+  default Purpose purpose() {
+    return isRepeatable() ? Purpose.HOUSEKEEPING : Purpose.AWAITED;
+  }
+
   /**
    * Whether it stores a body, and so is refused below min-free as hooks are. All other commands are
    * small, and an operator needs them to free the disk.
@@ -52,7 +58,16 @@ public interface WriteCommand<R> {
 
   /** A command that writes these changes whatever the store holds. */
   static WriteCommand<Boolean> of(List<Change> changes) {
+    return of(changes, Purpose.AWAITED);
+  }
+
+  static WriteCommand<Boolean> of(List<Change> changes, Purpose purpose) {
     return new WriteCommand<>() {
+      @Override
+      public Purpose purpose() {
+        return purpose;
+      }
+
       @Override
       public long bytes() {
         return changes.stream().mapToLong(Change::bytes).sum();

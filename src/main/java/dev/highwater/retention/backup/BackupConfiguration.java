@@ -34,6 +34,7 @@ class BackupConfiguration {
       OutboundProxy proxy,
       StoreSettings store,
       HookCopies copies,
+      InstantSource wallClock,
       ObjectProvider<CheckOnlyModeMarker> configCheck) {
     return new BeforeStoreOpenTask() {
       private @Nullable StartupRestore restore;
@@ -47,7 +48,8 @@ class BackupConfiguration {
           } else if (configCheck.getIfAvailable() == null) {
             restore =
                 new StartupRestore(objects, store, settings.takeOverAfter(), settings.allowNew())
-                    .with(copies);
+                    .with(copies)
+                    .with(wallClock);
             restore.prepare();
           } else {
             checkReadable(objects);
@@ -88,6 +90,7 @@ class BackupConfiguration {
       OutboundProxy proxy,
       StoreSettings store,
       StoreService service,
+      HookCopies copies,
       WriteQueueStatusReader queue,
       InstantSource wallClock,
       ObjectProvider<CheckOnlyModeMarker> configCheck) {
@@ -97,6 +100,7 @@ class BackupConfiguration {
         store,
         objects,
         service::checkpoint,
+        copies == HookCopies.STORE_ONLY ? service::tap : null,
         queue::marks,
         service::hasFreeSpace,
         service::isCheckpointRevoked,
@@ -112,6 +116,22 @@ class BackupConfiguration {
   @Bean
   BackgroundTask backupTask(BackupScheduler backups) {
     return backups.task();
+  }
+
+  @Bean
+  BackgroundTask backupLogTask(BackupScheduler backups) {
+    return backups.logTask();
+  }
+
+  @Bean
+  PhasedLifecycle backupFinish(BackupScheduler backups) {
+    return PhasedLifecycle.of(Phase.BACKUP_FINISH, () -> {}, backups::finish);
+  }
+
+  /** Takes the store, which opens only after a restore has left its notice. */
+  @Bean
+  RestoreNotice restoreNotice(StoreSettings settings, StoreService opened) {
+    return new RestoreNotice(settings);
   }
 
   @Bean

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param durableSeq everything up to this seq is included
  * @param nextSeq the first seq that is certainly not included
  * @param key the id of the store's encryption key in hex, if it has one
+ * @param log the first part that may have later writes; null if no log follows it
  */
 record BackupManifest(
     int format,
@@ -33,7 +34,8 @@ record BackupManifest(
     long durableSeq,
     long nextSeq,
     List<FileEntry> files,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String key) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String key,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LogPosition log) {
 
   static final int FORMAT = 1;
   static final int ENCRYPTED_FORMAT = 2;

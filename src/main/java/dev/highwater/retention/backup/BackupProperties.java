@@ -14,9 +14,10 @@ import org.springframework.util.unit.DataSize;
  *
  * @param to an existing directory or {@code s3://bucket/prefix}, used by this node only; empty
  *     disables backups
- * @param every time between the starts of two backups; 10 s to 7 d
- * @param keep how many backups to retain; 2 to 1000
- * @param maxRate bytes read and uploaded per second; 64 KB to 10 GB
+ * @param every time between the starts of two snapshots; 10 s to 7 d
+ * @param logEvery time between a single node's uploads of new hooks and changes; 100 ms to 1 h
+ * @param keep how many snapshots to retain; 2 to 1000
+ * @param maxRate bytes of a snapshot uploaded per second; 64 KB to 10 GB
  * @param takeOverAfter how long a node watches for the previous owner's heartbeats before restoring
  *     its backup; 5 s to 1 h
  * @param allowNew whether a node with an empty data directory may start when the backup location
@@ -26,6 +27,7 @@ import org.springframework.util.unit.DataSize;
 public record BackupProperties(
     @DefaultValue("") String to,
     @DefaultValue("15m") Duration every,
+    @DefaultValue("1s") Duration logEvery,
     @DefaultValue("8") int keep,
     @DefaultValue("32MB") DataSize maxRate,
     @DefaultValue("1m") Duration takeOverAfter,
@@ -42,6 +44,7 @@ public record BackupProperties(
       }
     }
     within("every", every, Duration.ofSeconds(10), Duration.ofDays(7), "10s to 7d");
+    within("log-every", logEvery, Duration.ofMillis(100), Duration.ofHours(1), "100ms to 1h");
     check(keep >= 2 && keep <= 1000, "keep must be 2 to 1000, not " + keep);
     check(
         maxRate.toKilobytes() >= 64 && maxRate.toGigabytes() <= 10,

@@ -1,13 +1,13 @@
 package dev.highwater.retention.backup;
 
 import dev.highwater.queue.WatermarkSnapshot;
-import dev.highwater.retention.objectstore.LocationOwnership;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.StorageLocationTakenException;
 import dev.highwater.retention.objectstore.TransferBandwidthLimiter;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreSettings;
 import dev.highwater.task.BackgroundTask;
+import dev.highwater.task.Phase;
 import dev.highwater.task.TaskStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,17 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Backs up the store periodically.
+ * Takes a snapshot of the store periodically, and at once when the log needs one to follow.
  *
- * <p>The {@code highwater-backup} thread does all the work and owns all state except the published
+ * <p>The {@code highwater-backup} thread does that work and owns all state except the published
  * statistics. It holds a store handle only while creating a checkpoint, and writes heartbeats
- * during long transfers. It stops permanently if another node takes over the location.
+ * during long transfers. It stops permanently if another node takes over the location, and so does
+ * the {@link LogUploader}. The worker's monitor hands its state over to {@link #finish}.
  */
 public final class BackupScheduler implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupScheduler.class);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
-  private static final int HEARTBEATS_PER_TAKEOVER = 4;
+  private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration FINISH_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Beyond the interval. It allows for a start after a crash, with its wait and its snapshot. */
+  private static final Duration TOLERATED_LAG = Duration.ofSeconds(90);
+
   private static final Duration MIN_OVERDUE_AGE = Duration.ofMinutes(30);
 
   private final BackupProperties settings;
@@ -46,8 +52,13 @@ public final class BackupScheduler implements AutoCloseable {
   private final StoreSettings store;
   private final @Nullable ObjectStore objects;
   private final @Nullable Worker worker;
+  private final RecoveryPoint recoveryPoint;
   private final BackgroundTask task =
       BackgroundTask.paced("backup", TaskStatus.MAX_RETRY_DELAY, this::step).withLongSteps();
+  private final BackgroundTask logTask =
+      BackgroundTask.paced("backup-log", MIN_RETRY_DELAY, this::logStep)
+          .withLongSteps()
+          .in(Phase.BACKUP_LOG);
 
   private volatile BackupStats stats = BackupStats.NONE;
   private volatile @Nullable Attempt nextAttempt;
@@ -62,6 +73,7 @@ public final class BackupScheduler implements AutoCloseable {
    * Creates the scheduler.
    *
    * @param objects null if backups are disabled
+   * @param writes null if no log follows the snapshots
    * @param hasFreeSpace false while hooks are refused because the disk is full
    * @param checkpointRevoked true when the running backup keeps erased hooks on disk
    * @param nanoTime measures the age of a backup, which a step of the clock must not change
@@ -71,6 +83,7 @@ public final class BackupScheduler implements AutoCloseable {
       StoreSettings store,
       @Nullable ObjectStore objects,
       BackupWriter.Checkpointer checkpointer,
+      LogUploader.@Nullable Tappable writes,
       Supplier<WatermarkSnapshot> marks,
       BooleanSupplier hasFreeSpace,
       BooleanSupplier checkpointRevoked,
@@ -83,14 +96,16 @@ public final class BackupScheduler implements AutoCloseable {
     this.createdAt = clock.instant();
     this.store = store;
     this.objects = objects;
+    this.recoveryPoint = new RecoveryPoint(clock, nanoTime);
     this.worker =
         objects == null
             ? null
-            : new Worker(objects, checkpointer, marks, hasFreeSpace, checkpointRevoked, clock);
+            : new Worker(objects, checkpointer, writes, marks, hasFreeSpace, checkpointRevoked);
     if (objects != null) {
       stats = BackupStats.at(objects.toString());
     }
     task.onlyIf(() -> objects != null);
+    logTask.onlyIf(() -> objects != null && writes != null);
   }
 
   /** The current status; never blocks. */
@@ -101,6 +116,21 @@ public final class BackupScheduler implements AutoCloseable {
   /** The time since the last complete backup began, or since startup if there is none. */
   public Duration age() {
     return Duration.ofNanos(nanoTime.getAsLong() - backedUpNanos);
+  }
+
+  /** How far back a restore could lack acknowledged hooks now. Never blocks. */
+  public Duration lag() {
+    return recoveryPoint.lag();
+  }
+
+  /** Bytes of snapshots and of the log that were uploaded since startup. */
+  public long sentBytes() {
+    LogUploader changes = changes();
+    return stats.sentBytes() + (changes == null ? 0 : changes.sentBytes());
+  }
+
+  private @Nullable LogUploader changes() {
+    return worker == null ? null : worker.changes;
   }
 
   /**
@@ -123,6 +153,18 @@ public final class BackupScheduler implements AutoCloseable {
   public @Nullable BackupTrouble trouble() {
     String cause = cause();
     Attempt next = nextAttempt;
+    LogUploader changes = changes();
+    boolean isBehind =
+        changes != null && lag().compareTo(settings.logEvery().plus(TOLERATED_LAG)) > 0;
+    if (changes != null && isBehind && cause == null) {
+      next = null;
+      cause =
+          Objects.requireNonNullElse(
+              changes.error(),
+              changes.needsSnapshot()
+                  ? "the snapshot that the log must follow is not complete yet"
+                  : "the storage hangs or is too slow");
+    }
     return cause == null
         ? null
         : new BackupTrouble(
@@ -130,7 +172,8 @@ public final class BackupScheduler implements AutoCloseable {
             !hasStopped && next != null && next.nanos() - nanoTime.getAsLong() > 0
                 ? next.shown()
                 : null,
-            hasStopped);
+            hasStopped,
+            isBehind ? recoveryPoint.shown() : null);
   }
 
   /** Why old backups are not deleted although new ones are made, or null. Never blocks. */
@@ -145,6 +188,38 @@ public final class BackupScheduler implements AutoCloseable {
 
   private Duration step() {
     return Objects.requireNonNull(worker).step();
+  }
+
+  private Duration logStep() {
+    LogUploader changes = Objects.requireNonNull(changes());
+    if (hasStopped) {
+      changes.close();
+      return logTask.finish();
+    }
+    long began = System.nanoTime();
+    boolean isSent = changes.upload(false);
+    if (changes.hasEnded()) {
+      task.wake();
+    }
+    return isSent ? settings.logEvery().minusNanos(System.nanoTime() - began) : MIN_RETRY_DELAY;
+  }
+
+  BackgroundTask logTask() {
+    return logTask;
+  }
+
+  /**
+   * Uploads the end of the log and gives up the location. Call once the write path and {@link
+   * #task} have stopped. A mount whose server is gone blocks for good, so the wait is bounded.
+   */
+  void finish() throws InterruptedException {
+    if (worker != null) {
+      Thread thread =
+          Thread.ofPlatform().name("highwater-backup-finish").daemon().start(worker::finish);
+      if (!thread.join(FINISH_TIMEOUT)) {
+        log.warn("Stopping without the last changes in the backup: {} does not respond", objects);
+      }
+    }
   }
 
   void removeCheckpointIfDisabled() {
@@ -164,6 +239,10 @@ public final class BackupScheduler implements AutoCloseable {
 
   @Override
   public void close() {
+    LogUploader changes = changes();
+    if (changes != null) {
+      changes.close();
+    }
     if (objects != null) {
       objects.close();
     }
@@ -171,27 +250,45 @@ public final class BackupScheduler implements AutoCloseable {
 
   private final class Worker {
     private final ObjectStore location;
-    private final LocationOwnership owner;
+    private final LocationLease lease;
+    private final @Nullable LogUploader changes;
     private final BackupWriter backupWriter;
+    private final Supplier<WatermarkSnapshot> marks;
     private final BooleanSupplier hasFreeSpace;
     private final BooleanSupplier checkpointRevoked;
-
     private @Nullable StoreGeneration generation;
-    private long nextHeartbeat = System.nanoTime();
     private long nextBackup = System.nanoTime();
+    private long lastAttempt = nextBackup;
+
+    /** From the last attempt to a snapshot that the log needs. Grows while they follow closely. */
+    private Duration retryDelay = MIN_RETRY_DELAY;
+
     private int failedHeartbeats;
 
     Worker(
         ObjectStore location,
         BackupWriter.Checkpointer checkpointer,
+        LogUploader.@Nullable Tappable writes,
         Supplier<WatermarkSnapshot> marks,
         BooleanSupplier hasFreeSpace,
-        BooleanSupplier checkpointRevoked,
-        InstantSource clock) {
+        BooleanSupplier checkpointRevoked) {
       this.location = location;
+      this.marks = marks;
       this.hasFreeSpace = hasFreeSpace;
       this.checkpointRevoked = checkpointRevoked;
-      this.owner = new LocationOwnership(location);
+      this.lease = new LocationLease(location, settings.takeOverAfter());
+      this.changes =
+          writes == null
+              ? null
+              : new LogUploader(
+                  writes,
+                  marks,
+                  location,
+                  // The cache is sized to the node's memory.
+                  store.cacheBytes() / 4,
+                  lease::isHeld,
+                  recoveryPoint,
+                  logTask::wake);
       this.backupWriter =
           new BackupWriter(
               checkpointer,
@@ -201,10 +298,12 @@ public final class BackupScheduler implements AutoCloseable {
               settings.keep(),
               new TransferBandwidthLimiter(settings.maxRate().toBytes(), this::checkMayContinue),
               clock,
-              store.keyring());
+              store.keyring(),
+              changes,
+              this::heartbeatIfDue);
     }
 
-    Duration step() {
+    synchronized Duration step() {
       try {
         StoreGeneration mine = generation == null ? confirmOwnership() : generation;
         if (mine == null) {
@@ -214,17 +313,21 @@ public final class BackupScheduler implements AutoCloseable {
           return delay;
         }
         long began = System.nanoTime();
-        if (began - nextBackup >= 0) {
+        if (began - nextDue() >= 0) {
           Duration every = settings.every();
-          nextBackup = began + (isShort(every) ? every : MAX_RETRY_DELAY).toNanos();
+          boolean isRepeat =
+              logNeedsSnapshot() && began - lastAttempt < 2 * MAX_RETRY_DELAY.toNanos();
+          retryDelay = isRepeat ? capped(retryDelay.multipliedBy(2)) : MIN_RETRY_DELAY;
+          lastAttempt = began;
+          nextBackup = began + capped(every).toNanos();
           if (backUp(mine)) {
             nextBackup = began + every.toNanos();
           }
-          publishNextBackup();
         } else {
           heartbeatBetweenBackups();
         }
-        return Duration.ofNanos(Math.min(nextBackup, nextHeartbeat) - System.nanoTime());
+        publishNextBackup();
+        return Duration.ofNanos(Math.min(nextDue(), lease.nextHeartbeat()) - System.nanoTime());
       } catch (StorageLocationTakenException e) {
         hasStopped = true;
         stats = stats.with(String.valueOf(e.getMessage()), backupWriter.sentBytes());
@@ -237,8 +340,33 @@ public final class BackupScheduler implements AutoCloseable {
       }
     }
 
+    private boolean logNeedsSnapshot() {
+      return changes != null && changes.needsSnapshot() && !marks.get().fenced();
+    }
+
+    private long nextDue() {
+      return logNeedsSnapshot()
+          ? Math.min(nextBackup, lastAttempt + retryDelay.toNanos())
+          : nextBackup;
+    }
+
+    synchronized void finish() {
+      StoreGeneration mine = generation;
+      if (mine == null || hasStopped) {
+        return;
+      }
+      try {
+        lease.renewIfDue(mine);
+        if (changes == null || changes.upload(true)) {
+          lease.release(mine);
+        }
+      } catch (IOException e) {
+        log.warn("The backup may lack the last changes before this stop: {}", e.getMessage());
+      }
+    }
+
     private void publishNextBackup() {
-      publishAttemptIn(Duration.ofNanos(nextBackup - System.nanoTime()));
+      publishAttemptIn(Duration.ofNanos(nextDue() - System.nanoTime()));
     }
 
     private void publishAttemptIn(Duration delay) {
@@ -246,8 +374,8 @@ public final class BackupScheduler implements AutoCloseable {
           new Attempt(clock.instant().plus(delay), nanoTime.getAsLong() + delay.toNanos());
     }
 
-    private static boolean isShort(Duration every) {
-      return every.compareTo(MAX_RETRY_DELAY) < 0;
+    private static Duration capped(Duration delay) {
+      return Collections.min(List.of(delay, MAX_RETRY_DELAY));
     }
 
     /**
@@ -262,8 +390,8 @@ public final class BackupScheduler implements AutoCloseable {
           throw new StorageLocationTakenException(
               "the file backup.life is missing; restart to recreate it");
         }
-        checkOwner(mine);
-        if (owner.detectsActivity(mine.asOwner(), settings.takeOverAfter().dividedBy(2))) {
+        lease.checkOwner(mine);
+        if (lease.isUsedByCopy(mine)) {
           if (Thread.currentThread().isInterrupted()) {
             return null;
           }
@@ -285,15 +413,16 @@ public final class BackupScheduler implements AutoCloseable {
       try {
         checkMayContinue();
         // Check before uploading: writing under an unmounted volume would fill another disk.
-        checkOwner(mine);
-        long began = nanoTime.getAsLong();
-        BackupManifest result = backupWriter.create(mine, () -> checkOwner(mine));
+        lease.checkOwner(mine);
+        RecoveryPoint.Time began = recoveryPoint.now();
+        BackupManifest result = backupWriter.create(mine, () -> lease.checkOwner(mine));
         if (result == null) {
           failed(new IOException("the queue was fenced during the checkpoint"));
           return false;
         }
         boolean first = stats.lastCheckpointAt() == null || stats.lastError() != null;
-        backedUpNanos = began;
+        backedUpNanos = began.nanos();
+        recoveryPoint.advanceTo(began);
         stats = stats.with(result, backupWriter.sentBytes());
         if (first) {
           log.info(
@@ -303,6 +432,7 @@ public final class BackupScheduler implements AutoCloseable {
               result.bytes(),
               result.durableSeq());
         }
+        backupWriter.tidy(result);
         return true;
       } catch (StorageLocationTakenException e) {
         throw e;
@@ -323,13 +453,6 @@ public final class BackupScheduler implements AutoCloseable {
       stats = stats.with(String.valueOf(e.getMessage()), backupWriter.sentBytes());
     }
 
-    private void checkOwner(StoreGeneration mine) throws IOException {
-      if (!owner.isOwner(mine.asOwner())) {
-        throw new StorageLocationTakenException(
-            location + " is no longer owned by this node; restart for details");
-      }
-    }
-
     /** A checkpoint pins deleted files, so it is abandoned when the disk is full. */
     private void checkMayContinue() throws IOException {
       if (!hasFreeSpace.getAsBoolean()) {
@@ -344,16 +467,13 @@ public final class BackupScheduler implements AutoCloseable {
 
     private void heartbeatIfDue() throws IOException {
       StoreGeneration mine = generation;
-      if (mine == null || System.nanoTime() - nextHeartbeat < 0) {
-        return;
+      if (mine != null && lease.renewIfDue(mine)) {
+        if (failedHeartbeats > 0 && changes != null) {
+          // The location is back. Parts may have gone to the mount point of an absent volume.
+          nextBackup = System.nanoTime();
+        }
+        failedHeartbeats = 0;
       }
-      nextHeartbeat =
-          System.nanoTime() + settings.takeOverAfter().toNanos() / HEARTBEATS_PER_TAKEOVER;
-      if (!owner.heartbeat(mine.asOwner())) {
-        throw new StorageLocationTakenException(
-            location + " is also used by another node; restart for details");
-      }
-      failedHeartbeats = 0;
     }
 
     private void heartbeatBetweenBackups() throws StorageLocationTakenException {
@@ -363,9 +483,9 @@ public final class BackupScheduler implements AutoCloseable {
         throw e;
       } catch (IOException e) {
         log.debug("Cannot write the backup heartbeat: {}", e.getMessage());
-        if (++failedHeartbeats >= HEARTBEATS_PER_TAKEOVER && stats.lastError() == null) {
+        if (++failedHeartbeats >= LocationLease.HEARTBEATS_PER_TAKEOVER
+            && stats.lastError() == null) {
           // Otherwise nobody would be told before the next backup, which may be a day away.
-          failedHeartbeats = 0;
           nextBackup = System.nanoTime();
         }
       }

@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextAttempt by this node's clock; null while one is running, or if backups have stopped
  * @param hasStopped whether there is no further attempt until a restart
+ * @param behindSince what was acknowledged later is in no backup; null while the log keeps up
  */
-public record BackupTrouble(String cause, @Nullable Instant nextAttempt, boolean hasStopped) {
+public record BackupTrouble(
+    String cause,
+    @Nullable Instant nextAttempt,
+    boolean hasStopped,
+    @Nullable Instant behindSince) {
   public static final String DISK_FULL =
       "the disk is nearly full, and a checkpoint would keep old files on it";
 

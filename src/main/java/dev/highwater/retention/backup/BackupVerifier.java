@@ -6,6 +6,7 @@ import dev.highwater.retention.objectstore.BackupOrArchiveVerifier;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.Sha256;
 import dev.highwater.retention.objectstore.StorageLocation;
+import dev.highwater.store.StoreException;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,8 +18,8 @@ import java.util.function.LongConsumer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 
 /**
- * Reads every backup in full and reports which can be restored. Read-only, so the node may be
- * running.
+ * Reads every snapshot and its log in full and reports which can be restored. Read-only, so the
+ * node may be running.
  */
 @EnableConfigurationProperties(BackupProperties.class)
 public final class BackupVerifier implements BackupOrArchiveVerifier {
@@ -48,6 +49,7 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
       throw new IOException("highwater.backup.to is not set, so there are no backups");
     }
     try (ObjectStore objects = location.open(settings.s3(), proxy)) {
+      var log = new LogReader(objects);
       // A running node may replace all listed backups while they are read.
       for (int round = 0; round < MAX_ROUNDS; round++) {
         List<String> names = manifestsIn(objects);
@@ -57,7 +59,7 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
         }
         List<Report> kept = new ArrayList<>();
         for (String name : names) {
-          Report report = read(objects, name, progress);
+          Report report = read(objects, log, name, progress);
           if (!report.faults().isEmpty() && !manifestsIn(objects).contains(name)) {
             output.accept(name + ": deleted during the check");
             continue;
@@ -79,7 +81,7 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
     return objects.list(BackupManifest.folder()).stream().filter(BackupManifest::isName).toList();
   }
 
-  private Report read(ObjectStore objects, String name, LongConsumer progress) {
+  private Report read(ObjectStore objects, LogReader log, String name, LongConsumer progress) {
     BackupManifest backup;
     try {
       backup = BackupWriter.read(objects, name);
@@ -100,14 +102,27 @@ public final class BackupVerifier implements BackupOrArchiveVerifier {
         faults.add(part.name() + " " + verdict);
       }
     }
+    boolean hasFiles = faults.isEmpty();
+    var end = LogReader.End.of(backup);
+    try {
+      end = log.check(backup, size -> progress.accept(bytes += size));
+    } catch (IOException | StoreException e) {
+      faults.add("its log cannot be read: " + e.getMessage());
+    }
+    if (end.fault() != null) {
+      faults.add("%s, and %d later parts depend on it".formatted(end.fault(), end.laterParts()));
+    }
     return new Report(
-        "%s of %s, up to seq %d, %,d bytes: %s"
+        "%s of %s, %,d bytes, with everything up to %s (seq %d): %s"
             .formatted(
                 name,
                 backup.madeAt(),
-                backup.durableSeq(),
                 backup.bytes(),
-                faults.isEmpty() ? "intact" : "cannot be restored"),
+                end.completeAt(),
+                end.seq(),
+                faults.isEmpty()
+                    ? "intact"
+                    : hasFiles ? "its log breaks off" : "cannot be restored"),
         faults);
   }
 

@@ -4,6 +4,7 @@ import dev.highwater.queue.WatermarkSnapshot;
 import dev.highwater.retention.backup.BackupManifest.FileEntry;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.Sha256;
+import dev.highwater.retention.objectstore.StorageLocationTakenException;
 import dev.highwater.retention.objectstore.TransferBandwidthLimiter;
 import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.StoreException;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Creates backups one at a time. Not thread-safe, except for {@link #cleanupError}.
+ * Creates snapshots one at a time. Not thread-safe, except for {@link #cleanupError}.
  *
  * <p>It takes a checkpoint and waits until everything in it is durable. If a fence intervenes, the
  * checkpoint may hold rejected hooks and is discarded. Otherwise it uploads the missing files, then
@@ -53,6 +54,8 @@ final class BackupWriter {
   private final TransferBandwidthLimiter throttle;
   private final InstantSource clock;
   private final Keyring keyring;
+  private final @Nullable LogUploader changes;
+  private final OwnershipCheck heartbeat;
 
   /** The files of this generation's last backup, so that unchanged ones are not hashed again. */
   private Map<String, FileEntry> previousFiles = Map.of();
@@ -78,6 +81,8 @@ final class BackupWriter {
    * Creates a writer.
    *
    * @param checkpoint the checkpoint directory; existing content is deleted
+   * @param changes null if no log follows the snapshots
+   * @param heartbeat called between deletions, of which there may be thousands
    */
   BackupWriter(
       Checkpointer checkpointer,
@@ -87,7 +92,11 @@ final class BackupWriter {
       int keep,
       TransferBandwidthLimiter throttle,
       InstantSource clock,
-      Keyring keyring) {
+      Keyring keyring,
+      @Nullable LogUploader changes,
+      OwnershipCheck heartbeat) {
+    this.changes = changes;
+    this.heartbeat = heartbeat;
     this.checkpointer = checkpointer;
     this.marks = marks;
     this.objects = objects;
@@ -99,7 +108,7 @@ final class BackupWriter {
   }
 
   /**
-   * Creates the generation's next backup.
+   * Creates the generation's next snapshot. Call {@link #tidy} after it.
    *
    * @param stillOwner checked before the manifest is uploaded
    * @return the manifest, or null if a fence intervened
@@ -109,10 +118,15 @@ final class BackupWriter {
     try {
       Instant madeAt = clock.instant();
       WatermarkSnapshot before = marks.get();
+      if (before.fenced()) {
+        return null;
+      }
       deleteCheckpoint(checkpoint);
+      LogPosition following =
+          changes == null ? null : changes.beforeCheckpoint(generation.generation(), before);
       checkpointer.copyTo(checkpoint);
       WatermarkSnapshot after = marks.get();
-      if (before.fenced() || !awaitDurable(before.fenceCount(), after.appliedSeq())) {
+      if (!awaitDurable(before.fenceCount(), after.appliedSeq())) {
         return null;
       }
       long last = lastBackupNumber(generation.generation());
@@ -122,7 +136,7 @@ final class BackupWriter {
       if (mayHaveLeftovers) {
         // They could fill a limited location, so that no backup would succeed and remove them.
         stillOwner.orThrow();
-        tryToRemoveOld(files.values());
+        tryToRemoveOld(files.values(), following);
       }
       mayHaveLeftovers = true;
       upload(files);
@@ -135,17 +149,25 @@ final class BackupWriter {
               before.durableSeq(),
               after.appliedSeq() + 1,
               List.copyOf(files.values()),
-              keyring.isEnabled() ? keyring.newest().toString() : null);
+              keyring.isEnabled() ? keyring.newest().toString() : null,
+              following);
       stillOwner.orThrow();
       if (!objects.putOrMatch(manifest.name(), UploadContent.of(manifest.encode()))) {
         throw new IOException("the backup " + manifest.name() + " was written by another node");
       }
-      tryToRemoveOld(List.of());
-      mayHaveLeftovers = false;
+      if (changes != null) {
+        changes.snapshotStored();
+      }
       return manifest;
     } finally {
       deleteCheckpoint(checkpoint);
     }
+  }
+
+  /** Deletes what the new snapshot has made obsolete. */
+  void tidy(BackupManifest created) throws IOException {
+    tryToRemoveOld(List.of(), created.log());
+    mayHaveLeftovers = false;
   }
 
   /** Fails if this node no longer owns the location. */
@@ -160,11 +182,13 @@ final class BackupWriter {
   }
 
   /** A failure is no reason to go without a new backup. */
-  private void tryToRemoveOld(Collection<FileEntry> next) throws IOException {
+  private void tryToRemoveOld(Collection<FileEntry> next, @Nullable LogPosition following)
+      throws IOException {
     try {
-      removeOld(next);
+      removeOld(next, following);
       cleanupError = null;
     } catch (IOException e) {
+      StorageLocationTakenException.rethrowFrom(e);
       if (Thread.currentThread().isInterrupted()) {
         throw e;
       }
@@ -279,27 +303,33 @@ final class BackupWriter {
     if (unchanged && before != null && before.size() == size && before.modified() == modified) {
       return before;
     }
-    try (var in = throttle.wrap(Files.newInputStream(file))) {
+    try (var in = throttle.watch(Files.newInputStream(file))) {
       return new FileEntry(name, size, modified, Sha256.of(in));
     }
   }
 
   /**
-   * Deletes old manifests, then unreferenced files. While a retained manifest is unreadable all
-   * files stay, since it may need any of them.
+   * Deletes old manifests, then unreferenced files and parts of the log. While a retained manifest
+   * is unreadable all of those stay, since it may need any of them.
    *
    * @param next the files of a backup that has no manifest yet
+   * @param following where that backup's log begins
    */
-  private void removeOld(Collection<FileEntry> next) throws IOException {
+  private void removeOld(Collection<FileEntry> next, @Nullable LogPosition following)
+      throws IOException {
     List<String> manifests =
         objects.list(BackupManifest.folder()).stream().filter(BackupManifest::isName).toList();
     int old = Math.max(0, manifests.size() - keep);
     Set<String> needed = new HashSet<>();
     next.forEach(file -> needed.add(file.object()));
+    Map<String, Long> firstParts = new HashMap<>();
+    keepLog(firstParts, following);
     IOException unreadable = null;
     for (String name : manifests.subList(old, manifests.size())) {
       try {
-        read(objects, name).files().forEach(file -> needed.add(file.object()));
+        BackupManifest kept = read(objects, name);
+        kept.files().forEach(file -> needed.add(file.object()));
+        keepLog(firstParts, kept.log());
       } catch (IOException e) {
         unreadable = e;
       }
@@ -315,11 +345,26 @@ final class BackupWriter {
     int removed = 0;
     for (String name : objects.list(BackupManifest.filesFolder())) {
       if (BackupManifest.isObject(name) && !needed.contains(name)) {
+        heartbeat.orThrow();
+        objects.delete(name);
+        removed++;
+      }
+    }
+    for (String name : objects.list(LogPosition.FOLDER)) {
+      LogPosition part = LogPosition.ofObject(name);
+      if (part != null && part.part() < firstParts.getOrDefault(part.chain(), Long.MAX_VALUE)) {
+        heartbeat.orThrow();
         objects.delete(name);
         removed++;
       }
     }
     log.debug("Removed {} old backups and {} files", old, removed);
+  }
+
+  private static void keepLog(Map<String, Long> firstParts, @Nullable LogPosition from) {
+    if (from != null) {
+      firstParts.merge(from.chain(), from.part(), Math::min);
+    }
   }
 
   static void deleteCheckpoint(Path checkpoint) throws IOException {

@@ -43,7 +43,7 @@ final class RollbackCheck {
             .toList();
   }
 
-  /** Up to where the generation's latest intact backup is complete; 0 if there is none. */
+  /** Up to where the generation's latest intact snapshot and its log reach; 0 if there is none. */
   long backedUpSeq(StoreGeneration mine) throws IOException {
     for (String name : objects.list(BackupManifest.folder()).reversed()) {
       if (BackupManifest.numberIn(name, mine.generation()) != null) {
@@ -51,11 +51,14 @@ final class RollbackCheck {
         try (var in = objects.get(name)) {
           manifest = in.readAllBytes();
         }
+        BackupManifest snapshot;
         try {
-          return BackupManifest.decode(name, manifest).durableSeq();
+          snapshot = BackupManifest.decode(name, manifest);
         } catch (IOException e) {
           log.warn("Not comparing the store with a backup: {}", e.getMessage());
+          continue;
         }
+        return new LogReader(objects).lastSeq(snapshot);
       }
     }
     return 0;

@@ -7,11 +7,15 @@ import dev.highwater.store.BeforeStoreOpenTask;
 import dev.highwater.store.DurableMarkFile;
 import dev.highwater.store.LossMarkFile;
 import dev.highwater.store.RestoreTarget;
+import dev.highwater.store.StagedDatabase;
 import dev.highwater.store.Store;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreSettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -31,8 +35,8 @@ import org.springframework.util.FileSystemUtils;
  * Runs on the startup thread before the store opens.
  *
  * <p>After a crash, {@code backup.life} shows where to resume. If its generation is unclaimed, the
- * restore starts over; if it is claimed, the download continues. The database is installed by one
- * atomic rename.
+ * restore starts over; if it is claimed, the download continues. It also puts back the files that
+ * an earlier attempt to apply the log has changed. The database is installed by one atomic rename.
  */
 final class StartupRestore implements BeforeStoreOpenTask {
   private static final Logger log = LoggerFactory.getLogger(StartupRestore.class);
@@ -53,6 +57,7 @@ final class StartupRestore implements BeforeStoreOpenTask {
   private Duration maxWait = Duration.ofSeconds(20);
   private HookCopies copies = HookCopies.STORE_ONLY;
 
+  private InstantSource clock = InstantSource.fixed(Instant.EPOCH);
   private boolean wasBackedUpBefore;
 
   /** Up to where the latest backup of an existing store is complete; empty if it was not read. */
@@ -78,6 +83,12 @@ final class StartupRestore implements BeforeStoreOpenTask {
   /** Returns this. */
   StartupRestore with(HookCopies kept) {
     copies = kept;
+    return this;
+  }
+
+  /** Sets the clock that dates a restore. Returns this. */
+  StartupRestore with(InstantSource wallClock) {
+    clock = wallClock;
     return this;
   }
 
@@ -314,21 +325,60 @@ final class StartupRestore implements BeforeStoreOpenTask {
               UUID.randomUUID(), last.generation() + 1, highestKnown + SEQ_GAP, true);
       claimForRestore(next);
     }
-    new LossMarkFile(settings).record(backup == null ? 0 : backup.madeAt().toEpochMilli());
     if (backup == null) {
       FileSystemUtils.deleteRecursively(directory.stagingDirectory());
+      recordLossAfter(Instant.EPOCH);
       directory.adopt(0, next.firstNumber());
     } else {
       new BackupDownloader(objects, directory.stagingDirectory()).download(backup);
-      directory.adopt(backup.durableSeq(), next.firstNumber());
+      LogReader.End end = applyLog(directory, backup);
+      recordLossAfter(end.completeAt());
+      directory.adopt(end.seq(), next.firstNumber());
       log.warn(
           "Restored backup {} from {}: hooks acknowledged after {} are lost, and "
-              + "deliveries made since then may be repeated, unless a cluster has recorded them",
+              + "recent deliveries may be repeated, unless a cluster has recorded them",
           backup.name(),
           objects,
-          backup.madeAt());
+          end.completeAt());
     }
     file.write(next.restored());
+  }
+
+  private LogReader.End applyLog(RestoreTarget directory, BackupManifest backup)
+      throws IOException, StoreException {
+    long began = System.nanoTime();
+    LogReader.End end;
+    try (StagedDatabase database = directory.openStaged()) {
+      Path scratch = directory.stagingDirectory().resolve("part");
+      end = new LogReader(objects).apply(backup, database, scratch);
+    }
+    if (end.laterParts() > 0 && !settings.acceptLoss()) {
+      throw new StoreException(
+          ("the log in %s has a gap: %s, so the %d parts after it cannot be applied; put it back,"
+                  + " or set %s: true for one start to restore everything up to %s")
+              .formatted(
+                  objects,
+                  end.fault(),
+                  end.laterParts(),
+                  StoreSettings.ACCEPT_LOSS_KEY,
+                  end.completeAt()));
+    }
+    if (end.fault() != null) {
+      log.warn("The log in {} ends early: {}", objects, end.fault());
+    }
+    log.info(
+        "Applied {} ms of the log in {} ms",
+        Duration.between(backup.madeAt(), end.completeAt()).toMillis(),
+        Duration.ofNanos(System.nanoTime() - began).toMillis());
+    return end;
+  }
+
+  /** Before the database is installed, so that no crash leaves a restored store without them. */
+  private void recordLossAfter(Instant completeAt) throws StoreException {
+    new LossMarkFile(settings).record(completeAt.toEpochMilli());
+    if (copies == HookCopies.STORE_ONLY) {
+      RestoreNotice.record(settings, new RestoreNotice.Restore(completeAt, clock.instant()));
+    }
   }
 
   private @Nullable String newest() throws IOException {

@@ -211,6 +211,17 @@ public final class LocationOwnership {
     }
   }
 
+  public boolean hasHeartbeats(OwnerGeneration owner) throws IOException {
+    return !heartbeats(owner.generation()).isEmpty();
+  }
+
+  /** Shows that this process has stopped. It must write no further heartbeat. */
+  public void removeLastHeartbeat(OwnerGeneration owner) throws IOException {
+    if (lastHeartbeat > 0) {
+      store.purge(heartbeat(owner.generation(), lastHeartbeat));
+    }
+  }
+
   private List<String> heartbeats(long generation) throws IOException {
     return store.list("%s%010d/beat-".formatted(FOLDER, generation)).stream()
         .filter(name -> HEARTBEAT_NAME.matcher(name).matches())

@@ -39,6 +39,11 @@ public interface ObjectStore extends AutoCloseable {
     }
   }
 
+  /** Like {@link #putOrMatch} for a name that nobody else uses, which may save a request. */
+  default boolean putUnique(String name, UploadContent content) throws IOException {
+    return putOrMatch(name, content);
+  }
+
   /**
    * Opens an object. The caller must verify the content, as a connection can end early.
    *

@@ -89,9 +89,15 @@ final class S3ObjectStore implements ObjectStore {
 
   @Override
   public boolean putIfAbsent(String name, UploadContent content) throws IOException {
-    if (exists(name)) {
-      return false;
-    }
+    return !exists(name) && create(name, content);
+  }
+
+  @Override
+  public boolean putUnique(String name, UploadContent content) throws IOException {
+    return create(name, content) || putOrMatch(name, content);
+  }
+
+  private boolean create(String name, UploadContent content) throws IOException {
     String md5 = md5Of(content);
     var source = new WatchedSource(content.source());
     boolean conditional = true;

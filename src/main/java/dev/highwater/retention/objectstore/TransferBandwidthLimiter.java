@@ -31,7 +31,12 @@ public final class TransferBandwidthLimiter {
   }
 
   public InputStream wrap(InputStream in) {
-    return new ThrottledStream(in);
+    return new ThrottledStream(in, true);
+  }
+
+  /** Runs the callback, but does not count the bytes: for those that are read again to be sent. */
+  public InputStream watch(InputStream in) {
+    return new ThrottledStream(in, false);
   }
 
   private void acquire(int bytes) throws IOException {
@@ -49,14 +54,17 @@ public final class TransferBandwidthLimiter {
   }
 
   private final class ThrottledStream extends FilterInputStream {
-    ThrottledStream(InputStream in) {
+    private final boolean isCounted;
+
+    ThrottledStream(InputStream in, boolean isCounted) {
       super(in);
+      this.isCounted = isCounted;
     }
 
     @Override
     public int read() throws IOException {
       int read = in.read();
-      acquire(1);
+      acquire(isCounted ? 1 : 0);
       return read;
     }
 
@@ -64,7 +72,7 @@ public final class TransferBandwidthLimiter {
     public int read(byte[] bytes, int from, int length) throws IOException {
       int read = in.read(bytes, from, Math.min(CHUNK, length));
       if (read > 0) {
-        acquire(read);
+        acquire(isCounted ? read : 0);
       }
       return read;
     }

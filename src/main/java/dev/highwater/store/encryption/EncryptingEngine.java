@@ -7,6 +7,7 @@ import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.ValuePrefix;
+import dev.highwater.store.WriteTap;
 import dev.highwater.store.codec.LargeValue;
 import dev.highwater.store.codec.SplitValue;
 import dev.highwater.store.codec.UnreadableValueException;
@@ -142,7 +143,13 @@ final class EncryptingEngine implements StorageEngine {
             encrypted.deleteRange(family, from, to);
           }
         });
+    encrypted.setPurpose(batch.purpose());
     engine.write(encrypted, sync);
+  }
+
+  @Override
+  public void tap(WriteTap tap) {
+    engine.tap(tap);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.highwater.store.StoreBatch;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.StoreSettings;
 import dev.highwater.store.ValuePrefix;
+import dev.highwater.store.WriteTap;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -17,6 +18,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
@@ -55,6 +59,14 @@ public final class RocksEngine implements StorageEngine {
   private final WriteOptions synced = new WriteOptions().setSync(true);
 
   private final DeletedLogDetector logFile;
+
+  /**
+   * Writes share it until there is a tap. Then each holds it alone, because RocksDB does not say
+   * which sequence numbers it gave to which of several concurrent writes.
+   */
+  private final ReadWriteLock writes = new ReentrantReadWriteLock();
+
+  private volatile @Nullable WriteTap tap;
   private boolean isLogDeleted;
 
   private volatile boolean closed;
@@ -154,15 +166,61 @@ public final class RocksEngine implements StorageEngine {
       if (batch.hasLargeValues()) {
         new RocksBatchFiller(rows, this::handle).addAll(batch);
       }
-      if (sync) {
-        long first = database.getLatestSequenceNumber() + 1;
-        database.write(synced, rows);
-        logFile.synced(first);
-      } else {
-        database.write(unsynced, rows);
+      Lock lock = lockWrites();
+      try {
+        WriteTap current = tap;
+        long first = sync || current != null ? lastSequence() + 1 : 0;
+        database.write(sync ? synced : unsynced, rows);
+        if (sync) {
+          logFile.synced(first);
+        }
+        if (current != null && !batch.isEmpty()) {
+          current.applied(batch, first);
+        }
+      } finally {
+        lock.unlock();
       }
     } catch (RocksDBException e) {
       throw failure(sync ? "a synced write failed" : "a write failed", e);
+    }
+  }
+
+  @SuppressWarnings("LockNotBeforeTry") // The caller unlocks.
+  private Lock lockWrites() {
+    if (tap == null) {
+      writes.readLock().lock();
+      if (tap == null) {
+        return writes.readLock();
+      }
+      writes.readLock().unlock();
+    }
+    writes.writeLock().lock();
+    return writes.writeLock();
+  }
+
+  @Override
+  public void tap(WriteTap next) {
+    writes.writeLock().lock();
+    try {
+      tap = next;
+    } finally {
+      writes.writeLock().unlock();
+    }
+  }
+
+  /** RocksDB's sequence number of the last change. */
+  public long lastSequence() {
+    checkOpen();
+    return database.getLatestSequenceNumber();
+  }
+
+  /** Applies a batch in RocksDB's format, without a sync and unseen by a tap. For a restore. */
+  public void writeEncoded(byte[] batch) throws StoreException {
+    checkOpen();
+    try (var rows = new WriteBatch(batch)) {
+      database.write(unsynced, rows);
+    } catch (RocksDBException e) {
+      throw failure("a write failed", e);
     }
   }
 

@@ -22,6 +22,7 @@ class BackupPropertiesTest {
     return new BackupProperties(
         location,
         Duration.parse(every),
+        Duration.ofSeconds(1),
         keep,
         DataSize.ofMegabytes(32),
         Duration.ofMinutes(1),

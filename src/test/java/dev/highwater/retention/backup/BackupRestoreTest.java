@@ -78,6 +78,7 @@ class BackupRestoreTest {
         new BackupProperties(
             location.toString(),
             Duration.ofSeconds(10),
+            Duration.ofSeconds(1),
             2,
             DataSize.ofMegabytes(100),
             Duration.ofSeconds(5),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.net.OutboundProxy;
+import dev.highwater.queue.WatermarkSnapshot;
 import dev.highwater.retention.objectstore.LocationOwnership;
 import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.OwnerGeneration;
@@ -52,10 +53,15 @@ class BackupSchedulerTest {
   }
 
   private BackupScheduler schedulerFor(Duration every) {
+    return schedulerFor(every, false);
+  }
+
+  private BackupScheduler schedulerFor(Duration every, boolean logged) {
     return new BackupScheduler(
         new BackupProperties(
             home.resolve("elsewhere").toString(),
             every,
+            Duration.ofMillis(100),
             2,
             DataSize.ofMegabytes(100),
             Duration.ofSeconds(5),
@@ -64,7 +70,8 @@ class BackupSchedulerTest {
         node.settings,
         objects,
         to -> node.store.checkpoint(to),
-        () -> BackupTestNode.durable(node.last()),
+        logged ? tap -> node.store.tap(tap) : null,
+        () -> node.marks.get(),
         hasFreeSpace::get,
         () -> revoked.get() && Files.exists(home.resolve("node/backing-up")),
         () -> clock.instant(),
@@ -74,6 +81,7 @@ class BackupSchedulerTest {
   @AfterEach
   void stop() {
     backups.task().stop();
+    backups.logTask().stop();
     backups.close();
     node.close();
   }
@@ -87,6 +95,48 @@ class BackupSchedulerTest {
     assertThat(backups.stats().lastError()).isNull();
     assertThat(objects.list("manifests/")).hasSize(1);
     assertThat(objects.list("owners/")).hasSize(2);
+  }
+
+  private void startWithLog() {
+    backups = schedulerFor(Duration.ofHours(24), true);
+    backups.task().start();
+    await().until(() -> backups.stats().completed() == 1);
+  }
+
+  @Test
+  void aSnapshotFollowsAFenceWithoutWaitingForItsTime() {
+    startWithLog();
+    backups.logTask().start();
+
+    node.marks = () -> new WatermarkSnapshot(3, 3, 0, 0, 1, false);
+
+    await().until(() -> backups.stats().completed() == 2);
+  }
+
+  @Test
+  void aStopUploadsTheEndOfTheLogAndLeavesNoHeartbeatToWaitFor() throws Exception {
+    startWithLog();
+    node.writeHooks(2);
+
+    backups.task().stop();
+    backups.finish();
+
+    assertThat(objects.list("owners/")).containsExactly("owners/0000000001/life");
+    try (BackupTestNode restored = BackupTestNode.start(home.resolve("restored"), objects)) {
+      assertThat(restored.hooks()).hasSize(5);
+    }
+  }
+
+  @Test
+  void aLogThatIsBehindIsTroubleUntilItCatchesUp() {
+    startWithLog();
+    nanos.set(Duration.ofMinutes(2).toNanos());
+
+    assertThat(backups.lag()).isEqualTo(Duration.ofMinutes(2));
+    assertThat(backups.trouble()).isNotNull().extracting(BackupTrouble::behindSince).isNotNull();
+
+    backups.logTask().start();
+    await().until(() -> backups.trouble() == null);
   }
 
   @Test

@@ -12,7 +12,6 @@ import dev.highwater.store.StoreSettings;
 import dev.highwater.store.TestStoreSettings;
 import dev.highwater.store.codec.HookKeyCodec;
 import dev.highwater.store.codec.MetadataKeyCodec;
-import dev.highwater.store.encryption.Keyring;
 import dev.highwater.store.rocks.RocksEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,13 +28,24 @@ final class BackupTestNode implements AutoCloseable {
   /** Large enough to go to a blob file. */
   private static final int BODY = 2000;
 
+  static final int LOG_BYTES = 8 * 1024 * 1024;
+
   final StoreSettings settings;
   final StoreService store;
   private final StoreGeneration generation;
   final BackupWriter backupWriter;
 
   /** Everything that is written is durable at once, unless a test says otherwise. */
-  Supplier<WatermarkSnapshot> marks = () -> durable(last());
+  Supplier<WatermarkSnapshot> marks = () -> durable(this.lastWritten);
+
+  final RecoveryPoint recoveryPoint;
+  final LogUploader log;
+
+  /** How far {@link #recoveryPoint} has been moved ahead of the real time. */
+  volatile long skippedNanos;
+
+  volatile boolean isOwner = true;
+  private volatile long lastWritten;
 
   private BackupTestNode(StoreSettings settings, ObjectStore objects, int keep)
       throws StoreException {
@@ -43,6 +53,18 @@ final class BackupTestNode implements AutoCloseable {
     this.store = new StoreService(RocksEngine.factory(settings), settings, InstantSource.system());
     store.start();
     this.generation = generationIn(settings.directory());
+    this.lastWritten = last();
+    this.recoveryPoint =
+        new RecoveryPoint(InstantSource.system(), () -> System.nanoTime() + skippedNanos);
+    this.log =
+        new LogUploader(
+            store::tap,
+            () -> marks.get(),
+            objects,
+            LOG_BYTES,
+            () -> isOwner,
+            recoveryPoint,
+            () -> {});
     this.backupWriter =
         new BackupWriter(
             store::checkpoint,
@@ -52,13 +74,19 @@ final class BackupTestNode implements AutoCloseable {
             keep,
             new TransferBandwidthLimiter(Long.MAX_VALUE / 4_000_000_000L, () -> {}),
             InstantSource.system(),
-            Keyring.NONE);
+            settings.keyring(),
+            log,
+            () -> {});
   }
 
   /** Runs the startup restore and opens the store. */
   static BackupTestNode start(Path directory, ObjectStore objects) throws StoreException {
-    prepare(directory, objects);
-    return new BackupTestNode(TestStoreSettings.in(directory).build(), objects, 2);
+    return start(TestStoreSettings.in(directory).build(), objects);
+  }
+
+  static BackupTestNode start(StoreSettings settings, ObjectStore objects) throws StoreException {
+    new StartupRestore(objects, settings, Duration.ZERO, true).prepare();
+    return new BackupTestNode(settings, objects, 2);
   }
 
   /** Runs only the startup restore. */
@@ -78,14 +106,24 @@ final class BackupTestNode implements AutoCloseable {
       var batch = new StoreBatch();
       batch.put(ColumnFamily.HOOKS, HookKeyCodec.hook(seq), new byte[BODY]);
       batch.put(ColumnFamily.DEFAULT, MetadataKeyCodec.nextSeq(), HookKeyCodec.number(seq + 1));
-      try (var handle = store.acquire()) {
-        handle.write(batch);
-      }
+      batch.setPurpose(StoreBatch.Purpose.AWAITED);
+      lastWritten = seq;
+      write(batch);
+    }
+  }
+
+  void write(StoreBatch batch) throws StoreException {
+    try (var handle = store.acquire()) {
+      handle.write(batch);
     }
   }
 
   @Nullable BackupManifest backUp() throws IOException, StoreException {
-    return backupWriter.create(generation, () -> {});
+    BackupManifest created = backupWriter.create(generation, () -> {});
+    if (created != null) {
+      backupWriter.tidy(created);
+    }
+    return created;
   }
 
   BackupManifest backUpOrFail() throws IOException, StoreException {
@@ -133,5 +171,6 @@ final class BackupTestNode implements AutoCloseable {
   @Override
   public void close() {
     store.close();
+    log.close();
   }
 }

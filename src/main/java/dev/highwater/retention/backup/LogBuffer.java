@@ -1,0 +1,203 @@
+package dev.highwater.retention.backup;
+
+import dev.highwater.queue.WatermarkSnapshot;
+import dev.highwater.store.StoreBatch;
+import dev.highwater.store.WriteTap;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The writes of one chain that are not uploaded yet, outside the heap. It holds copies, because
+ * erasure waits for RocksDB's own log files to go. A position counts the chain's bytes.
+ *
+ * <p><b>What may be uploaded.</b> An fsync does not settle a group: it may cover one that the
+ * syncer does not know of yet, and a fence then still rejects that group. So each batch notes the
+ * applied seq, and is released once the durable mark has reached that without jumping over a fence.
+ *
+ * <p><b>The chain ends</b> with a fence, or with a batch that does not fit. What was released by
+ * then can still be uploaded.
+ *
+ * <p><b>Threads.</b> The store's writers append, and the uploader reads. The monitor guards all
+ * fields, and is held only to copy memory.
+ */
+final class LogBuffer implements WriteTap {
+  private static final int CHUNK_BYTES = 1024 * 1024;
+
+  private final long capacity;
+  private final long fenceCount;
+  private final Supplier<WatermarkSnapshot> marks;
+  private final Runnable onFilling;
+
+  /** By the position of their first byte. A batch is never split. */
+  private final NavigableMap<Long, Chunk> chunks = new TreeMap<>();
+
+  private final Deque<Cut> unsettled = new ArrayDeque<>();
+  private Cut settled = new Cut(0, 0, 0);
+  private long allocatedBytes;
+  private long start;
+  private long end;
+  private long awaitedSeq;
+  private boolean hasOverflowed;
+  private boolean isFilling;
+
+  private record Chunk(Arena arena, ByteBuffer bytes) {}
+
+  /**
+   * The end of a batch.
+   *
+   * @param appliedSeq no earlier batch has a higher seq
+   * @param awaitedSeq that of the last batch so far that somebody waited for
+   */
+  record Cut(long position, long appliedSeq, long awaitedSeq) {}
+
+  /**
+   * What may be uploaded.
+   *
+   * @param isCurrent whether it has everything that has been acknowledged
+   * @param isFilling whether it should go at once, to make room
+   */
+  record Settled(long from, Cut to, boolean isCurrent, boolean isFilling) {}
+
+  /**
+   * Creates an empty buffer.
+   *
+   * @param fenceCount read while the queue was not fenced, and before the tap was set
+   * @param onFilling runs on a writer's thread when a quarter is used; must not block
+   */
+  LogBuffer(long capacity, long fenceCount, Supplier<WatermarkSnapshot> marks, Runnable onFilling) {
+    this.capacity = capacity;
+    this.fenceCount = fenceCount;
+    this.marks = marks;
+    this.onFilling = onFilling;
+  }
+
+  @Override
+  public synchronized void applied(StoreBatch written, long sequence) {
+    if (hasOverflowed) {
+      return;
+    }
+    try {
+      hasOverflowed = !append(written.withoutCopies(), sequence);
+    } catch (OutOfMemoryError _) {
+      // A backup must not fail a hook.
+      hasOverflowed = true;
+    }
+    if (hasOverflowed) {
+      return;
+    }
+    WatermarkSnapshot now = marks.get();
+    if (written.purpose() == StoreBatch.Purpose.AWAITED) {
+      awaitedSeq = now.appliedSeq();
+    }
+    if (!unsettled.isEmpty() && unsettled.getLast().appliedSeq() == now.appliedSeq()) {
+      unsettled.removeLast();
+    }
+    unsettled.add(new Cut(end, now.appliedSeq(), awaitedSeq));
+    settle(now);
+    if (!isFilling && settled.position() - start > capacity / 4) {
+      isFilling = true;
+      onFilling.run();
+    }
+  }
+
+  private boolean append(StoreBatch batch, long sequence) {
+    int length = Integer.BYTES + batch.size();
+    if (chunks.isEmpty() || chunks.lastEntry().getValue().bytes().remaining() < length) {
+      long bytes = Math.max(length, Math.min(CHUNK_BYTES, capacity / 8));
+      if (allocatedBytes + bytes > capacity) {
+        return false;
+      }
+      var arena = Arena.ofShared();
+      chunks.put(end, new Chunk(arena, arena.allocate(bytes).asByteBuffer()));
+      allocatedBytes += bytes;
+    }
+    batch.encodeInto(chunks.lastEntry().getValue().bytes().putInt(batch.size()), sequence);
+    end += length;
+    return true;
+  }
+
+  /** Returns false once the mark proves nothing. While a fence lasts, it has not jumped yet. */
+  private boolean settle(WatermarkSnapshot now) {
+    if (now.fenceCount() != (now.fenced() ? fenceCount + 1 : fenceCount)) {
+      return false;
+    }
+    while (!unsettled.isEmpty() && unsettled.getFirst().appliedSeq() <= now.durableSeq()) {
+      settled = unsettled.removeFirst();
+    }
+    return true;
+  }
+
+  synchronized Settled settled() {
+    boolean isCurrent = settle(marks.get()) && !hasOverflowed;
+    return new Settled(start, settled, isCurrent, settled.position() - start > capacity / 4);
+  }
+
+  synchronized boolean hasEnded() {
+    return hasOverflowed || marks.get().fenceCount() != fenceCount;
+  }
+
+  synchronized boolean hasOverflowed() {
+    return hasOverflowed;
+  }
+
+  /** Frees what lies before the position. */
+  synchronized void release(long position) {
+    start = position;
+    isFilling = false;
+    while (!chunks.isEmpty()
+        && chunks.firstKey() + chunks.firstEntry().getValue().bytes().position() <= position) {
+      Chunk sent = chunks.pollFirstEntry().getValue();
+      allocatedBytes -= sent.bytes().capacity();
+      sent.arena().close();
+    }
+  }
+
+  /** Ends the chain and frees everything. A stream that is open fails. */
+  synchronized void drop() {
+    hasOverflowed = true;
+    release(end);
+  }
+
+  InputStream open(long from, long to) {
+    return new InputStream() {
+      private long position = from;
+
+      @Override
+      public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+      }
+
+      @Override
+      public int read(byte[] target, int offset, int length) throws IOException {
+        if (position == to) {
+          return -1;
+        }
+        int read = copy(position, target, offset, (int) Math.min(length, to - position));
+        position += read;
+        return read;
+      }
+    };
+  }
+
+  private synchronized int copy(long position, byte[] target, int offset, int length)
+      throws IOException {
+    Map.Entry<Long, Chunk> chunk = chunks.floorEntry(position);
+    if (chunk == null) {
+      throw new IOException("the unsent log was dropped");
+    }
+    ByteBuffer bytes = chunk.getValue().bytes();
+    int from = (int) (position - chunk.getKey());
+    int read = Math.min(length, bytes.position() - from);
+    bytes.get(from, target, offset, read);
+    return read;
+  }
+}
