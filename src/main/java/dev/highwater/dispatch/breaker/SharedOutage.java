@@ -61,6 +61,10 @@ public final class SharedOutage {
     return isDown;
   }
 
+  public boolean isDown() {
+    return isDown;
+  }
+
   /** Records a sign that the destination is up. */
   public void end() {
     failures = 0;

@@ -135,6 +135,10 @@ public final class DestinationLaneQueue implements LaneQueue {
 
   /** Whether the lane may have another slot, if there {@linkplain #hasRoom is room}. */
   public boolean isWithinShare(DeliveryLane lane) {
+    if (outage.isDown() && lane.usage().running() > 0) {
+      // Its first failure will make the rest wait, without using their attempts.
+      return false;
+    }
     return lanes == 1
         || (isWithinShare(lane.queue())
             && leavesEnough(lane.usage())
