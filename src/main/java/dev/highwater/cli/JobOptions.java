@@ -130,8 +130,7 @@ final class JobOptions {
                 countOf(),
                 deliveries == 0 ? "" : ", deliveries: " + deliveries));
     if (filter.has("--since") || filter.has("--until")) {
-      boolean isByDeath =
-          "dead-letters".equals(request.get("kind")) && !request.containsKey("selection");
+      boolean isByDeath = "dead-letters".equals(request.get("kind"));
       out.println(
           "The time range is about when "
               + (isByDeath ? "a delivery became a dead letter." : "a hook arrived."));

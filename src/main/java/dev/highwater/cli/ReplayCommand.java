@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
     name = "replay",
     description = "Replay dead letters, stored or archived hooks, or quarantined requests.",
     footer = {
-      "%nFor dead letters that are selected only by source, sink and time, --since and --until mean"
+      "%nFor dead letters, --since and --until mean"
           + " when the delivery became a dead letter. Otherwise they mean when the hook arrived.",
       "%nExample: replay shop --event-type 'invoice.*' --dry-run"
     })

@@ -149,7 +149,7 @@ class ReplayCommandTest extends FakeNodeFixture {
   @ParameterizedTest
   @CsvSource({
     "replay shop/out, a delivery became a dead letter",
-    "replay shop --event-type a, a hook arrived",
+    "replay shop --event-type a, a delivery became a dead letter",
     "replay shop --kind stored, a hook arrived",
     "discard shop, a hook arrived"
   })
