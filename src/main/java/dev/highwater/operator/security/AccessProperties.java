@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * the only one.
  *
  * @param tokens static tokens by caller name, each with a {@code role} and either a {@code hash}
- *     (its SHA-256 in hex) or a {@code file} that holds it
+ *     (its SHA-256 in hex) or a {@code file} that holds it, and perhaps {@code tenants}
  * @param oidc an OpenID Connect issuer whose tokens are accepted
  */
 @ConfigurationProperties("highwater.access")

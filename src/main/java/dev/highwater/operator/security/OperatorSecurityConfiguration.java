@@ -113,7 +113,7 @@ class OperatorSecurityConfiguration {
     filters.add(bearer);
     filters.addAll(List.of(new AuditFilter(rules, trail), roles, new AuthorizationFilter(rules)));
     BooleanSupplier hasLimitedCallers =
-        () -> tokens.hasLimitedTokens() || !access.oidc().tenants().isEmpty();
+        () -> tokens.hasHadLimitedTokens() || !access.oidc().tenants().isEmpty();
     var details = new HealthDetailFilter(hasLimitedCallers);
     var proxy =
         new FilterChainProxy(

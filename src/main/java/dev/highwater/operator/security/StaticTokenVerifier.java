@@ -52,6 +52,7 @@ public final class StaticTokenVerifier {
   private volatile Set<HashedToken> lastValid = Set.of();
 
   private volatile @Nullable AdminToken generated;
+  private volatile boolean hasHadLimitedTokens;
 
   /**
    * Loads the tokens, reading any token files.
@@ -97,6 +98,9 @@ public final class StaticTokenVerifier {
     if (generated == null || !next.isEmpty()) {
       generated = null;
       lastValid = next;
+      if (limited().findAny().isPresent()) {
+        hasHadLimitedTokens = true;
+      }
       accepted = next;
     }
   }
@@ -132,8 +136,9 @@ public final class StaticTokenVerifier {
     return lastValid.stream().filter(token -> !token.caller.tenants().isAll());
   }
 
-  boolean hasLimitedTokens() {
-    return limited().findAny().isPresent();
+  /** Since the start, so that removing the last one opens nothing. */
+  boolean hasHadLimitedTokens() {
+    return hasHadLimitedTokens;
   }
 
   /** The generated token, while it is the one that is accepted. */

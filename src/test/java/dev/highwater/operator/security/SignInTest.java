@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import dev.highwater.hook.ClusterClock;
+import dev.highwater.hook.Tenants;
 import dev.highwater.net.OutboundProxy;
 import dev.highwater.operator.session.LocalSignOuts;
 import dev.highwater.store.encryption.EncryptionKey;
@@ -27,7 +28,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +59,7 @@ class SignInTest {
 
   private String rolesClaim = "roles";
   private String secret = "";
+  private Map<String, AccessProperties.TenantGroups> tenants = Map.of();
   private OidcTokenVerifier bearerTokens;
   private SignInFilter signInFilter;
   private SessionFilter sessionFilter;
@@ -87,7 +91,7 @@ class SignInTest {
             List.of("on-call", "a@b.example"),
             List.of(),
             null,
-            Map.of());
+            tenants);
     var settings = new SignInProperties("highwater", secret, List.of(), Map.of(), hours(8));
     bearerTokens =
         new OidcTokenVerifier(
@@ -150,6 +154,9 @@ class SignInTest {
         throws IOException {
       AuthenticatedCaller caller = AuthenticatedCaller.find();
       response.getWriter().print(caller == null ? "nobody" : caller.name() + " " + caller.role());
+      if (caller != null && !caller.tenants().isAll()) {
+        response.getWriter().print(" of " + caller.tenants().names());
+      }
     }
   }
 
@@ -191,6 +198,28 @@ class SignInTest {
     start();
     grant(idClaims, more);
     return finish();
+  }
+
+  @Test
+  void aSessionKeepsItsTenantsAndGrantsNothingAtANodeThatDoesNotKnowTheirGroups() throws Exception {
+    tenants =
+        Stream.of("acme", "globex", "initech")
+            .collect(
+                Collectors.toMap(
+                    name -> name,
+                    name -> new AccessProperties.TenantGroups(List.of(), List.of(name + "-ops"))));
+    startNode(1);
+    Map<String, Object> claims = Map.of("roles", List.of("acme-ops", "initech-ops", "other"));
+
+    signIn(claims, Map.of());
+    assertThat(me()).endsWith("OPERATOR of [acme, initech]");
+    assertThat(bearerTokens.find(issuer.token(claims)))
+        .extracting(AuthenticatedCaller::tenants)
+        .isEqualTo(Tenants.of(List.of("acme", "initech")));
+
+    tenants = Map.of();
+    startNode(1);
+    assertThat(send("GET", "me", Map.of()).status()).isEqualTo(401);
   }
 
   private static String random(int bytes) {

@@ -122,16 +122,13 @@ abstract class TenantAccessConformance {
       await().until(() -> call(ADMIN, "GET", "quarantine/" + request, null).status() == 200);
       String job = start(ADMIN, "{'selection':{'tenant':'" + tenant + "','q':'matches nothing'}}");
       awaitDone(job);
-      String problem =
-          await()
-              .until(() -> ids(ADMIN, "problems?tenant=" + tenant), found -> !found.isEmpty())
-              .getFirst();
-      things.put(tenant, new Things(tenant, hook, request, job, problem));
+      things.put(tenant, new Things(tenant, hook, request, job, ""));
     }
   }
 
   @Test
   void everyRouteStatesARuleAndNeitherShowsNorChangesAnotherTenant() {
+    List.of("acme", "globex").forEach(this::awaitProblem);
     Things other = of("globex");
     call(ADMIN, "PUT", "tenants/acme/rate-limit", "{'hooks-per-second':1000}").is(200);
     List<String> before = stateOf(other);
@@ -159,6 +156,13 @@ abstract class TenantAccessConformance {
                 one ->
                     check(softly, one, Objects.requireNonNull(routes.get(one.toString())), other)));
     assertThat(stateOf(other)).isEqualTo(before);
+  }
+
+  private void awaitProblem(String tenant) {
+    List<String> found =
+        await().until(() -> ids(ADMIN, "problems?tenant=" + tenant), ids -> !ids.isEmpty());
+    Things its = of(tenant);
+    things.put(tenant, new Things(tenant, its.hook, its.request, its.job, found.getFirst()));
   }
 
   private void check(SoftAssertions softly, Operation operation, ApiRoute route, Things other) {
@@ -194,6 +198,25 @@ abstract class TenantAccessConformance {
           .assertThat(stated.value())
           .as("%s", operation)
           .isIn(TenantRule.OPEN, TenantRule.FILTERED);
+    }
+    if (operation.path.endsWith("/signature")) {
+      // It also takes a hook's id in its query.
+      for (String hook : List.of(other.hook, Things.unknown().hook)) {
+        ApiResponse signed =
+            node.api()
+                .call(
+                    "GET",
+                    "/api/v1/tenants/acme/sources/signed/signature?hook=" + hook,
+                    null,
+                    "Authorization",
+                    "Bearer " + ACME,
+                    "Highwater-Secret",
+                    "any",
+                    "Highwater-Url",
+                    "http://localhost/");
+        softly.assertThat(signed.problem(404, "not_found")).startsWith("There is no hook " + hook);
+      }
+      return;
     }
     ApiResponse own = call(operation, of("acme"), false);
     softly
