@@ -21,6 +21,12 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # .ci/previous-jar builds the previous release from the history.
+          fetch-depth: 0
+      - uses: actions/cache@v5
+        with:
+          path: ~/.cache/highwater/releases
+          key: previous-jar-${{ hashFiles('.ci/previous-jar') }}
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

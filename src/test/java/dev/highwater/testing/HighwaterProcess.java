@@ -103,11 +103,17 @@ public final class HighwaterProcess implements AutoCloseable {
   public static HighwaterProcess launchBy(
       List<String> wrapper, Path home, Map<String, String> environment, String... arguments)
       throws IOException {
-    // Not *.log: injected faults use that suffix to target the write-ahead log.
-    Path output = Files.createTempFile(home, "output", ".txt");
     List<String> command = new ArrayList<>(wrapper);
     command.addAll(PreparedJar.command());
     command.addAll(List.of(arguments));
+    return launchCommand(command, home, environment);
+  }
+
+  /** The same with a whole command, such as another release's. */
+  public static HighwaterProcess launchCommand(
+      List<String> command, Path home, Map<String, String> environment) throws IOException {
+    // Not *.log: injected faults use that suffix to target the write-ahead log.
+    Path output = Files.createTempFile(home, "output", ".txt");
     var builder =
         Programs.command(command)
             .directory(home.toFile())

@@ -30,20 +30,24 @@ public final class PreparedJar {
   private PreparedJar() {}
 
   /** The command that starts it. */
-  public static synchronized List<String> command() throws IOException {
-    Path jar = Path.of(System.getProperty("test.jar"));
+  public static List<String> command() throws IOException {
+    return command(Path.of(System.getProperty("test.jar")), "prepared-jar");
+  }
+
+  /** The same for any release's jar, which is prepared in that directory beside the built one. */
+  public static synchronized List<String> command(Path jar, String directory) throws IOException {
     try (var contents = new JarFile(jar.toFile())) {
       if (contents.getEntry("BOOT-INF/") == null) {
         return java("-jar", jar.toString());
       }
     }
-    Path home = jar.resolveSibling("prepared-jar");
+    Path home = Path.of(System.getProperty("test.jar")).resolveSibling(directory);
     Path cache = home.resolve("highwater.aot");
     String unpacked = home.resolve(jar.getFileName()).toString();
     Path done = home.resolve("built-" + Files.getLastModifiedTime(jar).toMillis());
     try (var channel =
             FileChannel.open(
-                jar.resolveSibling("prepared-jar.lock"),
+                home.resolveSibling(directory + ".lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         var _ = channel.lock()) {

@@ -1,6 +1,7 @@
 package dev.highwater.cluster.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.highwater.cluster.TcpProxy;
 import dev.highwater.cluster.TestCluster;
@@ -15,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.springframework.util.FileSystemUtils;
@@ -29,15 +31,23 @@ final class NodeProcess implements AutoCloseable {
   private final TcpProxy proxy;
   private final DiskFaultInjector disk;
   private final ClockFaultInjector clock;
+  private List<String> command;
   private HighwaterProcess process;
 
   /** Read by the workload; everything else belongs to the test's thread. */
   private volatile @Nullable URI webhooks;
 
   /** Launches it without waiting. */
-  NodeProcess(String name, Path parent, TestDatabase database, String sources, Duration clockSkew)
+  NodeProcess(
+      String name,
+      Path parent,
+      TestDatabase database,
+      String sources,
+      Duration clockSkew,
+      List<String> command)
       throws IOException {
     this.name = name;
+    this.command = command;
     home = Files.createDirectory(parent.resolve(name));
     disk = DiskFaultInjector.build(home).orElseGet(() -> Assumptions.abort("gcc is needed"));
     clock = new ClockFaultInjector(home);
@@ -60,7 +70,7 @@ final class NodeProcess implements AutoCloseable {
                 name,
                 TestCluster.ENCRYPTION_KEY,
                 sources));
-    process = HighwaterProcess.launch(home, clock.addTo(disk.environment()));
+    process = HighwaterProcess.launchCommand(command, home, clock.addTo(disk.environment()));
   }
 
   String name() {
@@ -89,7 +99,31 @@ final class NodeProcess implements AutoCloseable {
   }
 
   void launch() throws IOException {
-    process = HighwaterProcess.launch(home, clock.addTo(disk.environment()));
+    process = HighwaterProcess.launchCommand(command, home, clock.addTo(disk.environment()));
+  }
+
+  /** Stops it as an operator would, and launches it with another command. */
+  void restartWith(List<String> other) throws IOException {
+    process.terminate();
+    await("the exit of " + name).until(() -> process.hasEndedWithin(Duration.ZERO));
+    webhooks = null;
+    command = other;
+    launch();
+  }
+
+  /** How many deliveries it has completed since it was launched. */
+  double delivered() throws IOException {
+    return process
+        .operator("/actuator/prometheus")
+        .body()
+        .lines()
+        .filter(line -> line.matches("highwater_dispatch_attempts_seconds_count.*\"delivered\".*"))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+
+  String version() throws IOException {
+    return process.operator("/api/v1/node").json().required("version").asString();
   }
 
   void awaitReady() {

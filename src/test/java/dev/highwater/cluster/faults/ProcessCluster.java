@@ -8,6 +8,7 @@ import dev.highwater.cluster.TestDatabase;
 import dev.highwater.cluster.TestPostgres;
 import dev.highwater.cluster.faults.History.Attempt;
 import dev.highwater.cluster.faults.History.TestSink;
+import dev.highwater.testing.PreparedJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,10 +47,14 @@ final class ProcessCluster implements AutoCloseable {
   }
 
   void start() throws IOException {
+    start(PreparedJar.command());
+  }
+
+  void start(List<String> command) throws IOException {
     // Every fault meets clocks that disagree.
-    nodes.add(new NodeProcess("a", home, database, sources(), ClockRound.HOUR));
-    nodes.add(new NodeProcess("b", home, database, sources(), ClockRound.HOUR.negated()));
-    nodes.add(new NodeProcess("c", home, database, sources(), Duration.ZERO));
+    nodes.add(new NodeProcess("a", home, database, sources(), ClockRound.HOUR, command));
+    nodes.add(new NodeProcess("b", home, database, sources(), ClockRound.HOUR.negated(), command));
+    nodes.add(new NodeProcess("c", home, database, sources(), Duration.ZERO, command));
     awaitMembers();
   }
 
@@ -97,6 +102,10 @@ final class ProcessCluster implements AutoCloseable {
 
   NodeProcess node(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  TestConsumer consumer() {
+    return consumer;
   }
 
   TestDatabase database() {

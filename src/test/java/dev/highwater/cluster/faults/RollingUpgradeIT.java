@@ -1,0 +1,86 @@
+package dev.highwater.cluster.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.highwater.testing.EnduranceMode;
+import dev.highwater.testing.PreparedJar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Takes three processes under load from the previous release to this one and back, one at a time.
+ * Some sinks fail meanwhile, so that each release delivers what the other has stored.
+ *
+ * <p>The variable {@code TEST_PREVIOUS_JAR} names the previous release's jar. A failed run keeps
+ * its logs, stores and history in {@code target}.
+ */
+@Tag("full")
+class RollingUpgradeIT {
+  private final SplittableRandom random =
+      new SplittableRandom(EnduranceMode.seed(RollingUpgradeIT.class));
+  private final History history = new History();
+
+  @Test
+  void bothReleasesServeSideBySideAndEveryHookArrives() throws IOException {
+    String jar = System.getenv().getOrDefault("TEST_PREVIOUS_JAR", "");
+    assumeFalse(jar.isEmpty(), "TEST_PREVIOUS_JAR is not set; .ci/previous-jar prints its value");
+    List<String> previous = PreparedJar.command(Path.of(jar), "prepared-previous-jar");
+    List<String> current = PreparedJar.command();
+    Path home = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "rolling-upgrade");
+
+    try (var cluster = new ProcessCluster(home, random.nextLong())) {
+      try {
+        cluster.start(previous);
+        String released = cluster.node("a").version();
+
+        restart(cluster, "a", current);
+        assertThat(cluster.node("a").version()).isNotEqualTo(released);
+        restart(cluster, "b", current);
+        restart(cluster, "c", current);
+        deliverAndCheck(cluster);
+
+        for (String node : List.of("a", "b", "c")) {
+          restart(cluster, node, previous);
+          assertThat(cluster.node(node).version()).isEqualTo(released);
+        }
+        deliverAndCheck(cluster);
+      } catch (RuntimeException | AssertionError e) {
+        cluster.saveEvidence(history);
+        throw new AssertionError("see " + home + ": " + e, e);
+      }
+    }
+    FileSystemUtils.deleteRecursively(home);
+  }
+
+  /** Returns once every node has accepted and delivered hooks beside the restarted one. */
+  private void restart(ProcessCluster cluster, String name, List<String> command)
+      throws IOException {
+    var round = new FaultRound(cluster, history, random.split());
+    round.run(
+        (_, _) -> {
+          cluster.node(name).restartWith(command);
+          cluster.awaitMembers();
+          for (NodeProcess node : cluster.nodes()) {
+            double before = node.delivered();
+            await("deliveries by " + node.name()).until(() -> node.delivered() > before);
+          }
+        },
+        /* losesDisk= */ false);
+    System.out.printf("%s restarted %s: responses %s%n", Instant.now(), name, round.responses());
+  }
+
+  private void deliverAndCheck(ProcessCluster cluster) {
+    cluster.deliverBacklog();
+    cluster.recordAttempts(history);
+    assertThat(HistoryChecker.check(history).stream().limit(5)).isEmpty();
+  }
+}
