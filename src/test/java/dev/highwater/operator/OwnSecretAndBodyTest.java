@@ -91,6 +91,15 @@ class OwnSecretAndBodyTest extends OperatorApiFixture {
   }
 
   @Test
+  void duplicatePartsOfASplitFileAreCounted() throws Exception {
+    define("'type':'none','split':'$.items','dedupe':{'body':'id'}");
+    sendFile("{\"items\":[{\"id\":1},{\"id\":2}]}");
+
+    assertThat(sendFile("{\"items\":[{\"id\":1},{\"id\":3}]}")).as("%s", output).isZero();
+    assertThat(output.toString()).containsOnlyOnce("Parts that were duplicates: 1.");
+  }
+
+  @Test
   void onlyABodyOrHeadersNeedAnAdmin() {
     define(STRIPE);
     String test = path + "/test";

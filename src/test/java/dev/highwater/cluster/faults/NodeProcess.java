@@ -61,6 +61,7 @@ final class NodeProcess implements AutoCloseable {
         encryption: {keys: ["%s"]}
         queue: {commit-deadline: 3s}
         store: {ballast: 0}
+        shutdown: {grace: 0s}
         %s
         """
             .formatted(

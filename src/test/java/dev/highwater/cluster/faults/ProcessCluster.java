@@ -104,10 +104,6 @@ final class ProcessCluster implements AutoCloseable {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
   }
 
-  TestConsumer consumer() {
-    return consumer;
-  }
-
   TestDatabase database() {
     return database;
   }

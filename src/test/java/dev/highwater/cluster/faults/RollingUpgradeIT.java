@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.highwater.cluster.TestConsumer;
+import dev.highwater.operator.TestApiClient;
+import dev.highwater.operator.TestApiClient.ApiResponse;
 import dev.highwater.testing.EnduranceMode;
 import dev.highwater.testing.PreparedJar;
 import java.io.IOException;
@@ -11,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
@@ -25,6 +30,8 @@ import org.springframework.util.FileSystemUtils;
  */
 @Tag("full")
 class RollingUpgradeIT {
+  private static final String SOURCE = "/api/v1/tenants/globex/sources/shop";
+
   private final SplittableRandom random =
       new SplittableRandom(EnduranceMode.seed(RollingUpgradeIT.class));
   private final History history = new History();
@@ -34,10 +41,11 @@ class RollingUpgradeIT {
     String jar = System.getenv().getOrDefault("TEST_PREVIOUS_JAR", "");
     assumeFalse(jar.isEmpty(), "TEST_PREVIOUS_JAR is not set; .ci/previous-jar prints its value");
     List<String> previous = PreparedJar.command(Path.of(jar), "prepared-previous-jar");
-    List<String> current = PreparedJar.command();
     Path home = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "rolling-upgrade");
 
-    try (var cluster = new ProcessCluster(home, random.nextLong())) {
+    try (var cluster = new ProcessCluster(home, random.nextLong());
+        var application = new TestConsumer()) {
+      List<String> current = withDestination(PreparedJar.command(), application);
       try {
         cluster.start(previous);
         String released = cluster.node("a").version();
@@ -45,7 +53,19 @@ class RollingUpgradeIT {
         restart(cluster, "a", current);
         assertThat(cluster.node("a").version()).isNotEqualTo(released);
         restart(cluster, "b", current);
+        assertThat(storeSource(cluster).is(409).body())
+            .contains("destination", "older release (c)");
         restart(cluster, "c", current);
+        String tag = storeSource(cluster).is(201).tag();
+        int port = Objects.requireNonNull(cluster.node("c").webhooks()).getPort();
+        ApiResponse hook = TestApiClient.forPublicPort(port).post("/webhooks/globex/shop", "{}");
+        application.awaitDelivery(hook.is(201).json().path("id").asString());
+        // The previous release would answer its hooks with 503.
+        cluster
+            .node("a")
+            .api()
+            .call("DELETE", SOURCE + "?backlog=dead-letter", null, "If-Match", tag)
+            .is(204);
         deliverAndCheck(cluster);
 
         for (String node : List.of("a", "b", "c")) {
@@ -76,6 +96,22 @@ class RollingUpgradeIT {
         },
         /* losesDisk= */ false);
     System.out.printf("%s restarted %s: responses %s%n", Instant.now(), name, round.responses());
+  }
+
+  /** As arguments, because the previous release refuses a file that has a destination. */
+  private static List<String> withDestination(List<String> command, TestConsumer application) {
+    String url = application.url("destination");
+    Stream<String> settings =
+        Stream.of("type=http", "url=" + url, "tenants[0]=*")
+            .map(setting -> "--highwater.destinations.app." + setting);
+    return Stream.concat(command.stream(), settings).toList();
+  }
+
+  private static ApiResponse storeSource(ProcessCluster cluster) {
+    return cluster
+        .node("a")
+        .api()
+        .post(SOURCE, "{\"type\":\"none\",\"sinks\":[{\"name\":\"out\",\"destination\":\"app\"}]}");
   }
 
   private void deliverAndCheck(ProcessCluster cluster) {
