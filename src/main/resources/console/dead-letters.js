@@ -85,6 +85,7 @@ function sinkCards(scope, signal, refreshPage) {
 
   async function find() {
     const query = { tenant: scope.tenant, source: scope.source, destination: scope.destination, troubled: true, limit: 200 };
+    /** @type {{ items: import('./page-sink-list.js').Sink[], next?: string }} */
     const page = await (scope.sink ? get('sinks', query, signal) : foldedSinks(query, signal));
     if (scope.destination && !scope.source && !scope.sink && !isLimited()) {
       page.items.unshift(...(await listDestinations(signal)).filter(({ name }) => name === scope.destination));

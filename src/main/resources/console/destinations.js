@@ -3,11 +3,10 @@
 import { get, isLimited } from './api.js';
 
 /** @import { Sink } from './page-sink-list.js' */
-/** @typedef {Omit<Sink, 'tenant' | 'source' | 'breaker'> & { sinks: number }} Destination */
 
 /**
  * @param {AbortSignal} [signal]
- * @returns {Promise<Destination[]>}
+ * @returns {Promise<Sink[]>} without a tenant, source or breaker
  */
 export const listDestinations = async (signal) => (await get('destinations', undefined, signal)).items;
 

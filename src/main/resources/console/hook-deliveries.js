@@ -8,13 +8,14 @@ import { attemptHistory } from './hook-attempts.js';
 import { deliveryPill, pill } from './hook-progress.js';
 import { sinkPage } from './names.js';
 import { button, card, empty } from './parts.js';
+import { problemsOf } from './problems.js';
 import { ask } from './question.js';
 import { visible } from './visible.js';
 
 /**
  * @typedef {import('./hook-attempts.js').Delivery} Delivery
  * @typedef {{ tenant: string, source: string, deliveries: Delivery[], discardedSinks: string[] }} Hook
- * @typedef {{ name: string, paused: boolean, breaker: { state: string, holding: boolean } }} Sink
+ * @typedef {{ name: string, destinationName?: string, paused: boolean, breaker: { state: string, holding: boolean } }} Sink
  */
 
 /**
@@ -25,6 +26,9 @@ import { visible } from './visible.js';
  */
 const part = (sink, status, actions, content) =>
   h('div', { class: 'delivery' }, h('div', { class: 'delivery-head' }, h('div', { class: 'row' }, h('h3', {}, sink), status), h('div', { class: 'row' }, actions)), content);
+
+/** @param {Sink} sink */
+const destinationHold = ({ destinationName: destination }) => problemsOf({ destination }).find(({ kind }) => kind === 'paused' || kind === 'sink_down')?.summary;
 
 /** @param {unknown[]} text */
 const note = (...text) => h('p', { class: 'soft small' }, text);
@@ -113,7 +117,7 @@ export function deliveriesCard(id, signal, refresh) {
       ? h('span', { class: 'soft small' }, pull.leasedUntil ? ['Leased by a consumer, expires ', time(pull.leasedUntil)] : 'Waits for a consumer to pull it')
       : progress === 'retrying' && h('span', { class: 'soft small' }, 'Next try ', time(due));
     const waits = held && !pull?.leasedUntil
-      ? h('a', { class: 'small', href: sinkPage({ ...hook, name: sink }) }, held.paused ? 'The sink is paused' : 'The sink is down')
+      ? h('a', { class: 'small', href: sinkPage({ ...hook, name: sink }) }, held.paused ? 'The sink is paused' : (destinationHold(held) ?? 'The sink is down'))
       : next;
     return part(
       sink,
@@ -171,7 +175,7 @@ export function deliveriesCard(id, signal, refresh) {
         history.load(deliveries),
       ]);
       skipped ??= others.items;
-      holding = (sinks.items ?? []).filter((/** @type {Sink} */ { paused, breaker }) => paused || (breaker.state === 'open' && breaker.holding));
+      holding = (sinks.items ?? []).filter((/** @type {Sink} */ sink) => sink.paused || destinationHold(sink) || (sink.breaker.state === 'open' && sink.breaker.holding));
       // A redraw would lose the selection and scroll position in a response.
       const shown = JSON.stringify([hook, skipped, holding.map(({ name, paused }) => [name, paused])]);
       if (shown !== drawnFor) {

@@ -4,8 +4,11 @@ import { get, usualTenant } from './api.js';
 import { listDestinations } from './destinations.js';
 import { field } from './dialog.js';
 import { h } from './dom.js';
-import { withoutDefaultTenant } from './names.js';
+import { sourceName, withoutDefaultTenant } from './names.js';
 import { nodeNow } from './node.js';
+
+/** Each takes a call, for which the page waits. The list of sinks names the sources of many at once. */
+const MAX_ASKED_TENANTS = 5;
 
 /** @type {Record<string, number>} */
 const UNITS = { m: 60_000, h: 3_600_000, d: 86_400_000 };
@@ -26,8 +29,13 @@ export function sinceOf(period) {
 export async function sourceNames(signal) {
   /** @type {{ name: string }[]} */
   const tenants = await get('tenants', undefined, signal);
+  if (tenants.length > MAX_ASKED_TENANTS) {
+    /** @type {{ items: { tenant: string, source: string }[] }} */
+    const { items } = await get('sinks', { limit: 200 }, signal);
+    return [...new Set(items.map(sourceName))];
+  }
   const names = await Promise.all(
-    tenants.slice(0, 20).map(async ({ name: tenant }) => {
+    tenants.map(async ({ name: tenant }) => {
       /** @type {{ items: { name: string }[] }} */
       const { items } = await get(`tenants/${tenant}/sources`, { limit: 200 }, signal);
       return items.map(({ name }) => (tenant === 'default' ? name : `${tenant}/${name}`));

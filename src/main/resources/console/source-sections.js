@@ -165,7 +165,7 @@ function sinkEntry(form, description, source, sink, eventTypes) {
     sink,
     eventTypesField(form, sink, eventTypes),
     grid(
-      labelled(form, { ...typeSetting, help: isShared ? 'The destination has the address, credentials, retries and limits.' : type?.help }, sink.field('type'), sinkTypeSelect(form, description, sink)),
+      labelled(form, { ...typeSetting, required: !isShared, help: isShared ? 'The destination has the address, credentials, retries and limits.' : type?.help }, sink.field('type'), sinkTypeSelect(form, description, sink)),
       mainFields(form, settings, sink),
     ),
     h('p', { class: 'hint', role: 'status' }),
@@ -195,7 +195,7 @@ function sinkTypeSelect(form, { sinkTypes, sinkSettings, settingsOfSink, destina
   const destination = sink.field('destination');
   const current = () => (destination.isSet ? SHARED + destination.text : type.keyword);
   const options = sinkTypes.map(({ name, title }) => [name, name === 'kafka' ? `${title} (configuration file only)` : title]);
-  options.push(...destinations.filter((one) => one.type).map(({ name }) => [SHARED + name, name, 'Destinations']));
+  options.push(...destinations.filter((one) => one.type).map(({ name }) => [SHARED + name, `Destination ${name}`, 'Shared']));
   const control = select(options, current(), (name) => {
     const isShared = name.startsWith(SHARED);
     const common = sinkSettings.map((setting) => sink.field(setting.name));
