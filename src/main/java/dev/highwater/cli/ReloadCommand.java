@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
     description = "Reload sources, sinks and secret files, applying removals too.")
 final class ReloadCommand implements Callable<Integer> {
   private static final String PATH = "/api/v1/reload";
+  private static final int MAX_CHANGED = 20;
 
   @Mixin private OperatorApiClient node = new OperatorApiClient();
   @Mixin private CommandOutput out = new CommandOutput();
@@ -31,7 +32,13 @@ final class ReloadCommand implements Callable<Integer> {
         out.println("  " + member.path("problem").asString());
       }
       printList("  Added", member.path("added"));
-      printList("  Changed", member.path("changed"));
+      // An edit of a destination changes every source that names it.
+      int changed = member.path("changed").size();
+      if (changed > MAX_CHANGED) {
+        out.println("  Changed: " + changed + " entries; --json lists them.");
+      } else {
+        printList("  Changed", member.path("changed"));
+      }
       printList("  Removed", member.path("removed"));
       if (!member.path("removed").isEmpty()) {
         out.println("  Their pending deliveries are kept; `status` counts them.");

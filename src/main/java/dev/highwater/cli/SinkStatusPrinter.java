@@ -118,7 +118,8 @@ final class SinkStatusPrinter {
     if (sink.path("paused").asBoolean()) {
       return "paused";
     }
-    if (breaker.equals("half-open")) {
+    // Half-open, the sinks of a destination may only be waiting for their turn to probe.
+    if (breaker.equals("half-open") && !sink.has("destinationName")) {
       return "trying";
     }
     for (String kind : STATES) {
@@ -127,7 +128,7 @@ final class SinkStatusPrinter {
         return kind.replaceFirst("^destination_|^sink_(?=down)", "");
       }
     }
-    if (breaker.equals("open")) {
+    if (breaker.endsWith("open")) {
       return sink.path("breaker").path("holding").asBoolean(true) ? "down" : "failing";
     }
     // The last failure stands in for a problem that may be missing.
