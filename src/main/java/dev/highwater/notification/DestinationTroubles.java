@@ -111,7 +111,7 @@ public final class DestinationTroubles {
               boolean isPart =
                   groups.contains(trouble.kind()) && !isNews(trouble, ofSink, isCovered);
               Trouble shown = isPart ? trouble.partOf(name) : trouble;
-              shown = isCovered && SinkIncidents.isPart(trouble) ? shown.listed(null) : shown;
+              shown = isExplained(trouble, sink, isCovered) ? shown.listed(null) : shown;
               result.add(
                   mayAnnounce(trouble, isCovered || isPart, before, now)
                       ? shown
@@ -121,6 +121,13 @@ public final class DestinationTroubles {
     }
     bySink.values().forEach(result::addAll);
     return result;
+  }
+
+  /** Whether the destination's own trouble says all about it. */
+  private static boolean isExplained(Trouble trouble, SinkStats sink, boolean isCovered) {
+    return trouble.kind() == TroubleKind.LATE_SINK
+        ? sink.lacksDestination()
+        : isCovered && SinkIncidents.isPart(trouble);
   }
 
   /** A sink's own new dead letter is announced with a link to its problem, so that stays listed. */
@@ -166,7 +173,8 @@ public final class DestinationTroubles {
           for (Trouble trouble : ofSink) {
             if (GROUPED.containsKey(trouble.kind())
                 && trouble.diagnosis() != null
-                && !isNews(trouble, ofSink, isCovered)) {
+                && !isNews(trouble, ofSink, isCovered)
+                && !isExplained(trouble, sink, false)) {
               boolean isKnown = isCovered && trouble.kind() == TroubleKind.LATE_SINK;
               groups
                   .computeIfAbsent(trouble.kind(), _ -> new ArrayList<>())

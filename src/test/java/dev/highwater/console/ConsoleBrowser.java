@@ -397,6 +397,14 @@ final class ConsoleBrowser implements AutoCloseable {
             "return document.documentElement.scrollWidth > document.documentElement.clientWidth"));
   }
 
+  /** The addresses of this page's calls that got an error. */
+  List<?> failedRequests() {
+    return (List<?>)
+        Objects.requireNonNull(
+            driver.executeScript(
+                "return performance.getEntriesByType('resource').filter((one) => one.responseStatus >= 400).map((one) => one.name)"));
+  }
+
   /** Returns script errors and Content Security Policy violations. */
   List<String> browserErrors() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()

@@ -1,6 +1,7 @@
 package dev.highwater.dispatch;
 
 import dev.highwater.hook.SourceRef;
+import java.util.List;
 
 /** Builds sink statistics for tests in other packages. */
 public final class SinkStatsFixture {
@@ -16,6 +17,21 @@ public final class SinkStatsFixture {
     var stats = new SinkStats(source, sink);
     stats.addDeadLetters(rows, bytes);
     return stats;
+  }
+
+  /** A destination with one sink for each tenant, each with one waiting delivery. */
+  public static DestinationService.Destination destination(String name, List<String> tenants) {
+    var shared = new DestinationStats(name);
+    List<SinkStats> sinks =
+        tenants.stream()
+            .map(tenant -> waiting(new SourceRef(tenant, "shop"), "out", 1, 1))
+            .toList();
+    sinks.forEach(sink -> sink.destination(shared, false));
+    return new DestinationService.Destination(null, shared, sinks);
+  }
+
+  public static void loseDestination(SinkStats sink) {
+    sink.destination(sink.destination(), true);
   }
 
   public static void park(SinkStats sink, long stamp) {

@@ -1,0 +1,193 @@
+package dev.highwater.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.highwater.dispatch.DestinationService.Destination;
+import dev.highwater.dispatch.RemoteSinkBacklogs;
+import dev.highwater.dispatch.SinkStats;
+import dev.highwater.dispatch.SinkStatsFixture;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("fast")
+class DestinationTroublesTest {
+  private final Destination app =
+      SinkStatsFixture.destination("app", IntStream.range(0, 200).mapToObj(i -> "t" + i).toList());
+  private final List<SinkStats> sinks = app.sinks();
+  private final List<Trouble> found = new ArrayList<>();
+  private final List<String> announced = new ArrayList<>();
+  private final TroubleTracker tracker =
+      new TroubleTracker(
+          "a", TroubleLedger.ALONE, one -> announced.add(one.type() + " " + one.problem()));
+  private long deliveredByPeers;
+  private ProblemReport ofPeers = ProblemReport.UNKNOWN;
+  private Moment now = Moments.START;
+  private List<Problem> listed = List.of();
+
+  private final DestinationTroubles troubles =
+      new DestinationTroubles(
+          () -> List.of(app),
+          new RemoteSinkBacklogs() {
+            @Override
+            public long deliveredTo(String destination) {
+              return deliveredByPeers;
+            }
+          },
+          () -> ofPeers,
+          Instant::ofEpochMilli);
+
+  @BeforeEach
+  void start() {
+    pass(1);
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      now = now.plus(Duration.ofSeconds(1));
+      List<Trouble> folded = troubles.fold(found, now);
+      tracker.update(folded, null, _ -> false, now, Duration.ZERO);
+      List<Problem> problems = new ArrayList<>();
+      for (Trouble trouble : folded) {
+        if (trouble.diagnosis() != null) {
+          problems.add(Problem.of(trouble, trouble.diagnosis(), null, now.shown()));
+        }
+      }
+      listed = new ProblemReport(problems, false).cut().problems();
+    }
+  }
+
+  private void fail(List<SinkStats> some) {
+    some.forEach(sink -> sink.lastFailure(now.elapsedMillis(), "HTTP 500"));
+  }
+
+  private void add(TroubleKind kind, List<SinkStats> some) {
+    for (SinkStats sink : some) {
+      found.add(
+          new Trouble(kind, sink.source(), sink.sink(), "Starts.", "Ends.")
+              .listed(
+                  kind == TroubleKind.DEAD_LETTER
+                      ? null
+                      : Diagnosis.of("Wrong", "Why", "Fix it.").withCount(2)));
+    }
+  }
+
+  @Test
+  void anOutageAndAllThatFollowsFromItIsAnnouncedOnce() {
+    // One tenant's breaker opens before the others have had a hook.
+    fail(sinks.subList(0, 1));
+    add(TroubleKind.BREAKER, sinks.subList(0, 1));
+    pass(10);
+    fail(sinks);
+    List.of(
+            TroubleKind.FAILING_DELIVERIES,
+            TroubleKind.DEAD_LETTER,
+            TroubleKind.STORED_DEAD_LETTERS,
+            TroubleKind.LATE_SINK)
+        .forEach(kind -> add(kind, sinks));
+    pass(30);
+    assertThat(listed).extracting(Problem::id).containsExactly("sink_down.app");
+
+    // The sinks recover more slowly than the destination.
+    app.stats().countDelivered();
+    pass(30);
+
+    assertThat(announced)
+        .containsExactly("breaker.opened sink_down.app", "breaker.closed sink_down.app");
+    assertThat(listed)
+        .extracting(Problem::id)
+        .containsExactlyInAnyOrder("dead_letters.app", "behind.app");
+    assertThat(listed).extracting(Problem::count).containsOnly(400L);
+  }
+
+  @Test
+  void tenantsThatKeepFailingWhileOthersSucceedHaveProblemsOfTheirOwn() {
+    List<SinkStats> broken = sinks.subList(0, 6);
+    for (SinkStats sink : broken) {
+      fail(List.of(sink));
+      pass(1);
+      app.stats().countDelivered();
+      pass(1);
+    }
+    add(TroubleKind.FAILING_DELIVERIES, broken);
+    fail(broken);
+    pass(20);
+
+    assertThat(listed).extracting(Problem::sink).hasSize(6).containsOnly("out");
+    assertThat(announced).hasSize(6).allMatch(one -> one.startsWith("deliveries.failing"));
+  }
+
+  @Test
+  void anOutageDoesNotEndWhatWasAnnouncedBeforeIt() {
+    fail(sinks.subList(0, 1));
+    add(TroubleKind.FAILING_DELIVERIES, sinks.subList(0, 1));
+    pass(20);
+    fail(sinks);
+    pass(20);
+
+    assertThat(announced)
+        .containsExactly("deliveries.failing failing.t0.shop.out", "breaker.opened sink_down.app");
+  }
+
+  @Test
+  void aSinkThatFailsAgainAfterTheOutageGetsItsOwnProblem() {
+    fail(sinks);
+    add(TroubleKind.FAILING_DELIVERIES, sinks);
+    pass(1);
+    app.stats().countDelivered();
+    pass(10);
+    fail(sinks.subList(0, 1));
+    pass(20);
+
+    assertThat(listed).extracting(Problem::id).containsExactly("failing.t0.shop.out");
+    assertThat(announced).endsWith("deliveries.failing failing.t0.shop.out").hasSize(3);
+  }
+
+  @Test
+  void aPeersSuccessEndsTheOutageOnlyOfANodeWithNothingToTry() {
+    fail(sinks);
+    pass(10);
+    deliveredByPeers++;
+    pass(1);
+    assertThat(listed).hasSize(1);
+
+    sinks.forEach(sink -> sink.countDead(1));
+    deliveredByPeers++;
+    pass(1);
+    assertThat(listed).isEmpty();
+  }
+
+  @Test
+  void aPeersOutageExplainsTheFailuresThatThisNodeReadsFromTheDatabase() {
+    Diagnosis down = Diagnosis.of("Down", "Why", "Fix it.");
+    ofPeers =
+        new ProblemReport(
+            List.of(
+                Problem.of(
+                    Trouble.ofDestination(TroubleKind.BREAKER, "app", "", "", down),
+                    down,
+                    "b",
+                    now.shown())),
+            false);
+    add(TroubleKind.FAILING_DELIVERIES, sinks);
+    pass(20);
+
+    assertThat(listed).isEmpty();
+    assertThat(announced).isEmpty();
+  }
+
+  @Test
+  void aMissingDestinationIsOneProblem() {
+    sinks.forEach(SinkStatsFixture::loseDestination);
+    add(TroubleKind.LATE_SINK, sinks);
+    pass(20);
+
+    assertThat(listed).extracting(Problem::id).containsExactly("destination_missing.app");
+    assertThat(announced).containsExactly("destination.missing destination_missing.app");
+  }
+}
