@@ -508,7 +508,7 @@ class ArchitectureRulesTest {
             + "|MeterRegistrationExecutor|NotificationService|PullCommand|QuarantineIntakeService"
             + "|OidcHttp|OidcKeyCache"
             + "|BacklogRecount|LocalReplayConfiguration|RetiredSinkCloser|SettingsExchange|StagedValue"
-            + "|StartupRestore|StoreClaimCheckReader";
+            + "|BoundedCall|StoreClaimCheckReader";
     check(
         noClasses()
             .that()

@@ -209,16 +209,16 @@ public final class BackupScheduler implements AutoCloseable {
   }
 
   /**
-   * Uploads the end of the log and gives up the location. Call once the write path and {@link
-   * #task} have stopped. A mount whose server is gone blocks for good, so the wait is bounded.
+   * Uploads the end of the log and gives up the location. Call once the write path and both tasks
+   * have stopped.
    */
-  void finish() throws InterruptedException {
-    if (worker != null) {
-      Thread thread =
-          Thread.ofPlatform().name("highwater-backup-finish").daemon().start(worker::finish);
-      if (!thread.join(FINISH_TIMEOUT)) {
-        log.warn("Stopping without the last changes in the backup: {} does not respond", objects);
+  void finish() {
+    try {
+      if (worker != null) {
+        var _ = BoundedCall.run(worker.location, FINISH_TIMEOUT, worker::finish);
       }
+    } catch (IOException e) {
+      log.warn("The backup may lack the last changes before this stop: {}", e.getMessage());
     }
   }
 
@@ -350,19 +350,18 @@ public final class BackupScheduler implements AutoCloseable {
           : nextBackup;
     }
 
-    synchronized void finish() {
+    /** Returns whether the location was given up. */
+    synchronized boolean finish() throws IOException {
       StoreGeneration mine = generation;
       if (mine == null || hasStopped) {
-        return;
+        return false;
       }
-      try {
-        lease.renewIfDue(mine);
-        if (changes == null || changes.upload(true)) {
-          lease.release(mine);
-        }
-      } catch (IOException e) {
-        log.warn("The backup may lack the last changes before this stop: {}", e.getMessage());
+      lease.renewIfDue(mine);
+      if (changes != null && !changes.upload(true)) {
+        throw new IOException(changes.error());
       }
+      lease.release(mine);
+      return true;
     }
 
     private void publishNextBackup() {

@@ -20,10 +20,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,23 +138,8 @@ final class StartupRestore implements BeforeStoreOpenTask {
     }
   }
 
-  /** A mount whose server is gone blocks without a timeout, and cannot be interrupted. */
   private <T extends @Nullable Object> T inTime(Callable<T> reader) throws IOException {
-    var read = new FutureTask<T>(reader);
-    Thread.ofPlatform().name("highwater-backup-check").daemon().start(read);
-    try {
-      return read.get(maxWait.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException _) {
-      throw new IOException(objects + " has not responded for " + maxWait.toSeconds() + " s");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("the check was interrupted", e);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException failure) {
-        throw failure;
-      }
-      throw new IllegalStateException("cannot read " + objects, e.getCause());
-    }
+    return BoundedCall.run(objects, maxWait, reader);
   }
 
   /** The location must belong to this store or be unclaimed. */
