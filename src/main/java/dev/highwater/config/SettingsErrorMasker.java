@@ -38,7 +38,8 @@ public final class SettingsErrorMasker {
                   .collect(Collectors.toUnmodifiableSet()));
 
   /** The maps in which users choose the name of a section, and those of texts. */
-  private static final Set<String> OF_SECTIONS = Set.of("sources", "tenants", "tokens", "targets");
+  private static final Set<String> OF_SECTIONS =
+      Set.of("sources", "tenants", "destinations", "tokens", "targets");
 
   private static final Set<String> OF_TEXTS =
       Set.of("headers", "parameters", "properties", "claims");

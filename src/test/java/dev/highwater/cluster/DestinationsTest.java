@@ -292,6 +292,7 @@ class DestinationsTest {
               List.of("destinations: {app: {type: htp}}", "destinations.app.type: is not known"),
               List.of("destinations: {app: {type: http}}", "destinations.app.url: is required"),
               List.of(app("timeot: 1s"), "destinations.app.timeot: is not a setting"),
+              List.of(app("bearer-token: \"${NO_SUCH_TOKEN}\""), "NO_SUCH_TOKEN is not set"),
               List.of(app("order-by: source"), "destinations.app.order-by: belongs to a sink"),
               List.of(app("tenants: [Acme]"), "destinations.app.tenants: is wrong"),
               List.of(

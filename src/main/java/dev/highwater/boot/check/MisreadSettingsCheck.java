@@ -27,13 +27,13 @@ final class MisreadSettingsCheck {
       List.of(
           Pattern.compile("highwater\\.tenants\\.[^.\\[]+"),
           Pattern.compile(
-              "highwater\\.((tenants\\.[^.\\[]+\\.)?sources|access\\.tokens|notifications\\.targets)\\.[^.\\[]+"));
+              "highwater\\.((tenants\\.[^.\\[]+\\.)?sources|destinations|access\\.tokens|notifications\\.targets)\\.[^.\\[]+"));
 
   private static final Pattern TRACE_HEADER =
       Pattern.compile("highwater\\.traces\\.headers\\.[\\w.-]*+[^\\w.\\[-].*");
   private static final Pattern DROPPED = Pattern.compile("[^\\w.-]");
   private static final Pattern SINK_SECRETS =
-      Pattern.compile("highwater\\..*\\.sinks\\[\\d+]\\.secrets");
+      Pattern.compile("highwater\\.(.*\\.sinks\\[\\d+]|destinations\\.[^.]+)\\.secrets");
   private static final Pattern ROLES =
       Pattern.compile("highwater\\.access\\.oidc\\.(admins|operators|viewers)");
   private static final Pattern BODY =

@@ -246,7 +246,8 @@ public final class UnknownSettingsCheck
   /** Explains an unknown setting that comes from a name such as {@code shop.eu}. */
   private static String dottedNameHint(List<String> parts, int depth, SettingNameTree known) {
     if (depth < 2
-        || !Set.of("sources", "tenants", "tokens", "targets").contains(parts.get(depth - 2))) {
+        || !Set.of("sources", "tenants", "destinations", "tokens", "targets")
+            .contains(parts.get(depth - 2))) {
       return "";
     }
     for (int end = depth + 1; end < parts.size(); end++) {

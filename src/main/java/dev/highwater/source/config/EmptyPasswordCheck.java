@@ -27,7 +27,7 @@ final class EmptyPasswordCheck {
     if (isBasic && setting.startsWith("secrets")) {
       checkLogin(key, String.valueOf(written.source().getProperty(written.name())), value);
     } else if (value.isEmpty()
-        && setting.matches("sinks\\[\\d+]\\.basic\\.(password|username)")
+        && setting.matches("(sinks\\[\\d+]\\.)?basic\\.(password|username)")
         && !SettingOrigin.isWrittenAsEmpty(written.source(), written.name())) {
       throw new SourceConfigurationException(
           key,

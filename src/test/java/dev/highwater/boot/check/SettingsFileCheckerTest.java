@@ -46,6 +46,31 @@ class SettingsFileCheckerTest {
   }
 
   @Test
+  void destinationsAreCheckedWithoutTheirSecretsAndWithoutASink() throws IOException {
+    String file =
+        """
+        highwater:
+          destinations:
+            billing: {type: http, url: "https://app.internal", secrets: ["${APP_SECRET}"]}
+            queue-one: {type: redis, url: "${REDIS_URL}", stream: hooks, password: "file:/missing"}
+          sources:
+            shop: {type: none, sinks: [{name: out, destination: billing}]}
+        """;
+
+    Report valid = check(file, Map.of());
+    Report invalid = check(file.replace("stream:", "strem:"), Map.of());
+
+    assertThat(valid.errors()).isEmpty();
+    assertThat(valid.unresolved())
+        .extracting(Reference::reference)
+        .containsExactly("${APP_SECRET}", "${REDIS_URL}", "file:/missing");
+    assertThat(invalid.errors())
+        .singleElement()
+        .asString()
+        .contains("highwater.destinations.queue-one.strem", "line 4");
+  }
+
+  @Test
   void missingSecretsPassAndAreListedAndTheMachineIsLeftAlone() throws IOException {
     Path data = directory.resolve("data");
     Report report = check(VALID, Map.of("DATA", data.toString(), "HIGHWATER_NONSENSE", "1"));
