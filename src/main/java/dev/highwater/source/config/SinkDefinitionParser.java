@@ -90,7 +90,7 @@ final class SinkDefinitionParser {
     var identity = ExactBinder.take(SinkDefinition.Identity.class, settings);
     String name = name(key + ".name", identity.name());
     if (identity.destination() == null) {
-      if (identity.type() == null) {
+      if (identity.type() == null || identity.type().isEmpty()) {
         throw new SourceConfigurationException(key + ".type", "is required");
       }
       return ofType(key, name, identity.type(), settings);
