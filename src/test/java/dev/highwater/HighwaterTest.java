@@ -49,8 +49,9 @@ import org.springframework.test.web.servlet.client.RestTestClient;
       "highwater.sources.signed.type=github",
       "highwater.sources.signed.secrets[0]=not-a-real-secret",
       "highwater.sources.signed.sinks[0].name=nowhere",
-      "highwater.sources.signed.sinks[0].type=http",
-      "highwater.sources.signed.sinks[0].url=http://localhost:9/"
+      "highwater.sources.signed.sinks[0].destination=nowhere",
+      "highwater.destinations.nowhere.type=http",
+      "highwater.destinations.nowhere.url=http://localhost:9/"
     })
 // Closes the store before its directory is deleted.
 @DirtiesContext

@@ -63,6 +63,11 @@ import tools.jackson.databind.json.JsonMapper;
       "highwater.sources.batches.sinks[0].name=worker",
       "highwater.sources.batches.sinks[0].type=pull",
       "highwater.sources.batches.sinks[0].token=the-token-of-the-pull-sink",
+      "highwater.sources.shared.type=none",
+      "highwater.sources.shared.sinks[0].name=out",
+      "highwater.sources.shared.sinks[0].destination=app",
+      "highwater.destinations.app.type=http",
+      "highwater.destinations.app.url=http://localhost:9/",
       "highwater.sources.guarded.type=standard-webhooks",
       "highwater.sources.guarded.secrets[0]=whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
     })
