@@ -355,7 +355,12 @@ class ConsoleSourceFormTest {
     form.choose("Provider", "stripe");
     assertThat(form.textOfEveryChoice("Sink type"))
         .contains(titles(description.sinkTypes()))
-        .contains(titles(description.sinkSettings()));
+        // A destination is a choice of the type, offered only where the node has one.
+        .contains(
+            titles(
+                description.sinkSettings().stream()
+                    .filter(setting -> !setting.name().equals("destination"))
+                    .toList()));
     assertThat(form.textOfEveryChoice("Provider")).contains(titles(description.settings()));
   }
 
