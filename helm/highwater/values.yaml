@@ -24,7 +24,7 @@ commonLabels: {}
 # Contents of `application.yml`: sources, sinks and other settings. Stored in a ConfigMap, so keep secrets out
 config: {}
 
-# Apply changed sources, destinations, tenants and notifications in `config` without restarting the pods
+# Apply changed sources, destinations, tenants, tokens and notifications in `config` without restarting the pods
 reloadConfig: true
 
 # Existing Secrets to mount. Refer to a key as `file:/etc/highwater/secrets/NAME/KEY`

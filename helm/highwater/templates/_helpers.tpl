@@ -249,8 +249,13 @@ cluster:
 {{- if .Values.reloadConfig -}}
 {{- $config := include "highwater.config" . | fromYaml -}}
 {{- range $key := keys $config.highwater -}}
-{{- if regexMatch "^(sources|destinations|tenants|notifications)($|[.[])" $key }}{{ $_ := unset $config.highwater $key }}{{ end -}}
+{{- if regexMatch "^(sources|destinations|tenants|notifications|access[.]tokens)($|[.[])" $key }}{{ $_ := unset $config.highwater $key }}{{ end -}}
 {{- end -}}
+{{- $access := $config.highwater.access | default dict -}}
+{{- range $key := keys $access -}}
+{{- if regexMatch "^tokens($|[.[])" $key }}{{ $_ := unset $access $key }}{{ end -}}
+{{- end -}}
+{{- if not $access }}{{ $_ := unset $config.highwater "access" }}{{ end -}}
 {{- toYaml $config -}}
 {{- else -}}
 {{- include "highwater.config" . -}}

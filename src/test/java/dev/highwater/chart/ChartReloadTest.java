@@ -29,6 +29,7 @@ class ChartReloadTest {
     assertThat(pod("", source)).isEqualTo(pod);
     assertThat(pod("", "destinations: {app: {type: http, url: 'https://app.internal'}}"))
         .isEqualTo(pod);
+    assertThat(pod("", "access: {tokens: {acme: {role: viewer}}}")).isEqualTo(pod);
     assertThat(pod("", "dispatch: {slots: 8}")).isNotEqualTo(pod);
     assertThat(pod("reloadConfig: false,", source)).isNotEqualTo(pod("reloadConfig: false,", ""));
   }
