@@ -12,7 +12,6 @@ public final class DestinationStats {
   private final String name;
   private final LongAdder delivered = new LongAdder();
   private volatile OptionalLong pausedSince = OptionalLong.empty();
-  private volatile OptionalLong downSince = OptionalLong.empty();
 
   DestinationStats(String name) {
     this.name = name;
@@ -38,14 +37,5 @@ public final class DestinationStats {
 
   void pausedSince(OptionalLong stamp) {
     pausedSince = stamp;
-  }
-
-  /** Empty unless several of its sinks meet an outage, and none has had a response since. */
-  public OptionalLong downSince() {
-    return downSince;
-  }
-
-  public void downSince(OptionalLong stamp) {
-    downSince = stamp;
   }
 }

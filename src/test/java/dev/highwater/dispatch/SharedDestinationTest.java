@@ -3,6 +3,7 @@ package dev.highwater.dispatch;
 import static dev.highwater.dispatch.DispatchRig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.store.StoreException;
 import java.time.Duration;
 import java.util.List;
@@ -48,8 +49,10 @@ class SharedDestinationTest {
             () -> assertThat(rig.stats(tenant, "shop", "out").delivered()).isEqualTo(hooks));
   }
 
-  private DestinationStats destination() {
-    return rig.dispatcher().stats().destination("app");
+  private long heldSinks() {
+    return rig.dispatcher().stats().sinks().stream()
+        .filter(sink -> sink.breaker().holdsDeliveries())
+        .count();
   }
 
   /** Moves the clock a second at a time, and lets dispatch act on each. */
@@ -65,7 +68,7 @@ class SharedDestinationTest {
   }
 
   @Test
-  void allTenantsTogetherRunNoMoreAttemptsThanOneSink() throws StoreException {
+  void allTenantsShareTheConcurrencyLimitOfOneSink() throws StoreException {
     List<FakeSink> sinks = tenants(200);
     sinks.forEach(FakeSink::hang);
     rig.sink("other", "shop", "out");
@@ -75,7 +78,8 @@ class SharedDestinationTest {
     rig.accept("other", "shop", 1);
 
     awaitDelivered("other", 1);
-    eventually().untilAsserted(() -> assertThat(running(sinks)).isEqualTo(16));
+    eventually()
+        .untilAsserted(() -> assertThat(sinks).filteredOn(sink -> sink.running() > 0).hasSize(16));
     sinks.forEach(FakeSink::release);
     eventually().untilAsserted(() -> assertThat(attempts(sinks)).isEqualTo(400));
   }
@@ -142,7 +146,6 @@ class SharedDestinationTest {
     rig.start();
     acceptForEach(50, 1);
     eventually().until(() -> rig.dispatcher().stats().failed() == 50);
-    assertThat(destination().downSince()).isPresent();
 
     // The first four failed before the destination counted as down, and have one retry each.
     pass(100);
@@ -155,7 +158,7 @@ class SharedDestinationTest {
               pass(1);
               return rig.dispatcher().stats().delivered() == 50;
             });
-    assertThat(destination().downSince()).isEmpty();
+    eventually().until(() -> heldSinks() == 0);
     assertThat(rig.dispatcher().stats().dead()).isZero();
   }
 
@@ -165,11 +168,69 @@ class SharedDestinationTest {
     sink("quiet");
     rig.start();
     acceptForEach(10, 20);
-    eventually().until(() -> destination().downSince().isPresent());
+    eventually().until(() -> heldSinks() == 10);
 
     rig.accept("quiet", "shop", 5);
 
     awaitDelivered("quiet", 5);
+  }
+
+  @Test
+  void aRecoveredTenantsNewHookDoesNotWaitForTheProbesOfAllOthers() throws StoreException {
+    tenants(20).forEach(sink -> sink.respondWith(FakeSink.fails()));
+    FakeSink recovers = sink("recovers");
+    recovers.respondWith(FakeSink.fails());
+    rig.start();
+    acceptForEach(20, 1);
+    eventually().until(() -> rig.dispatcher().stats().failed() == 20);
+    pass(40);
+    rig.accept("recovers", "shop", 1);
+    eventually().until(() -> rig.stats("recovers", "shop", "out").breaker().holdsDeliveries());
+
+    recovers.respondWith(FakeSink.DELIVERS);
+    rig.accept("recovers", "shop", 1);
+    pass(60);
+
+    eventually().until(() -> rig.stats("recovers", "shop", "out").delivered() > 0);
+  }
+
+  @Test
+  void oneTenantsOverloadResponsesDoNotLowerTheLimitOfTheOthers() throws StoreException {
+    String[] settings = {"breaker.failures", "0"};
+    FakeSink throttled = sink("throttled", settings);
+    var tooMany = new DeliveryOutcome.Transient("HTTP 429", null);
+    throttled.respondWith(
+        attempt -> attempt.hook().seq() % 2 == 0 ? tooMany : FakeSink.DELIVERS.on(attempt));
+    List<FakeSink> others = tenants(20, settings);
+    others.forEach(FakeSink::hang);
+    rig.start();
+    rig.accept("throttled", "shop", 200);
+    awaitDelivered("throttled", 100);
+
+    acceptForEach(20, 1);
+
+    eventually().untilAsserted(() -> assertThat(running(others)).isEqualTo(16));
+    others.forEach(FakeSink::release);
+  }
+
+  @Test
+  void aHangingTenantThatHoldsAllOfAShrunkLimitLeavesRoomForAnother() throws StoreException {
+    String[] settings = {"breaker.failures", "0"};
+    tenants(2, settings)
+        .forEach(sink -> sink.respondWith(_ -> new DeliveryOutcome.Transient("HTTP 503", null)));
+    FakeSink hangs = sink("hangs", settings);
+    hangs.hang();
+    sink("quiet", settings);
+    rig.start();
+    rig.accept("hangs", "shop", 100);
+    eventually().until(() -> hangs.running() == 9);
+    acceptForEach(2, 50);
+    eventually().until(() -> rig.dispatcher().stats().failed() == 100);
+
+    rig.accept("quiet", "shop", 5);
+
+    awaitDelivered("quiet", 5);
+    assertThat(hangs.maxRunning()).isEqualTo(9);
   }
 
   @Test

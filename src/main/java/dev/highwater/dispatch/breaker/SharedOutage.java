@@ -2,9 +2,8 @@ package dev.highwater.dispatch.breaker;
 
 import dev.highwater.sink.BreakerSettings;
 import java.util.LinkedHashMap;
-import java.util.OptionalLong;
+import java.util.List;
 import java.util.SequencedMap;
-import java.util.function.Consumer;
 
 /**
  * Whether a destination is down for all its sinks, and whose turn it is to probe it.
@@ -21,11 +20,13 @@ public final class SharedOutage {
   /** A sink asks for its turn about once a second. After this long it has left the line. */
   private static final long MAX_SILENCE_MILLIS = 3_000;
 
-  private final Consumer<OptionalLong> downSince;
-
   /** When each sink that wants to probe has last asked, the next first. */
   private final SequencedMap<Integer, Long> line = new LinkedHashMap<>();
 
+  /** Those in the line that have an untried hook. Every other turn is reserved for them. */
+  private final SequencedMap<Integer, Long> untried = new LinkedHashMap<>();
+
+  private boolean isTurnOfUntried = true;
   private int threshold;
   private long waitMillis;
   private int failures;
@@ -33,11 +34,6 @@ public final class SharedOutage {
   private boolean hasSeveralSinks;
   private boolean isDown;
   private long probeAt;
-
-  /** Takes what is told when the destination goes down, and empty when that ends. */
-  public SharedOutage(Consumer<OptionalLong> downSince) {
-    this.downSince = downSince;
-  }
 
   /** Starts again with these settings. */
   public void configure(BreakerSettings settings) {
@@ -55,7 +51,6 @@ public final class SharedOutage {
       if (failures == threshold && hasSeveralSinks) {
         isDown = true;
         probeAt = now + waitMillis;
-        downSince.accept(OptionalLong.of(now));
       }
     }
     return isDown;
@@ -72,25 +67,35 @@ public final class SharedOutage {
     if (isDown) {
       isDown = false;
       line.clear();
-      downSince.accept(OptionalLong.empty());
+      untried.clear();
     }
   }
 
   /** Whether a sink whose deliveries wait may probe now. If not, it keeps its place by asking. */
-  public boolean hasTurn(int sinkId, long now) {
+  public boolean hasTurn(int sinkId, boolean hasUntriedHook, long now) {
     if (!isDown) {
       return true;
     }
     line.put(sinkId, now);
-    while (now - line.firstEntry().getValue() > MAX_SILENCE_MILLIS) {
-      line.pollFirstEntry();
+    if (hasUntriedHook) {
+      untried.put(sinkId, now);
     }
-    return now >= probeAt && line.firstEntry().getKey() == sinkId;
+    for (var sinks : List.of(line, untried)) {
+      while (!sinks.isEmpty() && now - sinks.firstEntry().getValue() > MAX_SILENCE_MILLIS) {
+        sinks.pollFirstEntry();
+      }
+    }
+    var next = isTurnOfUntried && !untried.isEmpty() ? untried : line;
+    return now >= probeAt && next.firstEntry().getKey() == sinkId;
   }
 
   /** Ends a sink's turn. The next follows at once unless this one has found a delivery to send. */
   public void endTurn(int sinkId, boolean probes, long now) {
     line.remove(sinkId);
-    probeAt = probes ? now + waitMillis : probeAt;
+    boolean hadUntriedHook = untried.remove(sinkId) != null;
+    if (probes) {
+      probeAt = now + waitMillis;
+      isTurnOfUntried = !(isTurnOfUntried && hadUntriedHook);
+    }
   }
 }

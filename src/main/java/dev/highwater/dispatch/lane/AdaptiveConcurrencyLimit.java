@@ -21,7 +21,7 @@ import java.time.Duration;
  */
 public final class AdaptiveConcurrencyLimit {
   private static final int MIN_LIMIT = 4;
-  private static final int MIN_WINDOW = 32;
+  static final int MIN_WINDOW = 32;
 
   /** Above the initial value, this many failures of any kind in a window count as overload. */
   private static final int SUSPICIOUS_FAILURES = 4;
@@ -85,6 +85,10 @@ public final class AdaptiveConcurrencyLimit {
     return limit;
   }
 
+  int max() {
+    return max;
+  }
+
   /** Records how much of the limit is in use. */
   public void used(int concurrency) {
     peak = Math.max(peak, concurrency);
@@ -110,6 +114,11 @@ public final class AdaptiveConcurrencyLimit {
    * @return whether it failed in a way that concurrency above the initial value may have caused
    */
   public boolean record(DeliveryOutcome outcome, long startedAt, long endedAt) {
+    return record(outcome, startedAt, endedAt, false);
+  }
+
+  /** The same, but an isolated failure cannot take the limit below its initial value. */
+  public boolean record(DeliveryOutcome outcome, long startedAt, long endedAt, boolean isIsolated) {
     if (outcome instanceof DeliveryOutcome.NotSent) {
       return false;
     }
@@ -130,7 +139,7 @@ public final class AdaptiveConcurrencyLimit {
       backOff(isCurrent, endedAt);
       return true;
     }
-    if (isCurrent) {
+    if (isCurrent && (!isIsolated || limit > initial)) {
       samples++;
       failures += failed ? 1 : 0;
       overloads += overload ? 1 : 0;

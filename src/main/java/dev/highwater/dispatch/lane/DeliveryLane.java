@@ -220,7 +220,11 @@ public final class DeliveryLane implements OrderedLane {
    * Whether nothing but the breaker, the rate limit and its order keeps the lane from delivering.
    */
   public boolean isActive() {
-    return !stats.isPaused() && !stats.lacksDestination() && isActiveOrPaused();
+    SinkInstance sink = state.sink();
+    return !stats.isPaused()
+        && sink != null
+        && !sink.definition().lacksDestination()
+        && isActiveOrPaused();
   }
 
   public boolean isActiveOrPaused() {

@@ -1,6 +1,5 @@
 package dev.highwater.dispatch.lane;
 
-import dev.highwater.dispatch.DestinationStats;
 import dev.highwater.dispatch.breaker.SharedOutage;
 import dev.highwater.dispatch.instance.SinkInstance;
 import dev.highwater.source.LiveMemberCount;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lanes of one destination, with the concurrency limit and the rate limit that they share.
  * Tenants take turns, and so do a tenant's lanes. While a limit is used up they wait here in their
- * order, so a round costs the same however many there are.
+ * order.
  *
  * <p>An attempt that hangs keeps its slot until its timeout. So a quarter of the limit is reserved
  * for tenants and sinks that run no attempt, a busy one leaves some of the rest to others, and all
@@ -33,8 +32,11 @@ public final class DestinationLaneQueue implements LaneQueue {
 
   private static final int SHARE_FACTOR = 3;
 
+  /** However small a member's part of the limit is, it has room for this many tenants. */
+  private static final int MIN_TENANTS = 4;
+
   private final LiveMemberCount members;
-  private final SharedOutage outage;
+  private final SharedOutage outage = new SharedOutage();
   private final Map<String, TenantLaneQueue> byTenant = new HashMap<>();
   private final ArrayDeque<TenantLaneQueue> readyTenants = new ArrayDeque<>();
 
@@ -47,10 +49,14 @@ public final class DestinationLaneQueue implements LaneQueue {
   private int maxConnections;
   private int lanes;
   private int running;
+  private int busyTenants;
+  private @Nullable TenantLaneQueue lastFailed;
 
-  public DestinationLaneQueue(DestinationStats stats, LiveMemberCount members) {
+  /** For this many more attempts, failures count as those of several tenants. */
+  private int sharedFailureWindow;
+
+  public DestinationLaneQueue(LiveMemberCount members) {
     this.members = members;
-    this.outage = new SharedOutage(stats::downSince);
   }
 
   /** Takes the destination's settings from one of its sinks. Does nothing unless they changed. */
@@ -92,7 +98,9 @@ public final class DestinationLaneQueue implements LaneQueue {
 
   private void count(TenantLaneQueue tenant, int attempts) {
     running += attempts;
+    busyTenants -= Integer.signum(tenant.usage().running());
     tenant.usage().addAttempts(attempts);
+    busyTenants += Integer.signum(tenant.usage().running());
   }
 
   public SharedOutage outage() {
@@ -120,7 +128,11 @@ public final class DestinationLaneQueue implements LaneQueue {
 
   /** How many attempts this node may run for all the lanes together. */
   public int cap() {
-    return Math.min(maxConnections, Math.max(1, concurrency().get() / sharers()));
+    return partOf(concurrency().get());
+  }
+
+  private int partOf(int limit) {
+    return Math.min(maxConnections, Math.max(1, limit / sharers()));
   }
 
   /** Members share the limit, except that only one delivers to a rate-limited destination. */
@@ -128,9 +140,15 @@ public final class DestinationLaneQueue implements LaneQueue {
     return rateLimiter == null ? members.get() : 1;
   }
 
-  /** Whether the limits allow any attempt. */
+  /**
+   * Whether the limits allow any attempt. Attempts that hang may hold all of a limit that has
+   * shrunk, so for an idle tenant it counts tenants, not attempts. The shares admit no busy one.
+   */
   public boolean hasRoom() {
-    return running < cap() && resumeAt() == DeliveryLane.END;
+    int cap = cap();
+    boolean admitsIdle = busyTenants < Math.min(Math.max(MIN_TENANTS, cap), byTenant.size());
+    return running < (admitsIdle ? partOf(concurrency().max()) : cap)
+        && resumeAt() == DeliveryLane.END;
   }
 
   /** Whether the lane may have another slot, if there {@linkplain #hasRoom is room}. */
@@ -174,6 +192,18 @@ public final class DestinationLaneQueue implements LaneQueue {
   public void release(DueDelivery row) {
     count(row.lane().queue(), -1);
     doubtful.remove(row);
+  }
+
+  /** Records a finished attempt, and returns whether it failed while no other tenant's do. */
+  public boolean failedAlone(DeliveryLane lane, boolean failed) {
+    sharedFailureWindow = Math.max(0, sharedFailureWindow - 1);
+    if (failed) {
+      if (lastFailed != null && lastFailed != lane.queue()) {
+        sharedFailureWindow = AdaptiveConcurrencyLimit.MIN_WINDOW;
+      }
+      lastFailed = lane.queue();
+    }
+    return failed && sharedFailureWindow == 0 && byTenant.size() > 1;
   }
 
   /** The tenants that have ready lanes, the next first. */

@@ -92,8 +92,13 @@ final class ProbeSelector {
     }
     DestinationLaneQueue shared = lane.destination();
     SharedOutage outage = needsTurn && shared != null ? shared.outage() : null;
-    if ((outage != null && !outage.hasTurn(lane.id(), now))
-        || (needsTurn && !acquireTurn(lane, sink, now))) {
+    boolean hasUntried = !lane.rows().ready(AttemptReason.NEW).isEmpty();
+    boolean isNext = outage == null || outage.hasTurn(lane.id(), hasUntried, now);
+    if (!isNext || (needsTurn && !acquireTurn(lane, sink, now))) {
+      if (isNext && outage != null) {
+        // A peer probes for this sink, which must not block the line meanwhile.
+        outage.endTurn(lane.id(), false, now);
+      }
       retryAfter(plan, TURN_POLL, now);
       return false;
     }

@@ -8,6 +8,7 @@ import dev.highwater.dispatch.lane.AttemptSlotUsage;
 import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
+import dev.highwater.sink.DeliveryOutcome;
 import dev.highwater.source.LiveMemberCount;
 import java.util.function.LongSupplier;
 
@@ -137,18 +138,22 @@ final class AttemptConcurrencyLimiter {
   boolean adapt(AttemptExecutor.Completion ended) {
     DeliveryLane lane = ended.row().lane();
     SinkInstance sink = ended.sinkInstance();
+    DestinationLaneQueue shared = lane.destination();
     // The failures of one sink must not keep lowering the limit of its destination's others.
-    if (lane.sinkInstance() != sink || (lane.destination() != null && !sink.breaker().isClosed())) {
+    if (lane.sinkInstance() != sink || (shared != null && !sink.breaker().isClosed())) {
       return false;
     }
     AdaptiveConcurrencyLimit limit = limitOf(lane, sink);
     if (!sink.breaker().isClosed()) {
       limit.endExperiment(ended.endedNanos());
     }
+    boolean isIsolated =
+        shared != null
+            && shared.failedAlone(lane, ended.outcome() instanceof DeliveryOutcome.Transient);
     // The breaker must learn how its probe ended.
     return !sink.breaker().isHolding()
         && !ended.row().reason().isProbe()
-        && limit.record(ended.outcome(), ended.startedNanos(), ended.endedNanos());
+        && limit.record(ended.outcome(), ended.startedNanos(), ended.endedNanos(), isIsolated);
   }
 
   private boolean admitsSlot(AttemptSlotUsage tenant, AttemptSlotUsage sink) {

@@ -260,7 +260,7 @@ public final class DeliveryScheduler {
     if (name == null || sink.definition().lacksDestination()) {
       return null;
     }
-    DestinationLaneQueue destination = fairQueue.destination(stats.destination(name));
+    DestinationLaneQueue destination = fairQueue.destination(name);
     destination.configure(sink, () -> budget.newLimit(sink), stamp, elapsed);
     return destination;
   }

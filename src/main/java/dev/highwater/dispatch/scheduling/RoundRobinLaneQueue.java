@@ -1,6 +1,5 @@
 package dev.highwater.dispatch.scheduling;
 
-import dev.highwater.dispatch.DestinationStats;
 import dev.highwater.dispatch.lane.DeliveryLane;
 import dev.highwater.dispatch.lane.DestinationLaneQueue;
 import dev.highwater.dispatch.lane.DueDelivery;
@@ -78,9 +77,8 @@ final class RoundRobinLaneQueue {
     }
   }
 
-  DestinationLaneQueue destination(DestinationStats stats) {
-    return destinations.computeIfAbsent(
-        stats.name(), _ -> new DestinationLaneQueue(stats, budget.members()));
+  DestinationLaneQueue destination(String name) {
+    return destinations.computeIfAbsent(name, _ -> new DestinationLaneQueue(budget.members()));
   }
 
   /** Moves the lane to a destination, or away from any. It must then be offered again. */

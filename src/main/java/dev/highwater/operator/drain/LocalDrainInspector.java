@@ -68,6 +68,6 @@ public final class LocalDrainInspector implements DrainInspector {
   private static boolean blocksDrain(SinkStats sink) {
     return !sink.isPaused()
         && sink.pending() > 0
-        && sink.breaker().state() != BreakerStatus.State.CLOSED;
+        && (sink.lacksDestination() || sink.breaker().state() != BreakerStatus.State.CLOSED);
   }
 }
