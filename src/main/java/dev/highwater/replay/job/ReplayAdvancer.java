@@ -18,8 +18,10 @@ import dev.highwater.store.StoreException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * and its outstanding deliveries at each sink. A job leaves a sink behind that is paused, failing
  * or busy with live traffic, and names it in its note. It stops a sink that keeps dead-lettering
  * its deliveries, until a resume. It pauses once all that is left is for such sinks or, unless it
- * retries waiting deliveries, for sinks with an open breaker.
+ * retries waiting deliveries, for sinks with an open breaker. A search's other sources come first.
  *
  * <p>Owned by the thread {@code highwater-replay}.
  */
@@ -55,14 +57,20 @@ public final class ReplayAdvancer {
   private final SlowJobPacer pacer = new SlowJobPacer();
   private final Map<HookId, Running> running = new HashMap<>();
 
-  private record Running(ReplayThrottle throttle, SinkRotation rotation) {}
+  /**
+   * A job's state at one source.
+   *
+   * @param stuck the sources at which it would have paused, since it began or resumed
+   */
+  private record Running(
+      SourceRef source, ReplayThrottle throttle, SinkRotation rotation, Set<SourceRef> stuck) {}
 
   /** What became of a job's turn. */
   public enum Turn {
     /** The job is at a limit, or was paused. */
     HELD,
     STEPPED,
-    /** The step was full, so the rate may allow another at once. */
+    /** The step was full or ended a source, so the rate may allow another at once. */
     FULL
   }
 
@@ -113,11 +121,16 @@ public final class ReplayAdvancer {
   /** Takes one step of a running job at that monotonic time, or pauses it. */
   public Turn advance(ReplayStatus view, long now) throws StoreException {
     ReplayJob job = view.job();
-    boolean isFirstTurn = !running.containsKey(job.id());
+    Running before = running.get(job.id());
+    boolean isFirstTurn = before == null || !before.source().equals(job.source());
     Running state =
         isFirstTurn
-            ? new Running(new ReplayThrottle(view, now), new SinkRotation())
-            : requireNonNull(running.get(job.id()));
+            ? new Running(
+                job.source(),
+                new ReplayThrottle(view, now).atRateOf(before == null ? null : before.throttle()),
+                new SinkRotation(),
+                before == null ? new HashSet<>() : before.stuck())
+            : requireNonNull(before);
     ReplayThrottle throttle = state.throttle();
     if (!job.sends() || (job.choice().search() != null && job.cursor().seq() > job.lastSeq())) {
       running.put(job.id(), state);
@@ -155,12 +168,14 @@ public final class ReplayAdvancer {
     if (refusing != null) {
       return SinkPositions.canDiffer(job) && unfinished.size() > 1
           ? stop(job, refusing, now)
-          : pause(job, ReplayThrottle.deadAgainReason(refusing, sinks.size()));
+          : leaveOrPause(job, ReplayThrottle.deadAgainReason(refusing, sinks.size()));
     }
     throttle.observeBreakers(view, targets, now);
     String reason = throttle.pauseReason(view, unfinished);
     if (reason != null) {
-      return skipAhead(job, source, positions, rotation, now) ? Turn.HELD : pause(job, reason);
+      return skipAhead(job, source, positions, rotation, now)
+          ? Turn.HELD
+          : leaveOrPause(job, reason);
     }
     int allowed = throttle.available(job, now);
     if (allowed < 1 || (runsFilters(job) && pacer.isResting(job.id(), now))) {
@@ -188,7 +203,7 @@ public final class ReplayAdvancer {
         && job.choice().search() != null
         && job.kind() == ReplayJob.Kind.STORED
         && targets.stream().anyMatch(ReplayThrottle.Target::isPaused)
-        && changeSource(job, throttle)) {
+        && changeSource(job, false)) {
       return Turn.FULL;
     }
     if (pass == null) {
@@ -215,7 +230,11 @@ public final class ReplayAdvancer {
           return advance(next, now);
         }
       }
-      return processed + sinks.size() > ReplayThrottle.MAX_PER_STEP ? Turn.FULL : Turn.STEPPED;
+      // A search over many sources must not rest after each.
+      boolean mayBeThrough = job.choice().search() != null && processed > 0 && processed < limit;
+      return mayBeThrough || processed + sinks.size() > ReplayThrottle.MAX_PER_STEP
+          ? Turn.FULL
+          : Turn.STEPPED;
     } catch (IOException e) {
       return pause(job, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
@@ -228,7 +247,7 @@ public final class ReplayAdvancer {
       throws StoreException {
     try {
       if (job.sends()) {
-        return changeSource(job, throttle) ? Turn.FULL : Turn.HELD;
+        return changeSource(job, false) ? Turn.FULL : Turn.HELD;
       }
       int allowed = throttle.available(job, now);
       if (allowed < 1) {
@@ -262,17 +281,34 @@ public final class ReplayAdvancer {
     }
   }
 
-  /** Moves a replay on to another source of its search. Returns false if the job is unchanged. */
-  private boolean changeSource(ReplayJob job, ReplayThrottle throttle) throws StoreException {
+  /** One tenant's failures must not stop the replay of the others. */
+  private Turn leaveOrPause(ReplayJob job, String reason) throws StoreException {
+    requireNonNull(running.get(job.id())).stuck().add(job.source());
+    return job.choice().search() != null
+            && job.kind() == ReplayJob.Kind.STORED
+            && changeSource(job, true)
+        ? Turn.FULL
+        : pause(job, reason);
+  }
+
+  /**
+   * Moves a replay on to another source of its search. Returns false if the job is unchanged.
+   *
+   * @param mustLeave whether to do nothing, unless there is another source
+   */
+  private boolean changeSource(ReplayJob job, boolean mustLeave) throws StoreException {
+    Set<SourceRef> stuck = requireNonNull(running.get(job.id())).stuck();
     try {
       UnaryOperator<ReplayJob> change =
           ReadBudget.PROCESS.<@Nullable UnaryOperator<ReplayJob>, StoreException>inBackground(
-              () -> selector.atNextSource(job, this::isPaused));
-      if (change != null) {
-        replays.advance(job, change);
-        throttle.forgetSinks();
+              () ->
+                  selector.atNextSource(
+                      job, (source, sink) -> stuck.contains(source) || isPaused(source, sink)));
+      if (change == null || (mustLeave && change.apply(job).source().equals(job.source()))) {
+        return false;
       }
-      return change != null;
+      replays.advance(job, change);
+      return true;
     } catch (ReadBudgetExceededException _) {
       return false;
     } catch (RuntimeException e) {

@@ -265,10 +265,13 @@ public final class ReplayThrottle {
     return (int) Math.min(tokens, MAX_PER_STEP);
   }
 
-  /** Call when the job moves on to another source, whose sinks may have the same names. */
-  void forgetSinks() {
-    List.of(deadBaseline, breakerAtStart, fullAt, resting).forEach(Map::clear);
-    nearLimit.clear();
+  /** Takes over what the job's rate allowed at its previous source, if it had one. */
+  ReplayThrottle atRateOf(@Nullable ReplayThrottle previous) {
+    if (previous != null) {
+      tokens = previous.tokens;
+      refilledAt = previous.refilledAt;
+    }
+    return this;
   }
 
   public void consume(int deliveries) {
