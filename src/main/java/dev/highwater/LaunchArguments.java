@@ -115,7 +115,7 @@ final class LaunchArguments {
     if (WITH_ONE_DASH.matcher(name).matches()) {
       mistakes.add(
           SettingsErrorMasker.maskOption(name)
-              + " has no effect here. Write --SETTING=VALUE, or put Java's options before -jar.");
+              + " has no effect here. Write --SETTING=VALUE, or put Java's options in JAVA_OPTS.");
     } else if (value == null) {
       if (name.matches("--[A-Za-z][A-Za-z-]*|-(c|v|version|help|check|config)")
           && !SWITCHES.contains(name)) {

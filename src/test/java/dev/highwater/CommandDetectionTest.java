@@ -65,7 +65,7 @@ class CommandDetectionTest {
     "--check --verify-store, one at a time",
     "--server.port=1 canary.yml, name a settings file with --config",
     "--check=canary, --check takes no value",
-    "--verify-store -Dhighwater.data-dir=/canary, before -jar",
+    "--verify-store -Dhighwater.data-dir=/canary, in JAVA_OPTS",
     "--url http://localhost:8081 status, options follow the command",
     "--url=http://localhost:8081 status, put the command first",
     "--check --highwater.cluster.password canary, Argument 3 is not a setting"

@@ -82,9 +82,9 @@ public final class CliRunner {
         // Otherwise a search for @ada would be for the content of the file ada.
         .setExpandAtFiles(false)
         .registerConverter(Instant.class, new TimeParser(clock))
-        .registerConverter(SourceName.class, SourceName::parse)
-        .registerConverter(SourceOrSink.class, SourceOrSink::parse)
-        .registerConverter(SinkName.class, SinkName::parse)
+        .registerConverter(SourceName.class, text -> SourceName.parse(text, line))
+        .registerConverter(SourceOrSink.class, text -> SourceOrSink.parse(text, line))
+        .registerConverter(SinkName.class, text -> SinkName.parse(text, line))
         .registerConverter(URI.class, HookForwarder::parseUrl)
         .registerConverter(Header.class, HookForwarder::parseHeader)
         .registerConverter(UUID.class, CliRunner::parseHookId)

@@ -86,6 +86,7 @@ final class OperatorApiClient {
 
   private @Nullable Node node;
   private @Nullable String lastToken;
+  private @Nullable String usualTenant;
 
   /** Created on first use, because every command is constructed at each start. */
   private @Nullable HttpClient client;
@@ -99,6 +100,17 @@ final class OperatorApiClient {
   /** Whether the caller is limited to some tenants, and so is refused what concerns the node. */
   boolean isLimited() {
     return getIfKnown("/api/v1/me").has("tenants");
+  }
+
+  /** The tenant of a source that is named without one: the caller's, if it has only one. */
+  String usualTenant() {
+    if (usualTenant == null) {
+      // The node's own admin.token is never limited.
+      boolean hasToken = tokenFile != null || System.getenv(TOKEN_VARIABLE) != null;
+      JsonNode own = (hasToken ? getIfKnown("/api/v1/me") : JSON.nullNode()).path("tenants");
+      usualTenant = own.size() == 1 ? own.path(0).asString() : SourceName.DEFAULT_TENANT;
+    }
+    return usualTenant;
   }
 
   /** Returns an empty object if the node refuses, as one of an older release may. */
@@ -307,9 +319,8 @@ final class OperatorApiClient {
               + shownUrl()
               + " failed: "
               + e.getMessage()
-              + ". To trust a private certificate, run java -Djavax.net.ssl.trustStore=FILE "
-              + "-jar highwater.jar, or set SSL_CERT_FILE for the Linux archive. The file is PEM; "
-              + "a store from keytool also needs -Djavax.net.ssl.trustStorePassword",
+              + ". To trust a private certificate, set JAVA_OPTS=-Djavax.net.ssl.trustStore=FILE. "
+              + "The file is PEM; a store from keytool also needs -Djavax.net.ssl.trustStorePassword",
           e);
     } catch (IOException e) {
       throw new ApiClientException(describe(e, request), e);

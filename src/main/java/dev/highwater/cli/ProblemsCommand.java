@@ -103,7 +103,7 @@ final class ProblemsCommand implements Runnable {
 
   private SourceOrSink scopeOf(String text) {
     try {
-      return SourceOrSink.parse(text);
+      return SourceOrSink.parse(text, spec.commandLine());
     } catch (TypeConversionException e) {
       throw usage("Invalid source: " + e.getMessage() + ".");
     }

@@ -15,5 +15,15 @@ final class ResumeCommand implements Runnable {
     JsonNode resumed = node.post(sink.route("resume"));
     out.json(resumed);
     out.println("Resumed. Waiting deliveries: " + resumed.path("pending").asLong() + ".");
+    if (resumed.has("destinationName")) {
+      String name = resumed.path("destinationName").asString();
+      if (node.get("/api/v1/destinations")
+          .path("items")
+          .valueStream()
+          .anyMatch(
+              one -> one.path("name").asString().equals(name) && one.path("paused").asBoolean())) {
+        out.note("The destination " + name + " is still paused.");
+      }
+    }
   }
 }

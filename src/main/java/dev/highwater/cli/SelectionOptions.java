@@ -118,7 +118,8 @@ class SelectionOptions {
 
   /** Takes the argument SOURCE, which stands for {@code --source} and perhaps {@code --sink}. */
   void setSource(String typed) {
-    SourceOrSink named = convert("SOURCE", typed, SourceOrSink::parse);
+    SourceOrSink named =
+        convert("SOURCE", typed, text -> SourceOrSink.parse(text, command.commandLine()));
     if (source != null || (named.sink() != null && has("--sink"))) {
       throw mistake("Name the source and the sink once: as SOURCE or with their options.");
     }

@@ -58,7 +58,9 @@ final class SinkArgument {
 
     try {
       SinkName sink =
-          name == null ? SinkName.parse(path) : new SinkName(SourceName.parse(path), name);
+          name == null
+              ? SinkName.parse(path, spec.commandLine())
+              : new SinkName(SourceName.parse(path, spec.commandLine()), name);
       return "/api/v1/sinks/"
           + sink.source()
           + "/"

@@ -1,12 +1,13 @@
 package dev.highwater.cli;
 
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 import tools.jackson.databind.JsonNode;
 
 /** The value of {@code --sink}: a name, alone or after its source, as {@code status} prints it. */
 record SinkName(@Nullable SourceName source, String name) {
-  static SinkName parse(String text) {
+  static SinkName parse(String text, CommandLine command) {
     int slash = text.lastIndexOf('/');
     if (slash < 0) {
       return new SinkName(null, text);
@@ -14,7 +15,8 @@ record SinkName(@Nullable SourceName source, String name) {
     if (!text.matches("([^/]+/){1,2}[^/]+")) {
       throw new TypeConversionException("expected SINK or [TENANT/]SOURCE/SINK");
     }
-    return new SinkName(SourceName.parse(text.substring(0, slash)), text.substring(slash + 1));
+    return new SinkName(
+        SourceName.parse(text.substring(0, slash), command), text.substring(slash + 1));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.highwater.cli;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
 /** An argument that names a source, or one of its sinks as {@code status} prints it. */
@@ -9,12 +10,12 @@ record SourceOrSink(SourceName source, @Nullable String sink) {
 
   static final String FORMS = "SOURCE, TENANT/SOURCE or TENANT/SOURCE/SINK";
 
-  static SourceOrSink parse(String text) {
+  static SourceOrSink parse(String text, CommandLine command) {
     try {
       if (!namesSink(text)) {
-        return new SourceOrSink(SourceName.parse(text), null);
+        return new SourceOrSink(SourceName.parse(text, command), null);
       }
-      SinkName sink = SinkName.parse(text);
+      SinkName sink = SinkName.parse(text, command);
       return new SourceOrSink(Objects.requireNonNull(sink.source()), sink.name());
     } catch (TypeConversionException _) {
       throw new TypeConversionException("expected " + FORMS);

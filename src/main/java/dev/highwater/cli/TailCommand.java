@@ -56,6 +56,9 @@ final class TailCommand implements Callable<Integer> {
         }
         line = events.readLine();
       }
+      if (line == null) {
+        out.note("The node has ended the stream: it is stopping, or your access has ended.");
+      }
     } catch (IOException e) {
       throw new ApiClientException("Lost the connection to the node.", e);
     }

@@ -418,6 +418,7 @@ class CliRunnerTest extends FakeNodeFixture {
 
     assertThat(run("tail")).isZero();
     assertThat(out.toString().strip()).isEqualTo("12:00  delivered 5  default/shop/orders");
+    assertThat(err.toString()).contains("ended the stream");
   }
 
   @ParameterizedTest
@@ -535,6 +536,16 @@ class CliRunnerTest extends FakeNodeFixture {
                 .run(arguments, new PrintWriter(out), new PrintWriter(err)))
         .isZero();
     return out.toString();
+  }
+
+  @Test
+  void resumeSaysThatTheSinksDestinationIsStillPaused() {
+    responses.put(
+        "POST /api/v1/sinks/acme/shop/out/resume", "{\"pending\":1,\"destinationName\":\"app\"}");
+    responses.put("GET /api/v1/destinations", "{\"items\":[{\"name\":\"app\",\"paused\":true}]}");
+
+    assertThat(run("resume", "acme/shop", "out")).isZero();
+    assertThat(err.toString()).contains("The destination app is still paused.");
   }
 
   @Test
