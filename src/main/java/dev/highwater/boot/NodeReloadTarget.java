@@ -14,6 +14,7 @@ import dev.highwater.source.config.ConfiguredSources;
 import dev.highwater.source.registry.ConfiguredSourceReloader;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -34,11 +35,15 @@ record NodeReloadTarget(
 
   @Override
   public Prepared prepare(ConfigurableEnvironment settings, WatchedFiles files) {
-    UnknownSettingsCheck.checkReloaded(settings);
     // A revocation must not wait for a confirmation, or for a flaw elsewhere to be fixed.
-    tokens.reload(
-        Binder.get(settings, BindingConfiguration.bindHandler(settings, BindHandler.DEFAULT)),
-        files);
+    BindHandler strict = BindingConfiguration.bindHandler(settings, BindHandler.DEFAULT);
+    try {
+      UnknownSettingsCheck.checkReloaded(settings);
+      tokens.reload(Binder.get(settings, strict), files);
+    } catch (RuntimeException e) {
+      tokens.revokeRemoved(Binder.get(settings, new IgnoreErrorsBindHandler(strict)), files);
+      throw e;
+    }
     Runnable notificationChange =
         notifications.prepare(NotificationConfiguration.bind(settings), files);
     EgressRules.Policies before = egress.current();

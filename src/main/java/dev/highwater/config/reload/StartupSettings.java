@@ -67,7 +67,6 @@ final class StartupSettings {
   }
 
   private static String withFileContent(String key, String value, WatchedFiles files) {
-
     Path file = key.startsWith("highwater.") ? SecretResolver.fileOf(value) : null;
     if (file == null || !Files.isRegularFile(file)) {
       return value;

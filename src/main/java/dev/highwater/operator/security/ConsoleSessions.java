@@ -28,7 +28,6 @@ final class ConsoleSessions {
   private final AccessProperties.Oidc issuer;
   private final Duration lifetime;
   private final OidcClient client;
-
   private final SignOuts signOuts;
   private final ClusterClock clock;
 
@@ -41,7 +40,6 @@ final class ConsoleSessions {
     this.issuer = issuer;
     this.lifetime = lifetime;
     this.client = client;
-
     this.signOuts = signOuts;
     this.clock = clock;
   }

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.modulith.NamedInterface;
 
@@ -69,29 +71,43 @@ public final class StaticTokenVerifier {
     accepted = Set.of(new HashedToken(admin, HexFormat.of().formatHex(hash(generated.token()))));
   }
 
-  /**
-   * Replaces the tokens. If one has a flaw, it adds none and throws, but still revokes those that
-   * were removed or changed.
-   */
+  /** Replaces the tokens. If one has a flaw, it changes none and throws. */
   public void reload(Binder settings, WatchedFiles files) {
     load(settings.bindOrCreate("highwater.access", AccessProperties.class).tokens(), files);
   }
 
-  private void load(Map<String, AccessProperties.Token> settings, WatchedFiles files) {
+  /**
+   * For settings with a flaw: adds no token, but ends those that are removed, changed or flawed.
+   */
+  public void revokeRemoved(Binder settings, WatchedFiles files) {
+    if (generated == null) {
+      var tokens = Bindable.mapOf(String.class, AccessProperties.Token.class);
+      Set<HashedToken> left =
+          parse(
+              settings.bind("highwater.access.tokens", tokens).orElseGet(Map::of), files, _ -> {});
+      accepted = lastValid.stream().filter(left::contains).collect(toUnmodifiableSet());
+    }
+  }
+
+  private Set<HashedToken> parse(
+      Map<String, AccessProperties.Token> settings,
+      WatchedFiles files,
+      Consumer<RuntimeException> onFlaw) {
     Map<String, HashedToken> byHash = new HashMap<>();
-    List<RuntimeException> flaws = new ArrayList<>();
     for (var setting : new TreeMap<>(settings).entrySet()) {
       try {
         add(byHash, setting.getKey(), setting.getValue(), files);
       } catch (IllegalArgumentException | UnreadableSecretException e) {
-        flaws.add(e);
+        onFlaw.accept(e);
       }
     }
-    Set<HashedToken> next = Set.copyOf(byHash.values());
+    return Set.copyOf(byHash.values());
+  }
+
+  private void load(Map<String, AccessProperties.Token> settings, WatchedFiles files) {
+    List<RuntimeException> flaws = new ArrayList<>();
+    Set<HashedToken> next = parse(settings, files, flaws::add);
     if (!flaws.isEmpty()) {
-      if (generated == null) {
-        accepted = lastValid.stream().filter(next::contains).collect(toUnmodifiableSet());
-      }
       throw flaws.getFirst();
     }
     // The first configured token ends the generated one, which no removal brings back.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.highwater.Highwater;
+import dev.highwater.cli.CliRunner;
 import dev.highwater.cluster.TestConsumer;
 import dev.highwater.config.reload.ReloadService;
 import dev.highwater.config.reload.ReloadStatus.State;
@@ -14,11 +15,15 @@ import dev.highwater.operator.TestApiClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.util.List;
 import java.util.Scanner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -108,6 +113,37 @@ class LocalTenantAccessTest extends TenantAccessConformance {
           .contains(flawed.isEmpty() ? "lost its tenants" : "third.tenants must");
       awaitStatus("third", 401);
       awaitStatus("admin", 200);
+    }
+  }
+
+  @Test
+  void aRemovedTokenEndsAndNoneIsAddedWhileTheFileHasAFlaw() throws IOException {
+    String stays = token("stays", VIEWER) + ", ";
+    for (String flaw : List.of("role: viewer, tenant: [acme]", "role: viewr")) {
+      configure(stays + token("removed", VIEWER), SOURCE);
+      awaitStatus("removed", 200);
+
+      configure(stays + token("added", flaw), SOURCE);
+      awaitStatus("removed", 401);
+      awaitStatus("added", 401);
+      awaitStatus("stays", 200);
+    }
+  }
+
+  @Test
+  void aCommandOfACallerWithOneTenantNeedsNoTenant() throws IOException {
+    String token = "--token-file=" + Files.writeString(home.resolve("own"), "acme-operator");
+    for (String command : List.of("dead-letters shop", "search --source shop", "resume shop out")) {
+      var text = new StringWriter();
+      var out = new PrintWriter(text, true);
+      String[] arguments =
+          Stream.concat(
+                  Stream.of(command.split(" ")),
+                  Stream.of(token, "--url=http://localhost:" + port("management")))
+              .toArray(String[]::new);
+
+      assertThat(new CliRunner(Clock.systemUTC()).run(arguments, out, out)).as("%s", text).isZero();
+      assertThat(text.toString()).containsAnyOf("acme/shop", "Resumed");
     }
   }
 
