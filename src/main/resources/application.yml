@@ -47,6 +47,7 @@ management:
         include: health, prometheus
   endpoint:
     health:
+      show-components: always
       show-details: when-authorized
       probes:
         enabled: true

@@ -10,12 +10,16 @@ import dev.highwater.dispatch.Dispatcher;
 import dev.highwater.dispatch.SinkPauseService;
 import dev.highwater.dispatch.SinkStats;
 import dev.highwater.hook.SourceRef;
+import dev.highwater.operator.drain.DrainInspector;
+import dev.highwater.sink.redis.RedisTestClient;
 import dev.highwater.source.registry.StoredSourceService;
+import dev.highwater.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -110,6 +114,10 @@ class DestinationsTest {
           .orElseThrow();
     }
 
+    static long delivered(TestNode node, List<String> tenants) {
+      return tenants.stream().mapToLong(tenant -> sink(node, tenant).delivered()).sum();
+    }
+
     static void setPaused(TestNode node, boolean paused) {
       var service = node.bean(DestinationService.class);
       var app = service.find("app").orElseThrow();
@@ -137,6 +145,7 @@ class DestinationsTest {
 
     @BeforeEach
     void restoreSettings() throws IOException {
+      consumer.respondWith("app", 204);
       reload(a, app(OPEN));
     }
 
@@ -163,7 +172,8 @@ class DestinationsTest {
     }
 
     @Test
-    void hooksWaitWhileTheDestinationIsGoneOrNoLongerListsTheirTenant() throws IOException {
+    void hooksWaitWhileTheDestinationIsGoneOrNoLongerListsTheirTenant()
+        throws IOException, StoreException {
       create("waits");
       reload(a, "destinations: {}");
       String first = send(a, "waits");
@@ -173,6 +183,7 @@ class DestinationsTest {
 
       assertWaits(a, first);
       assertThat(sink(a, "waits").lacksDestination()).isTrue();
+      assertThat(a.bean(DrainInspector.class).inspect().sinksDown()).isOne();
       assertThat(a.api().post(pathOf("unlisted"), SOURCE.formatted("")).is(400).body())
           .contains("sinks[0].destination", "tenants");
 
@@ -207,6 +218,7 @@ class DestinationsTest {
           .containsEntry("x-key", "key-of-the-operator")
           .containsEntry("highwater-tenant", "own");
       assertThat(created + a.api().get(pathOf("own")).is(200).body())
+          .contains("\"destination\":\"app\"")
           .doesNotContain("key-of-the-operator", "127.0.0.1");
       assertWaits(a, send(a, "early"));
       assertThat(sink(a, "early").lacksDestination()).isTrue();
@@ -281,6 +293,99 @@ class DestinationsTest {
     }
 
     @Test
+    void aReplayProbesEachTenantAfterAnOutageAndPausesOnlyForTheBrokenOnes() throws IOException {
+      reload(a, app(OPEN + ", retry: {delays: [1h]}, breaker: {failures: 2, wait: 10m}"));
+      List<String> tenants = List.of("r1", "r2-broken", "r3", "r4-broken", "r5");
+      tenants.forEach(this::create);
+      consumer.respondWith("app", 503);
+      List<String> good = new ArrayList<>();
+      for (String tenant : tenants) {
+        for (int i = 0; i < (tenant.endsWith("broken") ? 70 : 3); i++) {
+          String id = a.send(tenant + "/shop", tenant);
+          good.addAll(tenant.endsWith("broken") ? List.of() : List.of(id));
+        }
+        await()
+            .until(
+                () ->
+                    sink(a, tenant).breaker().holdsDeliveries() && sink(a, tenant).inFlight() == 0);
+      }
+      awaitJob(
+          startJob("'action':'give-up','rate':10000,'selection':{'destination':'app'}"), "done");
+      consumer.respondWith("app", body -> body.endsWith("broken") ? 503 : 204);
+
+      // At this rate, a job has at most 64 deliveries outstanding at a sink.
+      String job = startJob("'rate':64,'selection':{'destination':'app','state':'dead'}");
+      consumer.awaitDeliveries(good);
+      awaitJob(job, "paused");
+
+      consumer.respondWith("app", 204);
+      var service = a.bean(DestinationService.class);
+      service.probeNow(service.find("app").orElseThrow());
+      await().until(() -> tenants.stream().allMatch(tenant -> sink(a, tenant).pending() == 0));
+      a.api().call("PATCH", job, "{\"state\":\"running\"}").is(200);
+      awaitJob(job, "done");
+      await().until(() -> delivered(a, tenants) == 3 * 3 + 2 * 70);
+    }
+
+    @Test
+    void aReplayPassesATenantWhoseHooksBecomeDeadLettersAgain() throws IOException {
+      reload(a, app(OPEN + ", breaker: {failures: 0}"));
+      List.of("q1", "q2").forEach(this::create);
+      consumer.respondWith("app", 410);
+      IntStream.range(0, 100).parallel().forEach(_ -> a.send("q1/shop", "refused"));
+      String good = send(a, "q2");
+      await().until(() -> sink(a, "q1").deadLetters() + sink(a, "q2").deadLetters() == 101);
+      consumer.respondWith("app", body -> body.equals("refused") ? 410 : 204);
+
+      String job = startJob("'rate':20,'selection':{'destination':'app','state':'dead'}");
+
+      consumer.awaitDelivery(good);
+      awaitJob(job, "paused");
+      await().until(() -> sink(a, "q1").pending() == 0);
+      awaitJob(startJob("'action':'discard','rate':10000,'selection':{'tenant':'q1'}"), "done");
+    }
+
+    private String startJob(String fields) {
+      String request = "{" + fields.replace('\'', '"') + "}";
+      return "/api/v1/replays/"
+          + a.api().post("/api/v1/replays", request).is(201).json().path("id").asString();
+    }
+
+    private void awaitJob(String path, String state) {
+      await()
+          .until(() -> a.api().get(path).json(), job -> job.path("state").asString().equals(state));
+    }
+
+    @Test
+    void aBrokerGetsTheTenantAsTheSourceAndNoStructuredEventThatCouldNameAnother()
+        throws IOException {
+      String stream = RedisTestClient.newKey();
+      String structured = "application/cloudevents+json";
+      try (var redis = new RedisTestClient()) {
+        reload(
+            a,
+            "destinations: {app: {type: redis, url: \"redis://%s:%d\", stream: %s, %s}}"
+                .formatted(
+                    redis.address().getHostString(), redis.address().getPort(), stream, OPEN));
+        create("brokered");
+
+        a.provider()
+            .send(
+                structured,
+                "POST",
+                "/webhooks/brokered/shop",
+                "{\"source\":\"/tenants/other/sources/shop\"}");
+
+        var entries = await().until(() -> redis.entries(stream), found -> !found.isEmpty());
+        redis.executeForText("DEL", stream);
+        assertThat(entries.getFirst().stream().map(field -> new String(field, UTF_8)))
+            .containsSequence("ce_source", "/tenants/brokered/sources/shop")
+            .containsSequence("http-content-type", structured)
+            .doesNotContain("content-type");
+      }
+    }
+
+    @Test
     void badSettingsAreRefusedWithTheirKeyAndChangeNothing() throws IOException {
       create("steady");
       String source = app(OPEN) + ", sources: {s: {type: none, sinks: [{name: out, %s}]}}";
@@ -293,6 +398,7 @@ class DestinationsTest {
               List.of("destinations: {app: {type: http}}", "destinations.app.url: is required"),
               List.of(app("timeot: 1s"), "destinations.app.timeot: is not a setting"),
               List.of(app("bearer-token: \"${NO_SUCH_TOKEN}\""), "NO_SUCH_TOKEN is not set"),
+              List.of(app("tenant: [acme]"), "did you mean tenants?"),
               List.of(app("order-by: source"), "destinations.app.order-by: belongs to a sink"),
               List.of(app("tenants: [Acme]"), "destinations.app.tenants: is wrong"),
               List.of(
@@ -324,10 +430,6 @@ class DestinationsTest {
     void reloadBoth(String settings) throws IOException {
       write(b, settings);
       reload(a, settings);
-    }
-
-    long delivered(TestNode node, List<String> tenants) {
-      return tenants.stream().mapToLong(tenant -> sink(node, tenant).delivered()).sum();
     }
 
     @Test

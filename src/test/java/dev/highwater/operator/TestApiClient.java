@@ -117,7 +117,7 @@ public final class TestApiClient {
     return Stream.of(headers).anyMatch("Authorization"::equalsIgnoreCase);
   }
 
-  private ApiResponse send(
+  public ApiResponse send(
       String contentType, String method, String path, @Nullable String body, String... headers) {
     URI url = URI.create(base + path);
     var request =

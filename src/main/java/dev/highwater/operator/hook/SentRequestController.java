@@ -221,21 +221,23 @@ final class SentRequestController {
       byte[] body = kind == BodyKind.TRANSFORMED ? sent.body() : null;
       return view(
           sink,
-          SinkDestination.of(attempt.hook().content().source(), sink),
+          SinkDestination.shown(attempt.hook().content().source(), sink),
           null,
           attempt.hook().content().headers(),
           kind,
           body);
     }
+    boolean isHidden = SinkDestination.isHidden(sink);
     OutgoingRequest request =
         http.of(
             sink.settings(),
             attempt,
             ProviderSignature.of(source.verifier().renewer(), source.secretLocations()),
-            startOf(past));
+            startOf(past),
+            isHidden);
     return view(
         sink,
-        request.origin() + request.target(),
+        isHidden ? null : request.origin() + request.target(),
         request.method(),
         isClaim
             ? request.headers()

@@ -67,7 +67,8 @@ final class DestinationsController {
    * @param delivered this node's successful deliveries since startup
    * @param deadLetters current dead letters
    * @param lastFailure the most recent failed attempt since startup
-   * @param failing whether one of its sinks has delivered nothing since its last failure
+   * @param failing whether one of its sinks has a backlog, and has delivered nothing since its last
+   *     failure
    */
   @OpenApiName("Destinations.Shown")
   record DestinationView(
@@ -111,7 +112,7 @@ final class DestinationsController {
         sinks.stream().mapToLong(SinkStats::delivered).sum(),
         sum.deadLetters(),
         SinksController.Failure.of(sum.lastFailure()),
-        sum.failing());
+        sinks.stream().map(this::backlogOf).anyMatch(one -> one.failing() && one.pending() > 0));
   }
 
   private SinkBacklog backlogOf(SinkStats sink) {

@@ -30,16 +30,19 @@ public final class SinkDestination {
   private SinkDestination() {}
 
   /**
-   * For the caller of this request, who if limited may not learn a shared destination's address.
+   * Whether the caller of this request is limited, and the sink's address that of a destination.
    */
-  static @Nullable String shown(SourceRef source, SinkDefinition sink) {
-    return sink.destination() == null || AuthenticatedCaller.currentTenants().isAll()
-        ? of(source, sink)
-        : null;
+  public static boolean isHidden(SinkDefinition sink) {
+    return sink.destination() != null && !AuthenticatedCaller.currentTenants().isAll();
+  }
+
+  /** Null if it {@linkplain #isHidden is hidden}. */
+  public static @Nullable String shown(SourceRef source, SinkDefinition sink) {
+    return isHidden(sink) ? null : of(source, sink);
   }
 
   /** Returns null for a sink without a destination, such as the log. */
-  public static @Nullable String of(SourceRef source, SinkDefinition sink) {
+  static @Nullable String of(SourceRef source, SinkDefinition sink) {
     return sink.type().equals("pull")
         ? "from /pull/%s/%s/%s on the public port"
             .formatted(source.tenant(), source.name(), sink.name())
@@ -67,7 +70,6 @@ public final class SinkDestination {
     if (queue != null && queue.matches("[^?#]*/[\\w.-]+")) {
       parts.add("queue " + queue.substring(queue.lastIndexOf('/') + 1));
     }
-
     return parts.isEmpty() ? null : String.join(", ", parts);
   }
 

@@ -11,6 +11,7 @@ import dev.highwater.sink.SinkSettingsBinder;
 import dev.highwater.sink.http.auth.AuthorizationHeaderSupplier;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -34,13 +35,15 @@ public final class MaskedRequests {
    * Returns the request. Its target is hidden, as the API hides the path and query of a sink's URL.
    *
    * @param signature that of the sink's source
+   * @param omitsOwnHeaders whether to leave out {@code host} and the headers of the settings
    * @throws IllegalArgumentException if the settings are invalid
    */
   public OutgoingRequest of(
       Map<String, String> sinkSettings,
       DeliveryAttempt attempt,
       ProviderSignature signature,
-      Instant at) {
+      Instant at,
+      boolean omitsOwnHeaders) {
     HttpSinkSettings settings =
         SettingFlaws.tolerating(
             () -> SinkSettingsBinder.bind(HttpSinkSettings.class, sinkSettings));
@@ -50,7 +53,9 @@ public final class MaskedRequests {
     Headers built = request.headers();
     boolean renews = new RequestSigner(settings, signature).renews(attempt, request);
     for (var header : HttpRequestBuilder.configuredHeaders(settings).entrySet()) {
-      if (!SinkCredentials.isPublic(header.getKey(), header.getValue())) {
+      if (omitsOwnHeaders) {
+        request = request.without(header.getKey().toLowerCase(Locale.ROOT));
+      } else if (!SinkCredentials.isPublic(header.getKey(), header.getValue())) {
         request = request.with(header.getKey(), HIDDEN);
       }
     }
@@ -68,6 +73,7 @@ public final class MaskedRequests {
         request = request.with(SvixHeaders.SIGNATURE, HIDDEN);
       }
     }
+    request = omitsOwnHeaders ? request.without("host") : request;
     return request.target().equals("/") ? request : request.withTarget("/" + HIDDEN);
   }
 }

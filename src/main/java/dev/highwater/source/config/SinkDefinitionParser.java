@@ -141,6 +141,10 @@ final class SinkDefinitionParser {
         name(key + ".tenants", tenant);
       }
     }
+    if (settings.containsKey("tenant") || settings.containsKey("tenant[0]")) {
+      throw new SourceConfigurationException(
+          key + ".tenant", "is not a setting; did you mean tenants?");
+    }
     String misplaced = firstKey(settings, true);
     if (misplaced != null) {
       throw new SourceConfigurationException(

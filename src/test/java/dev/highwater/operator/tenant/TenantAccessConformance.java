@@ -70,6 +70,7 @@ abstract class TenantAccessConformance {
     all.addAll(token(ACME, "operator", "acme"));
     all.addAll(token(TWO, "operator", "acme,initech"));
     all.addAll(httpTo("highwater.destinations.app.", consumer.url("app")));
+    all.add("highwater.destinations.app.headers.X-Cell=7");
     for (String tenant : TENANTS) {
       String sources = "highwater.tenants." + tenant + ".sources.";
       all.addAll(httpTo(sources + "shop.sinks[1].", consumer.url("own")));
@@ -115,7 +116,6 @@ abstract class TenantAccessConformance {
     consumer.respondWith("app", 500);
     consumer.respondWith("own", 500);
     for (String tenant : TENANTS) {
-
       String hook = send(tenant, "shop");
       String request = send(tenant, "signed");
       await().until(() -> statesOf(hook).equals(List.of("dead", "dead")));
@@ -230,6 +230,11 @@ abstract class TenantAccessConformance {
         .assertThat(own.body())
         .as("%s", operation)
         .doesNotContain("globex", "initech", other.hook, other.request, other.job, other.problem);
+    if (operation.path.endsWith("/request")) {
+      String sent = "hooks/" + of("acme").hook + "/request?sink=out";
+      softly.assertThat(get(ADMIN, sent).toString()).contains("127.0.0.1", "X-Cell");
+      softly.assertThat(get(ACME, sent).toString()).doesNotContain("127.0.0.1", "X-Cell");
+    }
   }
 
   private record Operation(String method, String path, JsonNode description) {
@@ -400,10 +405,11 @@ abstract class TenantAccessConformance {
 
   @Test
   void healthShowsItsDetailsOnlyToACallerForAllTenants() {
-    assertThat(node.api().get("/actuator/health").json().propertyNames())
+    assertThat(node.api().get("/actuator/health").body())
         .contains("status")
-        .doesNotContain("components");
-    node.api().get("/actuator/health/queue").is(404);
+        .doesNotContain("details");
+    assertThat(node.api().get("/actuator/health/queue").is(200).json().propertyNames())
+        .containsExactly("status");
     assertThat(call(ADMIN, "GET", "/actuator/health", null).body()).contains("freeBytes");
     for (String path : List.of("", "/health", "/health/queue", "/prometheus")) {
       call(ACME, "GET", "/actuator" + path, null).is(403);

@@ -139,7 +139,8 @@ class ErrorResponseTest {
       var settings = Map.of("url", peer.url(), "headers." + name, value);
       var attempt = TestAttempts.of(1, new byte[1], Headers.none());
       var rebuilt =
-          new MaskedRequests("test").of(settings, attempt, ProviderSignature.NONE, Instant.EPOCH);
+          new MaskedRequests("test")
+              .of(settings, attempt, ProviderSignature.NONE, Instant.EPOCH, false);
 
       assertThat(new String(deliver(1, settings).body(), UTF_8)).isEqualTo("text/plain: " + shown);
       assertThat(rebuilt.headers().first(name))

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Inspects a real Redis server. Returns bulk strings as byte arrays and throws on error replies.
  */
-final class RedisTestClient implements AutoCloseable {
+public final class RedisTestClient implements AutoCloseable {
   private static final TestBroker BROKER = new TestBroker("redis", 6379, "redis:7.4-alpine");
 
   private final InetSocketAddress address;
@@ -28,7 +28,7 @@ final class RedisTestClient implements AutoCloseable {
   private final DataInputStream in;
   private final OutputStream out;
 
-  RedisTestClient() {
+  public RedisTestClient() {
     this(BROKER.find(TestBroker.Check.NONE));
   }
 
@@ -43,11 +43,11 @@ final class RedisTestClient implements AutoCloseable {
     }
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return address;
   }
 
-  static String newKey() {
+  public static String newKey() {
     return "highwater-test-" + UUID.randomUUID();
   }
 
@@ -67,13 +67,13 @@ final class RedisTestClient implements AutoCloseable {
     }
   }
 
-  String executeForText(String... arguments) {
+  public String executeForText(String... arguments) {
     Object reply = execute(arguments);
     return reply instanceof byte[] bytes ? new String(bytes, ISO_8859_1) : String.valueOf(reply);
   }
 
   /** Returns each stream entry as alternating field names and values. */
-  List<List<byte[]>> entries(String stream) {
+  public List<List<byte[]>> entries(String stream) {
     if (!executeForText("TYPE", stream).equals("stream")) {
       return List.of();
     }

@@ -32,7 +32,7 @@ final class SettingSecrecy implements SecretNames.Declarations {
       name type topic subject exchange stream routingkey region orderby httpversion forward
       oauth2.clientauthentication retry.attempts retry.delays renewsignature success.statuses
       table success.when filter.body filter.header filter.notin filter.when version
-      sentinelmaster sslbundle oauth2.scope"""
+      sentinelmaster sslbundle oauth2.scope destination"""
               .split("\\s"));
 
   /** What says who calls, but is not declared secret. */
