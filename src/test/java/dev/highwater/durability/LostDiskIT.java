@@ -17,12 +17,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The jar is killed under load, loses its data directory and restores its backup. Before the kill
@@ -55,6 +59,8 @@ import org.springframework.util.FileSystemUtils;
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class LostDiskIT {
   private static final int CLIENTS = 4;
+  private static final String CATCH_URLS = "/api/v1/tenants/default/sources/other/catch-urls";
+  private static final String OTHER_SINK = "/api/v1/sinks/default/other/out";
   private static final Pattern COMPLETE_AT = Pattern.compile("acknowledged after (\\S+) are lost");
 
   @TempDir Path home;
@@ -95,7 +101,7 @@ class LostDiskIT {
     Path mounted = Files.createDirectory(home.resolve("elsewhere"));
     Path away = home.resolve("unmounted");
     loseDisks(
-        "to: \"%s\"".formatted(mounted),
+        "every: 10s, to: \"%s\"".formatted(mounted),
         0,
         () -> Files.move(mounted, away),
         () -> Files.move(away, mounted));
@@ -109,7 +115,8 @@ class LostDiskIT {
       try (var network =
           new BrokerProxy(new InetSocketAddress(server.getHost(), server.getPort()))) {
         loseDisks(
-            ("to: \"s3://backups/%s\", s3: {endpoint: \"http://127.0.0.1:%d\", path-style: true,"
+            // Only the log can have the hooks.
+            ("every: 1h, to: \"s3://backups/%s\", s3: {endpoint: \"http://127.0.0.1:%d\", path-style: true,"
                     + " access-key-id: id, secret-access-key: secret}")
                 .formatted(UUID.randomUUID(), network.port()),
             1,
@@ -125,19 +132,25 @@ class LostDiskIT {
     HighwaterProcess.configure(
         home,
         """
-        backup: {%s, every: 10s, keep: 2, take-over-after: 5s}
+        backup: {%s, keep: 2, take-over-after: 5s}
         sources:
           shop:
             type: none
             dedupe: {header: x-id}
-            sinks: [{name: out, type: http, url: "%s"}]
+            sinks: [{name: out, type: http, url: "%2$s"}]
+          other:
+            type: none
+            sinks: [{name: out, type: http, url: "%2$s"}]
         """
             .formatted(location, sink.url()));
     node = HighwaterProcess.start(home, disk.environment());
     int rounds = Integer.getInteger("LostDiskIT.rounds", EnduranceMode.rounds(1, 20));
     long worst = 0;
     for (int round = firstRound; round < firstRound + rounds; round++) {
-      awaitBackupOf(Instant.now());
+      String erased = ((Reply.Accepted) sender.send(node.webhookUrl("shop"))).hookId();
+      JsonNode kept = call("POST", CATCH_URLS, 201);
+      JsonNode revoked = call("POST", CATCH_URLS, 201);
+      awaitBackup();
       Queue<Sent> sent = new ConcurrentLinkedQueue<>();
       List<Future<?>> clients = startLoad(sent);
       if (round % 2 == 0) {
@@ -148,12 +161,14 @@ class LostDiskIT {
       if (round % 4 == 2) {
         failDisk(1, sent);
       }
-      String erased = eraseAHook();
-      awaitBackupOf(Instant.now());
+      call("DELETE", "/api/v1/hooks/" + erased, 200);
+      call("DELETE", CATCH_URLS + "/" + revoked.path("id"), 204);
+      call("POST", OTHER_SINK + "/pause", 200);
+      Instant backedUpAt = awaitBackup();
       pause(random.nextInt(1_000));
       if (round % 4 == 1) {
         failDisk(-1, sent);
-        awaitBackupOf(Instant.now());
+        backedUpAt = awaitBackup();
       }
       long lastSeq = node.queue("appliedSeq");
       node.kill();
@@ -169,7 +184,15 @@ class LostDiskIT {
 
       assertThat(node.queue("durableSeq")).isGreaterThan(lastSeq);
       assertThat(node.operator("/api/v1/hooks/" + erased).status()).isEqualTo(404);
-      long lost = lostMillis(sent, completeAt(interrupted + node.log()), killedAt);
+      assertThat(call("GET", CATCH_URLS, 200).findValues("id"))
+          .contains(kept.path("id"))
+          .doesNotContain(revoked.path("id"));
+      assertThat(call("GET", "/api/v1/sinks", 200).findValues("paused")).filteredOn(JsonNode::asBoolean).hasSize(1);
+      call("POST", OTHER_SINK + "/resume", 200);
+      call("DELETE", CATCH_URLS + "/" + kept.path("id"), 204);
+      // Both the lag before the kill and the restore have promised everything up to a time.
+      Instant promised = Collections.max(List.of(backedUpAt, completeAt(interrupted + node.log())));
+      long lost = lostMillis(sent, promised, killedAt);
       worst = Math.max(worst, lost);
       System.out.printf(
           "LostDiskIT: round %d, %d requests, lost %d ms%n", round, sent.size(), lost);
@@ -209,13 +232,9 @@ class LostDiskIT {
     }
   }
 
-  private String eraseAHook() throws Exception {
-    String id = ((Reply.Accepted) sender.send(node.webhookUrl("shop"))).hookId();
-    assertThat(delete("/api/v1/hooks/" + id)).isEqualTo(200);
-    return id;
-  }
-
-  private void awaitBackupOf(Instant time) {
+  /** Returns the time up to which the node says that the backup has everything. */
+  private Instant awaitBackup() {
+    Instant time = Instant.now();
     await()
         .until(
             () -> {
@@ -223,6 +242,7 @@ class LostDiskIT {
               long lag = Math.round(node.meter("highwater_backup_lag_seconds") * 1000);
               return asked.minusMillis(lag).isAfter(time);
             });
+    return time;
   }
 
   /** Returns the log of the process, which may have finished the restore. */
@@ -266,7 +286,7 @@ class LostDiskIT {
 
   private void dismissProblem() throws Exception {
     await().until(this::isProblemListed);
-    assertThat(delete("/api/v1/problems/restored")).isEqualTo(204);
+    call("DELETE", "/api/v1/problems/restored", 204);
     await().until(() -> !isProblemListed());
   }
 
@@ -274,12 +294,13 @@ class LostDiskIT {
     return node.operator("/api/v1/problems").body().contains("\"id\":\"restored\"");
   }
 
-  private int delete(String path) throws Exception {
+  private JsonNode call(String method, String path, int status) throws Exception {
     try (var client = HttpClient.newHttpClient()) {
       URI url = URI.create("http://127.0.0.1:" + node.operatorPort() + path);
-      return client
-          .send(AdminTokens.request(url).DELETE().build(), BodyHandlers.discarding())
-          .statusCode();
+      var request = AdminTokens.request(url).method(method, BodyPublishers.noBody()).build();
+      var response = client.send(request, BodyHandlers.ofString());
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+      return JsonMapper.shared().readTree(response.body());
     }
   }
 
