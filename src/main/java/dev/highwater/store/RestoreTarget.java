@@ -63,7 +63,8 @@ public final class RestoreTarget implements AutoCloseable {
 
   /**
    * Validates the staged database and moves it into place. Seqs and revisions that may have been
-   * assigned since the backup are skipped, so that none is reused.
+   * assigned since the backup are skipped, so that none is reused. A drain was meant for the old
+   * node, and ends.
    *
    * <p>The last step is an atomic rename: a crash leaves the whole database or none.
    *
@@ -80,7 +81,7 @@ public final class RestoreTarget implements AutoCloseable {
       RocksEngine engine = openEngine();
       try {
         StoreFormat.CURRENT.checkAndMigrate(engine, stagingDirectory());
-        advanceCounters(engine, durableSeq, firstNumber);
+        startAsNewNode(engine, durableSeq, firstNumber);
       } finally {
         engine.close();
       }
@@ -96,7 +97,7 @@ public final class RestoreTarget implements AutoCloseable {
     }
   }
 
-  private static void advanceCounters(StorageEngine engine, long durableSeq, long firstNumber)
+  private static void startAsNewNode(StorageEngine engine, long durableSeq, long firstNumber)
       throws StoreException {
     long last = RocksEngineFactory.lastSeq(engine);
     if (last < durableSeq) {
@@ -110,6 +111,7 @@ public final class RestoreTarget implements AutoCloseable {
       long next = stored == null ? 1 : HookKeyCodec.numberOf(stored);
       batch.put(ColumnFamily.DEFAULT, counter, HookKeyCodec.number(Math.max(next, firstNumber)));
     }
+    batch.delete(ColumnFamily.DEFAULT, MetadataKeyCodec.drain());
     engine.write(batch, true);
   }
 

@@ -10,6 +10,7 @@ import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.encryption.Keyring;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,7 +57,7 @@ final class BackupWriter {
   private final InstantSource clock;
   private final Keyring keyring;
   private final @Nullable LogUploader changes;
-  private final OwnershipCheck heartbeat;
+  private final Heartbeat heartbeat;
 
   /** The files of this generation's last backup, so that unchanged ones are not hashed again. */
   private Map<String, FileEntry> previousFiles = Map.of();
@@ -94,7 +96,7 @@ final class BackupWriter {
       InstantSource clock,
       Keyring keyring,
       @Nullable LogUploader changes,
-      OwnershipCheck heartbeat) {
+      Heartbeat heartbeat) {
     this.changes = changes;
     this.heartbeat = heartbeat;
     this.checkpointer = checkpointer;
@@ -174,6 +176,12 @@ final class BackupWriter {
   @FunctionalInterface
   interface OwnershipCheck {
     void orThrow() throws IOException;
+  }
+
+  /** Keeps the location during long work. */
+  @FunctionalInterface
+  interface Heartbeat {
+    void writeIfDue() throws IOException;
   }
 
   /** Why the last backup could not delete the old ones, or null. */
@@ -342,23 +350,34 @@ final class BackupWriter {
           "a manifest that may need their files cannot be read: " + unreadable.getMessage(),
           unreadable);
     }
-    int removed = 0;
-    for (String name : objects.list(BackupManifest.filesFolder())) {
-      if (BackupManifest.isObject(name) && !needed.contains(name)) {
-        heartbeat.orThrow();
-        objects.delete(name);
-        removed++;
-      }
+    deleteIf(BackupManifest.filesFolder(), name -> BackupManifest.isObject(name) && !needed.contains(name));
+    deleteIf(
+        LogPosition.FOLDER,
+        name -> {
+          LogPosition part = LogPosition.ofObject(name);
+          return part != null && part.part() < firstParts.getOrDefault(part.chain(), Long.MAX_VALUE);
+        });
+    log.debug("Removed {} old backups", old);
+  }
+
+  /** Keeps no names: a week of the log has more than a small heap can hold. */
+  private void deleteIf(String folder, Predicate<String> isObsolete) throws IOException {
+    try {
+      objects.forEachName(
+          folder,
+          name -> {
+            try {
+              if (isObsolete.test(name)) {
+                heartbeat.writeIfDue();
+                objects.delete(name);
+              }
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
-    for (String name : objects.list(LogPosition.FOLDER)) {
-      LogPosition part = LogPosition.ofObject(name);
-      if (part != null && part.part() < firstParts.getOrDefault(part.chain(), Long.MAX_VALUE)) {
-        heartbeat.orThrow();
-        objects.delete(name);
-        removed++;
-      }
-    }
-    log.debug("Removed {} old backups and {} files", old, removed);
   }
 
   private static void keepLog(Map<String, Long> firstParts, @Nullable LogPosition from) {

@@ -23,8 +23,9 @@ final class BoundedCall {
     Thread.ofPlatform().name("highwater-backup-call").daemon().start(result);
     try {
       return result.get(maxWait.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException _) {
-      throw new IOException(objects + " has not responded for " + maxWait.toSeconds() + " s");
+    } catch (TimeoutException e) {
+      result.cancel(true);
+      throw new IOException(objects + " has not responded for " + maxWait.toSeconds() + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the wait was interrupted", e);

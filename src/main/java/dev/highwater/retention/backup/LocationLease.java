@@ -5,13 +5,14 @@ import dev.highwater.retention.objectstore.ObjectStore;
 import dev.highwater.retention.objectstore.StorageLocationTakenException;
 import java.io.IOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps this node the owner of its backup location. Another node takes over only after it has seen
  * no heartbeat for {@code take-over-after}, so each heartbeat is a lease for that long, and a part
  * of the log needs no request of its own to check the owner.
  *
- * <p>Any thread may call {@link #isHeld}. One thread at a time may call the rest.
+ * <p>Any thread may call {@link #isHeld} and {@link #cleanupError}. One thread at a time may call the rest.
  */
 final class LocationLease {
   static final int HEARTBEATS_PER_TAKEOVER = 4;
@@ -21,15 +22,22 @@ final class LocationLease {
   private final Duration takeOverAfter;
   private long nextHeartbeat = System.nanoTime();
   private volatile long heldUntil = nextHeartbeat;
+  private volatile @Nullable String cleanupError;
 
-  LocationLease(ObjectStore location, Duration takeOverAfter) {
+  /** The directory is as for {@link LocationOwnership}. */
+  LocationLease(ObjectStore location, Duration takeOverAfter, @Nullable String directory) {
     this.location = location;
-    this.owner = new LocationOwnership(location);
+    this.owner = new LocationOwnership(location, directory);
     this.takeOverAfter = takeOverAfter;
   }
 
   boolean isHeld() {
     return heldUntil - System.nanoTime() > 0;
+  }
+
+  /** Why old heartbeats pile up, or null. */
+  @Nullable String cleanupError() {
+    return cleanupError;
   }
 
   /** In monotonic nanoseconds. */
@@ -45,10 +53,10 @@ final class LocationLease {
 
   /**
    * Watches for a process on a copy of this data directory. A new generation has no heartbeats, and
-   * neither has one that was {@linkplain #release released}, so there is nothing to wait for.
+   * neither has one that was {@linkplain #release released}, so there is nothing to wait for. Nor is there after a crash of a process on this very directory, since this one has its lock.
    */
   boolean isUsedByCopy(StoreGeneration mine) throws IOException {
-    return owner.hasHeartbeats(mine.asOwner())
+    return owner.hasHeartbeatFromElsewhere(mine.asOwner())
         && owner.detectsActivity(mine.asOwner(), takeOverAfter.dividedBy(2));
   }
 
@@ -59,8 +67,13 @@ final class LocationLease {
       return false;
     }
     nextHeartbeat = began + takeOverAfter.toNanos() / HEARTBEATS_PER_TAKEOVER;
-    if (!owner.heartbeat(mine.asOwner())) {
-      throw lost(" is also used by another node; restart for details");
+    try {
+      if (!owner.heartbeat(mine.asOwner())) {
+        throw lost(" is also used by another node; restart for details");
+      }
+      cleanupError = null;
+    } catch (LocationOwnership.OldHeartbeatException e) {
+      cleanupError = e.getMessage();
     }
     heldUntil = began + takeOverAfter.toNanos();
     return true;

@@ -8,7 +8,9 @@ import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -23,10 +25,12 @@ import java.util.function.Supplier;
  * applied seq, and is released once the durable mark has reached that without jumping over a fence.
  *
  * <p><b>The chain ends</b> with a fence, or with a batch that does not fit. What was released by
- * then can still be uploaded.
+ * then can still be uploaded. Beyond the capacity there is room for two of the chain's largest
+ * batches, so that a hook's size alone never ends it.
  *
  * <p><b>Threads.</b> The store's writers append, and the uploader reads. The monitor guards all
- * fields, and is held only to copy memory.
+ * fields, and a writer waits for it with the store locked. So arenas are closed
+ * outside it: that takes a handshake with every thread of the JVM.
  */
 final class LogBuffer implements WriteTap {
   private static final int CHUNK_BYTES = 1024 * 1024;
@@ -35,18 +39,24 @@ final class LogBuffer implements WriteTap {
   private final long fenceCount;
   private final Supplier<WatermarkSnapshot> marks;
   private final Runnable onFilling;
+  private final Supplier<Arena> arenas;
+  private final long chunkBytes;
 
   /** By the position of their first byte. A batch is never split. */
   private final NavigableMap<Long, Chunk> chunks = new TreeMap<>();
 
+  /** Sent chunks of the standard size, which spare a writer the allocation. */
+  private final Deque<Chunk> spare = new ArrayDeque<>();
+
   private final Deque<Cut> unsettled = new ArrayDeque<>();
   private Cut settled = new Cut(0, 0, 0);
   private long allocatedBytes;
+  private long largestBatch;
   private long start;
   private long end;
   private long awaitedSeq;
   private boolean hasOverflowed;
-  private boolean isFilling;
+  private boolean hasSignalled;
 
   private record Chunk(Arena arena, ByteBuffer bytes) {}
 
@@ -71,8 +81,11 @@ final class LogBuffer implements WriteTap {
    *
    * @param fenceCount read while the queue was not fenced, and before the tap was set
    * @param onFilling runs on a writer's thread when a quarter is used; must not block
+   * @param arenas makes an arena that any thread may use and close
    */
-  LogBuffer(long capacity, long fenceCount, Supplier<WatermarkSnapshot> marks, Runnable onFilling) {
+  LogBuffer(long capacity, long fenceCount, Supplier<WatermarkSnapshot> marks, Runnable onFilling, Supplier<Arena> arenas) {
+    this.arenas = arenas;
+    this.chunkBytes = Math.min(CHUNK_BYTES, capacity / 8);
     this.capacity = capacity;
     this.fenceCount = fenceCount;
     this.marks = marks;
@@ -102,8 +115,8 @@ final class LogBuffer implements WriteTap {
     }
     unsettled.add(new Cut(end, now.appliedSeq(), awaitedSeq));
     settle(now);
-    if (!isFilling && settled.position() - start > capacity / 4) {
-      isFilling = true;
+    if (!hasSignalled && isFilling()) {
+      hasSignalled = true;
       onFilling.run();
     }
   }
@@ -111,17 +124,24 @@ final class LogBuffer implements WriteTap {
   private boolean append(StoreBatch batch, long sequence) {
     int length = Integer.BYTES + batch.size();
     if (chunks.isEmpty() || chunks.lastEntry().getValue().bytes().remaining() < length) {
-      long bytes = Math.max(length, Math.min(CHUNK_BYTES, capacity / 8));
-      if (allocatedBytes + bytes > capacity) {
+      long bytes = Math.max(length, chunkBytes);
+      if (bytes > chunkBytes) {
+        largestBatch = Math.max(largestBatch, bytes);
+      }
+      if (allocatedBytes + bytes > capacity + 2 * largestBatch) {
         return false;
       }
-      var arena = Arena.ofShared();
-      chunks.put(end, new Chunk(arena, arena.allocate(bytes).asByteBuffer()));
+      chunks.put(end, bytes == chunkBytes && !spare.isEmpty() ? spare.pop() : allocate(bytes));
       allocatedBytes += bytes;
     }
     batch.encodeInto(chunks.lastEntry().getValue().bytes().putInt(batch.size()), sequence);
     end += length;
     return true;
+  }
+
+  private Chunk allocate(long bytes) {
+    Arena arena = arenas.get();
+    return new Chunk(arena, arena.allocate(bytes).asByteBuffer());
   }
 
   /** Returns false once the mark proves nothing. While a fence lasts, it has not jumped yet. */
@@ -137,7 +157,12 @@ final class LogBuffer implements WriteTap {
 
   synchronized Settled settled() {
     boolean isCurrent = settle(marks.get()) && !hasOverflowed;
-    return new Settled(start, settled, isCurrent, settled.position() - start > capacity / 4);
+    return new Settled(start, settled, isCurrent, isFilling());
+  }
+
+  /** Counts what is not durable yet, too. */
+  synchronized boolean isFilling() {
+    return end - start > capacity / 4;
   }
 
   synchronized boolean hasEnded() {
@@ -149,21 +174,39 @@ final class LogBuffer implements WriteTap {
   }
 
   /** Frees what lies before the position. */
-  synchronized void release(long position) {
-    start = position;
-    isFilling = false;
+  void release(long position) {
+    detach(position).forEach(chunk -> chunk.arena().close());
+  }
+
+  /** Returns the chunks to close. */
+  private synchronized List<Chunk> detach(long position) {
+    start = Math.min(position, end);
+    hasSignalled = false;
+    List<Chunk> unused = new ArrayList<>();
     while (!chunks.isEmpty()
         && chunks.firstKey() + chunks.firstEntry().getValue().bytes().position() <= position) {
       Chunk sent = chunks.pollFirstEntry().getValue();
       allocatedBytes -= sent.bytes().capacity();
-      sent.arena().close();
+      if (sent.bytes().capacity() == chunkBytes && spare.size() * chunkBytes < capacity / 2) {
+        sent.bytes().clear();
+        spare.push(sent);
+      } else {
+        unused.add(sent);
+      }
     }
+    if (hasOverflowed) {
+      unused.addAll(spare);
+      spare.clear();
+    }
+    return unused;
   }
 
   /** Ends the chain and frees everything. A stream that is open fails. */
-  synchronized void drop() {
-    hasOverflowed = true;
-    release(end);
+  void drop() {
+    synchronized (this) {
+      hasOverflowed = true;
+    }
+    release(Long.MAX_VALUE);
   }
 
   InputStream open(long from, long to) {

@@ -15,8 +15,15 @@ record LogPosition(String chain, long part) {
   static final String FOLDER = "log/";
 
   private static final String CHAIN = "\\d{10}-[0-9a-f]{16}";
+  private static final Pattern CHAIN_ID = Pattern.compile(CHAIN);
   private static final Pattern OBJECT =
       Pattern.compile(FOLDER + "(" + CHAIN + ")-(\\d{10})(\\.[^/]+\\.partial)?");
+
+  LogPosition {
+    if (!CHAIN_ID.matcher(String.valueOf(chain)).matches() || part < 0) {
+      throw new IllegalArgumentException("not a position in the log");
+    }
+  }
 
   static LogPosition ofNewChain(long generation) {
     return new LogPosition("%010d-%016x".formatted(generation, new SecureRandom().nextLong()), 1);

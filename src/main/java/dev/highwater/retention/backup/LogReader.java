@@ -151,7 +151,12 @@ final class LogReader {
       String fault = " is damaged";
       LogPart part = null;
       try {
-        part = action.use(name, sizes.getOrDefault(number, -1L));
+        // S3 may answer a GET of a missing key with 403.
+        if (sizes.containsKey(number) || objects.list(name).contains(name)) {
+          part = action.use(name, sizes.getOrDefault(number, -1L));
+        } else {
+          fault = " is missing";
+        }
       } catch (FileNotFoundException _) {
         fault = " is missing";
       }

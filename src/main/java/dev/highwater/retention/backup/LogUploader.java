@@ -6,6 +6,7 @@ import dev.highwater.retention.objectstore.UploadContent;
 import dev.highwater.store.StoreException;
 import dev.highwater.store.WriteTap;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -113,6 +114,12 @@ final class LogUploader {
     return current != null && current.buffer.hasEnded();
   }
 
+  /** Whether the next upload should not wait for its time. */
+  boolean isFilling() {
+    Chain current = chain;
+    return current != null && !current.buffer.hasEnded() && current.buffer.isFilling();
+  }
+
   /** Whether new writes cannot be restored until there is another snapshot. */
   boolean needsSnapshot() {
     Chain current = chain;
@@ -130,7 +137,7 @@ final class LogUploader {
     if (last != null && !last.buffer.hasEnded()) {
       return last.next;
     }
-    var buffer = new LogBuffer(capacity, unfenced.fenceCount(), marks, wake);
+    var buffer = new LogBuffer(capacity, unfenced.fenceCount(), marks, wake, Arena::ofShared);
     LogPosition first = LogPosition.ofNewChain(generation);
     store.tap(buffer);
     chain = new Chain(buffer, first, recoveryPoint.now());

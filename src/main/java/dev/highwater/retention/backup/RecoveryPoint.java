@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time up to which a restore would have everything that this process has acknowledged.
@@ -14,6 +15,7 @@ final class RecoveryPoint {
   private final InstantSource clock;
   private final LongSupplier nanoTime;
   private final AtomicReference<Time> latest;
+  private volatile boolean isKnown;
 
   /**
    * A moment.
@@ -34,10 +36,12 @@ final class RecoveryPoint {
 
   void advanceTo(Time time) {
     latest.accumulateAndGet(time, (old, next) -> next.nanos() - old.nanos() >= 0 ? next : old);
+    isKnown = true;
   }
 
-  Instant shown() {
-    return latest.get().shown();
+  /** Null until this process has backed up: an earlier one may have left hooks out. */
+  @Nullable Instant shown() {
+    return isKnown ? latest.get().shown() : null;
   }
 
   Duration lag() {

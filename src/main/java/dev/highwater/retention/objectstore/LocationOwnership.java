@@ -2,6 +2,7 @@ package dev.highwater.retention.objectstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * owners/0000000003/life             the claim: id and first number
- * owners/0000000003/beat-0000000017  a heartbeat: the process id
+ * owners/0000000003/beat-0000000017  a heartbeat: the process id, and perhaps its directory
  * </pre>
  *
  * <p>Not thread-safe. Objects are never overwritten, so a crash leaves no partial state.
@@ -33,7 +34,9 @@ public final class LocationOwnership {
   private final ObjectStore store;
 
   /** Distinguishes processes that run on copies of the same data directory. */
-  private final byte[] process = UUID.randomUUID().toString().getBytes(UTF_8);
+  private final byte[] process;
+
+  private final @Nullable String directory;
 
   /** The number of this process's last heartbeat; 0 before the first. */
   private long lastHeartbeat;
@@ -47,8 +50,28 @@ public final class LocationOwnership {
   /** Once an owner has been seen, an empty location is an error rather than a new one. */
   private boolean sawOwner;
 
+  /** The new heartbeat is stored, but an old one cannot be deleted. */
+  public static final class OldHeartbeatException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    OldHeartbeatException(String message, IOException cause) {
+      super(message, cause);
+    }
+  }
+
   public LocationOwnership(ObjectStore store) {
+    this(store, null);
+  }
+
+  /**
+   * Creates an owner whose heartbeats name its data directory.
+   *
+   * @param directory an id that no copy of the directory has; null if there is none
+   */
+  public LocationOwnership(ObjectStore store, @Nullable String directory) {
     this.store = store;
+    this.directory = directory;
+    this.process = (UUID.randomUUID() + (directory == null ? "" : " " + directory)).getBytes(UTF_8);
   }
 
   /**
@@ -178,7 +201,7 @@ public final class LocationOwnership {
       }
     } catch (IOException e) {
       // Not ignored: thousands would pile up each day, and every start lists them.
-      throw new IOException(
+      throw new OldHeartbeatException(
           "cannot delete an old heartbeat under "
               + FOLDER
               + ", which must allow deletion: "
@@ -211,8 +234,17 @@ public final class LocationOwnership {
     }
   }
 
-  public boolean hasHeartbeats(OwnerGeneration owner) throws IOException {
-    return !heartbeats(owner.generation()).isEmpty();
+  /** Whether the last heartbeat may be from a process on another data directory. */
+  public boolean hasHeartbeatFromElsewhere(OwnerGeneration owner) throws IOException {
+    List<String> names = heartbeats(owner.generation());
+    try {
+      return !names.isEmpty()
+          && (directory == null
+              || !new String(bytesOf(names.getLast()), UTF_8).endsWith(" " + directory));
+    } catch (FileNotFoundException _) {
+      // Its writer has just replaced it.
+      return true;
+    }
   }
 
   /** Shows that this process has stopped. It must write no further heartbeat. */

@@ -66,6 +66,8 @@ final class S3ObjectStore implements ObjectStore {
 
   private static final int MAX_PUT_ATTEMPTS = 5;
   private static final Duration CONFLICT_BACKOFF = Duration.ofMillis(50);
+  private static final Duration MIN_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
+  private static final long SLOWEST_BYTES_PER_SECOND = 32 * 1024;
 
   private final StorageLocation.Bucket location;
   private final S3Client client;
@@ -89,21 +91,23 @@ final class S3ObjectStore implements ObjectStore {
 
   @Override
   public boolean putIfAbsent(String name, UploadContent content) throws IOException {
-    return !exists(name) && create(name, content);
+    return !exists(name) && create(name, content, null);
   }
 
   @Override
   public boolean putUnique(String name, UploadContent content) throws IOException {
-    return create(name, content) || putOrMatch(name, content);
+    // The backup's log waits for it, so a hung attempt must not take the socket's timeout.
+    Duration timeout = MIN_ATTEMPT_TIMEOUT.plusSeconds(content.length() / SLOWEST_BYTES_PER_SECOND);
+    return create(name, content, timeout) || putOrMatch(name, content);
   }
 
-  private boolean create(String name, UploadContent content) throws IOException {
+  private boolean create(String name, UploadContent content, @Nullable Duration attemptTimeout) throws IOException {
     String md5 = md5Of(content);
     var source = new WatchedSource(content.source());
     boolean conditional = true;
     for (int attempt = 1; ; attempt++) {
       try {
-        String etag = put(name, source, content.length(), md5, conditional).eTag();
+        String etag = put(name, source, content.length(), md5, conditional, attemptTimeout).eTag();
         // The SDK takes any 200 for success, even a firewall's page. With encryption by KMS, a
         // real ETag is not the MD5 either.
         if (!isMd5(etag, md5) && !isStored(name, content)) {
@@ -161,11 +165,14 @@ final class S3ObjectStore implements ObjectStore {
   }
 
   private PutObjectResponse put(
-      String name, WatchedSource source, long length, String md5, boolean conditional) {
+      String name, WatchedSource source, long length, String md5, boolean conditional, @Nullable Duration attemptTimeout) {
     return client.putObject(
         request -> {
           request.bucket(location.name()).key(location.prefix() + name).contentLength(length);
           request.contentMD5(md5);
+          if (attemptTimeout != null) {
+            request.overrideConfiguration(config -> config.apiCallAttemptTimeout(attemptTimeout));
+          }
           if (conditional) {
             request.ifNoneMatch("*");
           }

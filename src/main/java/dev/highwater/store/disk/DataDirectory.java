@@ -1,5 +1,7 @@
 package dev.highwater.store.disk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.highwater.store.StorageEngine;
 import dev.highwater.store.StoreException;
 import java.io.IOException;
@@ -10,9 +12,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +32,8 @@ public final class DataDirectory {
    * again would silently release the lock.
    */
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+  private static final String LOCK_FILE = "lock";
 
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rwx------");
@@ -94,7 +100,7 @@ public final class DataDirectory {
     try {
       var channel =
           FileChannel.open(
-              directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+              directory.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       lock.channel = channel;
       held = channel.tryLock() != null;
       if (!held) {
@@ -108,6 +114,24 @@ public final class DataDirectory {
         lock.release();
         HELD.remove(directory);
       }
+    }
+  }
+
+  /**
+   * Identifies the directory's lock until the machine restarts. A copy of the directory has another
+   * inode, device or kernel, so whoever holds the lock knows that any other process with this id has
+   * ended. Null where the system does not tell.
+   */
+  public static @Nullable String identityOf(Path directory) {
+    try {
+      Object file =
+          Files.readAttributes(directory.resolve(LOCK_FILE), BasicFileAttributes.class).fileKey();
+      String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id"));
+      return file == null || boot.isBlank()
+          ? null
+          : UUID.nameUUIDFromBytes((boot + file).getBytes(UTF_8)).toString();
+    } catch (IOException _) {
+      return null;
     }
   }
 

@@ -24,7 +24,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.FileSystemUtils;
 import org.springframework.util.unit.DataSize;
 
@@ -125,6 +128,51 @@ class BackupSchedulerTest {
     try (BackupTestNode restored = BackupTestNode.start(home.resolve("restored"), objects)) {
       assertThat(restored.hooks()).hasSize(5);
     }
+  }
+
+  @Test
+  void aStopBeforeTheFirstSnapshotTakesIt() throws Exception {
+    backups = schedulerFor(Duration.ofHours(24), true);
+
+    backups.finish();
+
+    try (BackupTestNode restored = BackupTestNode.start(home.resolve("restored"), objects)) {
+      assertThat(restored.hooks()).hasSize(3);
+    }
+  }
+
+  @Test
+  void aStopAfterTheLogHasEndedTakesASnapshot() throws Exception {
+    startWithLog();
+    backups.task().stop();
+    node.marks = () -> new WatermarkSnapshot(5, 5, 0, 0, 1, false);
+    node.writeHooks(2);
+
+    backups.finish();
+
+    try (BackupTestNode restored = BackupTestNode.start(home.resolve("restored"), objects)) {
+      assertThat(restored.hooks()).hasSize(5);
+    }
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aStopThatCannotCompleteTheBackupSaysSo(CapturedOutput output) {
+    backups = schedulerFor(Duration.ofHours(24), true);
+    hasFreeSpace.set(false);
+
+    backups.finish();
+
+    assertThat(output.getAll())
+        .contains("The backup is incomplete", "before this start", BackupTrouble.DISK_FULL);
+  }
+
+  @Test
+  void noRecoveryPointIsNamedBeforeTheFirstBackup() {
+    backups = schedulerFor(Duration.ofHours(24), true);
+    nanos.set(Duration.ofMinutes(2).toNanos());
+
+    assertThat(backups.trouble()).isNotNull().extracting(BackupTrouble::behindSince).isNull();
   }
 
   @Test

@@ -222,11 +222,13 @@ class ContinuousBackupTest {
   @Test
   void aWriteThatDoesNotFitEndsTheChainAndASnapshotStartsTheNext() throws Exception {
     uploadHooks(1);
-    node.write(put(ColumnFamily.INDEX, "huge", BackupTestNode.LOG_BYTES));
+    for (int i = 0; i < 7; i++) {
+      node.write(put(ColumnFamily.INDEX, "large", BackupTestNode.LOG_BYTES / 4));
+    }
     node.skippedNanos = Duration.ofMinutes(5).toNanos();
     uploadHooks(1);
 
-    assertThat(parts()).hasSize(1);
+    assertThat(parts()).as("the second has the writes that fitted").hasSize(2);
     assertThat(node.log.needsSnapshot()).isTrue();
     assertThat(node.recoveryPoint.lag()).isGreaterThanOrEqualTo(Duration.ofMinutes(5));
 
@@ -291,12 +293,27 @@ class ContinuousBackupTest {
   }
 
   @Test
+  void aRestoreEndsADrain() throws Exception {
+    var drain = new StoreBatch();
+    drain.put(RowKind.MARKER, MetadataKeyCodec.drain(), HookKeyCodec.number(5));
+    node.write(drain);
+    uploadHooks(1);
+
+    try (BackupTestNode next = BackupTestNode.start(restored(), objects);
+        var handle = next.store.acquire()) {
+      assertThat(handle.get(RowKind.MARKER, MetadataKeyCodec.drain())).isNull();
+    }
+  }
+
+  @Test
   void oldPartsGoWithTheirSnapshots() throws Exception {
     uploadHooks(2);
     node.backUpOrFail();
     uploadHooks(1);
     assertThat(parts()).hasSize(3);
+    objects.unlistable = LogPosition.FOLDER;
     node.backUpOrFail();
+    objects.unlistable = null;
     assertThat(parts()).singleElement().asString().endsWith("-0000000003");
 
     node.close();
@@ -415,7 +432,7 @@ class ContinuousBackupTest {
     restoredHooks(restored());
 
     assertThat(Objects.requireNonNull(new RestoreNotice(restored()).open()).completeAt())
-        .isEqualTo(node.recoveryPoint.shown().truncatedTo(ChronoUnit.MILLIS));
+        .isEqualTo(Objects.requireNonNull(node.recoveryPoint.shown()).truncatedTo(ChronoUnit.MILLIS));
     assertThat(new RestoreNotice(restored()).dismiss()).isTrue();
     assertThat(new RestoreNotice(restored()).open()).isNull();
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +80,32 @@ class S3BackupTest {
 
     assertThatThrownBy(() -> BackupTestNode.prepare(home.resolve("third"), store))
         .hasMessageContainingAll("files/", "is in cold storage");
+  }
+
+  @Test
+  void aMissingPartIsAGapAlthoughItsDownloadWouldBeDenied() throws Exception {
+    try (BackupTestNode node = BackupTestNode.start(home.resolve("lost"), store)) {
+      node.backUpOrFail();
+      for (int part = 0; part < 2; part++) {
+        node.writeHooks(1);
+        node.log.upload(true);
+      }
+    }
+    String gone = store.list(LogPosition.FOLDER).getFirst();
+    store.delete(gone);
+    S3.respond("GET .*/node/" + gone, 99, 403, error("AccessDenied"));
+
+    assertThatThrownBy(() -> BackupTestNode.prepare(home.resolve("new"), store))
+        .hasMessageContainingAll(gone + " is missing", "accept-loss");
+  }
+
+  @Test
+  @Timeout(25) // Below the socket's timeout.
+  void aPartWhoseUploadHangsIsSentAgain() throws Exception {
+    S3.ignoreNext();
+
+    assertThat(store.putUnique("part", UploadContent.of(new byte[1]))).isTrue();
+    assertThat(store.list("")).containsExactly("part");
   }
 
   private void assertBackupRestores() throws Exception {

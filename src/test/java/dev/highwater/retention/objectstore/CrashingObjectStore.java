@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** An object store that simulates a crash at a chosen call, before or after it takes effect. */
 public final class CrashingObjectStore implements ObjectStore {
@@ -20,6 +22,9 @@ public final class CrashingObjectStore implements ObjectStore {
 
   /** While set, every delete fails. */
   public boolean refusesDeletes;
+
+  /** A prefix that has too many names for {@link #list}. */
+  public @Nullable String unlistable;
 
   public CrashingObjectStore(ObjectStore objects) {
     this.objects = objects;
@@ -78,7 +83,15 @@ public final class CrashingObjectStore implements ObjectStore {
 
   @Override
   public List<String> list(String prefix) throws IOException {
+    if (prefix.equals(unlistable)) {
+      throw new IllegalStateException("too many names for the heap");
+    }
     return call(() -> objects.list(prefix));
+  }
+
+  @Override
+  public void forEachName(String prefix, Consumer<String> action) throws IOException {
+    call(() -> objects.list(prefix)).forEach(action);
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A {@link LocalS3Server} behind a proxy that records requests and replaces chosen responses. */
@@ -43,6 +44,7 @@ public final class S3Proxy implements AutoCloseable {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final HttpServer server;
+  private final AtomicBoolean ignoresNext = new AtomicBoolean();
   private int buckets;
 
   public S3Proxy() {
@@ -99,11 +101,19 @@ public final class S3Proxy implements AutoCloseable {
     faults.add(new Fault(pattern, new AtomicInteger(1), true, 200, ""));
   }
 
+  /** Leaves the next request open and unanswered. */
+  public void ignoreNext() {
+    ignoresNext.set(true);
+  }
+
   public static String error(String code) {
     return "<Error><Code>" + code + "</Code></Error>";
   }
 
   private void handle(HttpExchange exchange) throws IOException {
+    if (ignoresNext.getAndSet(false)) {
+      return;
+    }
     try (exchange) {
       byte[] body = exchange.getRequestBody().readAllBytes();
       URI url = exchange.getRequestURI();
