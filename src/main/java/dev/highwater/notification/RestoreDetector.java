@@ -19,11 +19,11 @@ public record RestoreDetector(Supplier<RestoreNotice.@Nullable Restore> notice)
     String summary = "The node has lost its store, and may lack hooks and changes";
     String cause =
         restore.completeAt().equals(Instant.EPOCH)
-            ? "There was no backup, so everything from before this start is missing."
+            ? "A restore found no backup, so everything from before it is missing."
             : "The restored backup has everything up to "
                 + restore.completeAt().truncatedTo(ChronoUnit.SECONDS)
                 + ". Later hooks, erasures, edits of stored sources, revocations of catch URLs and"
-                + " pauses are missing, and deliveries of the minute before may be repeated.";
+                + " pauses may be missing, and deliveries of the minute before may be repeated.";
     return List.of(
         Trouble.ofNode(TroubleKind.RESTORE, summary + ". " + cause, "")
             .listed(

@@ -187,7 +187,9 @@ class LostDiskIT {
       assertThat(call("GET", CATCH_URLS, 200).findValues("id"))
           .contains(kept.path("id"))
           .doesNotContain(revoked.path("id"));
-      assertThat(call("GET", "/api/v1/sinks", 200).findValues("paused")).filteredOn(JsonNode::asBoolean).hasSize(1);
+      assertThat(call("GET", "/api/v1/sinks", 200).findValues("paused"))
+          .filteredOn(JsonNode::asBoolean)
+          .hasSize(1);
       call("POST", OTHER_SINK + "/resume", 200);
       call("DELETE", CATCH_URLS + "/" + kept.path("id"), 204);
       // Both the lag before the kill and the restore have promised everything up to a time.

@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param nextSeq the first seq that is certainly not included
  * @param key the id of the store's encryption key in hex, if it has one
  * @param log the first part that may have later writes; null if no log follows it
+ * @param lacksSince from when an earlier restore, which nobody has dismissed, may lack hooks
  */
 record BackupManifest(
     int format,
@@ -35,7 +36,8 @@ record BackupManifest(
     long nextSeq,
     List<FileEntry> files,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String key,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LogPosition log) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LogPosition log,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lacksSince) {
 
   static final int FORMAT = 1;
   static final int ENCRYPTED_FORMAT = 2;

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link BackupWorker} and the {@link LogUploader}, each on its own thread, and reports how
- * current the backup is. Any thread may read that status.
+ * Runs the {@link BackupWorker} and the {@link LogUploader}, each on its own thread, and reports
+ * how current the backup is. Any thread may read that status.
  */
 public final class BackupScheduler implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupScheduler.class);
@@ -82,7 +82,18 @@ public final class BackupScheduler implements AutoCloseable {
     this.worker =
         objects == null
             ? null
-            : new BackupWorker(settings, store, objects, checkpointer, writes, marks, hasFreeSpace, checkpointRevoked, clock, recoveryPoint, logTask::wake);
+            : new BackupWorker(
+                settings,
+                store,
+                objects,
+                checkpointer,
+                writes,
+                marks,
+                hasFreeSpace,
+                checkpointRevoked,
+                clock,
+                recoveryPoint,
+                logTask::wake);
     task.onlyIf(() -> objects != null);
     logTask.onlyIf(() -> objects != null && writes != null);
   }
@@ -98,7 +109,9 @@ public final class BackupScheduler implements AutoCloseable {
     return Duration.ofNanos(nanoTime.getAsLong() - since);
   }
 
-  /** How far back a restore could lack acknowledged hooks now, at most since startup. Never blocks. */
+  /**
+   * How far back a restore could lack acknowledged hooks now, at most since startup. Never blocks.
+   */
   public Duration lag() {
     return recoveryPoint.lag();
   }
@@ -190,7 +203,9 @@ public final class BackupScheduler implements AutoCloseable {
     if (!isSent) {
       return RETRY_DELAY;
     }
-    return changes.isFilling() ? FILLING_POLL_INTERVAL : settings.logEvery().minusNanos(System.nanoTime() - began);
+    return changes.isFilling()
+        ? FILLING_POLL_INTERVAL
+        : settings.logEvery().minusNanos(System.nanoTime() - began);
   }
 
   BackgroundTask logTask() {
@@ -198,8 +213,8 @@ public final class BackupScheduler implements AutoCloseable {
   }
 
   /**
-   * Completes the backup and gives up the location. Call once the write path and both tasks
-   * have stopped.
+   * Completes the backup and gives up the location. Call once the write path and both tasks have
+   * stopped.
    */
   void finish() {
     if (worker == null || objects == null) {
@@ -230,7 +245,8 @@ public final class BackupScheduler implements AutoCloseable {
       try {
         BackupWriter.deleteCheckpoint(BackupWorker.checkpointDirectory(store));
       } catch (IOException e) {
-        throw new UncheckedIOException("cannot remove " + BackupWorker.checkpointDirectory(store), e);
+        throw new UncheckedIOException(
+            "cannot remove " + BackupWorker.checkpointDirectory(store), e);
       }
     }
   }

@@ -76,7 +76,8 @@ final class BackupWorker {
     this.backedUpNanos = recoveryPoint.now().nanos();
     this.schedule = new SnapshotSchedule(settings.every(), System.nanoTime());
     this.lease =
-        new LocationLease(location, settings.takeOverAfter(), DataDirectory.identityOf(store.directory()));
+        new LocationLease(
+            location, settings.takeOverAfter(), DataDirectory.identityOf(store.directory()));
     this.changes =
         writes == null
             ? null
@@ -244,13 +245,15 @@ final class BackupWorker {
   }
 
   /** A stop has no time to delete old backups. */
-  private boolean backUp(StoreGeneration mine, boolean deletesOld) throws StorageLocationTakenException {
+  private boolean backUp(StoreGeneration mine, boolean deletesOld)
+      throws StorageLocationTakenException {
     try {
       checkMayContinue();
       // Check before uploading: writing under an unmounted volume would fill another disk.
       lease.checkOwner(mine);
       RecoveryPoint.Time began = recoveryPoint.now();
-      BackupManifest result = backupWriter.create(mine, () -> lease.checkOwner(mine));
+      BackupManifest result =
+          backupWriter.create(mine, new RestoreNotice(store).open(), () -> lease.checkOwner(mine));
       if (result == null) {
         failed(new IOException("the queue was fenced during the checkpoint"));
         return false;

@@ -112,10 +112,14 @@ final class BackupWriter {
   /**
    * Creates the generation's next snapshot. Call {@link #tidy} after it.
    *
+   * @param earlierRestore null unless one has not been dismissed
    * @param stillOwner checked before the manifest is uploaded
    * @return the manifest, or null if a fence intervened
    */
-  @Nullable BackupManifest create(StoreGeneration generation, OwnershipCheck stillOwner)
+  @Nullable BackupManifest create(
+      StoreGeneration generation,
+      RestoreNotice.@Nullable Restore earlierRestore,
+      OwnershipCheck stillOwner)
       throws IOException, StoreException {
     try {
       Instant madeAt = clock.instant();
@@ -152,7 +156,8 @@ final class BackupWriter {
               after.appliedSeq() + 1,
               List.copyOf(files.values()),
               keyring.isEnabled() ? keyring.newest().toString() : null,
-              following);
+              following,
+              earlierRestore == null ? null : earlierRestore.completeAt());
       stillOwner.orThrow();
       if (!objects.putOrMatch(manifest.name(), UploadContent.of(manifest.encode()))) {
         throw new IOException("the backup " + manifest.name() + " was written by another node");
@@ -350,12 +355,15 @@ final class BackupWriter {
           "a manifest that may need their files cannot be read: " + unreadable.getMessage(),
           unreadable);
     }
-    deleteIf(BackupManifest.filesFolder(), name -> BackupManifest.isObject(name) && !needed.contains(name));
+    deleteIf(
+        BackupManifest.filesFolder(),
+        name -> BackupManifest.isObject(name) && !needed.contains(name));
     deleteIf(
         LogPosition.FOLDER,
         name -> {
           LogPosition part = LogPosition.ofObject(name);
-          return part != null && part.part() < firstParts.getOrDefault(part.chain(), Long.MAX_VALUE);
+          return part != null
+              && part.part() < firstParts.getOrDefault(part.chain(), Long.MAX_VALUE);
         });
     log.debug("Removed {} old backups", old);
   }

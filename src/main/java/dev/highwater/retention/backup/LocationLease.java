@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * no heartbeat for {@code take-over-after}, so each heartbeat is a lease for that long, and a part
  * of the log needs no request of its own to check the owner.
  *
- * <p>Any thread may call {@link #isHeld} and {@link #cleanupError}. One thread at a time may call the rest.
+ * <p>Any thread may call {@link #isHeld} and {@link #cleanupError}. One thread at a time may call
+ * the rest.
  */
 final class LocationLease {
   static final int HEARTBEATS_PER_TAKEOVER = 4;
@@ -53,7 +54,8 @@ final class LocationLease {
 
   /**
    * Watches for a process on a copy of this data directory. A new generation has no heartbeats, and
-   * neither has one that was {@linkplain #release released}, so there is nothing to wait for. Nor is there after a crash of a process on this very directory, since this one has its lock.
+   * neither has one that was {@linkplain #release released}, so there is nothing to wait for. Nor
+   * is there after a crash of a process on this very directory, since this one has its lock.
    */
   boolean isUsedByCopy(StoreGeneration mine) throws IOException {
     return owner.hasHeartbeatFromElsewhere(mine.asOwner())

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
  * batches, so that a hook's size alone never ends it.
  *
  * <p><b>Threads.</b> The store's writers append, and the uploader reads. The monitor guards all
- * fields, and a writer waits for it with the store locked. So arenas are closed
- * outside it: that takes a handshake with every thread of the JVM.
+ * fields, and a writer waits for it with the store locked. So arenas are closed outside it: that
+ * takes a handshake with every thread of the JVM.
  */
 final class LogBuffer implements WriteTap {
   private static final int CHUNK_BYTES = 1024 * 1024;
@@ -83,7 +83,12 @@ final class LogBuffer implements WriteTap {
    * @param onFilling runs on a writer's thread when a quarter is used; must not block
    * @param arenas makes an arena that any thread may use and close
    */
-  LogBuffer(long capacity, long fenceCount, Supplier<WatermarkSnapshot> marks, Runnable onFilling, Supplier<Arena> arenas) {
+  LogBuffer(
+      long capacity,
+      long fenceCount,
+      Supplier<WatermarkSnapshot> marks,
+      Runnable onFilling,
+      Supplier<Arena> arenas) {
     this.arenas = arenas;
     this.chunkBytes = Math.min(CHUNK_BYTES, capacity / 8);
     this.capacity = capacity;

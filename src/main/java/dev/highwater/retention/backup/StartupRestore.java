@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -313,7 +314,8 @@ final class StartupRestore implements BeforeStoreOpenTask {
     } else {
       new BackupDownloader(objects, directory.stagingDirectory()).download(backup);
       LogReader.End end = applyLog(directory, backup);
-      recordLossAfter(end.completeAt());
+      // What an earlier restore lost is still missing, and its notice went with the disk.
+      recordLossAfter(Objects.requireNonNullElse(backup.lacksSince(), end.completeAt()));
       directory.adopt(end.seq(), next.firstNumber());
       log.warn(
           "Restored backup {} from {}: hooks acknowledged after {} are lost, and "

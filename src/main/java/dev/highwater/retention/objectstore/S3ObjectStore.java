@@ -101,7 +101,8 @@ final class S3ObjectStore implements ObjectStore {
     return create(name, content, timeout) || putOrMatch(name, content);
   }
 
-  private boolean create(String name, UploadContent content, @Nullable Duration attemptTimeout) throws IOException {
+  private boolean create(String name, UploadContent content, @Nullable Duration attemptTimeout)
+      throws IOException {
     String md5 = md5Of(content);
     var source = new WatchedSource(content.source());
     boolean conditional = true;
@@ -165,7 +166,12 @@ final class S3ObjectStore implements ObjectStore {
   }
 
   private PutObjectResponse put(
-      String name, WatchedSource source, long length, String md5, boolean conditional, @Nullable Duration attemptTimeout) {
+      String name,
+      WatchedSource source,
+      long length,
+      String md5,
+      boolean conditional,
+      @Nullable Duration attemptTimeout) {
     return client.putObject(
         request -> {
           request.bucket(location.name()).key(location.prefix() + name).contentLength(length);

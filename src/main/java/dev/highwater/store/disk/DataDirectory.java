@@ -119,8 +119,8 @@ public final class DataDirectory {
 
   /**
    * Identifies the directory's lock until the machine restarts. A copy of the directory has another
-   * inode, device or kernel, so whoever holds the lock knows that any other process with this id has
-   * ended. Null where the system does not tell.
+   * inode, device or kernel, so whoever holds the lock knows that any other process with this id
+   * has ended. Null where the system does not tell.
    */
   public static @Nullable String identityOf(Path directory) {
     try {

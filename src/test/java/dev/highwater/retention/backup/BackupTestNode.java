@@ -119,7 +119,8 @@ final class BackupTestNode implements AutoCloseable {
   }
 
   @Nullable BackupManifest backUp() throws IOException, StoreException {
-    BackupManifest created = backupWriter.create(generation, () -> {});
+    BackupManifest created =
+        backupWriter.create(generation, new RestoreNotice(settings).open(), () -> {});
     if (created != null) {
       backupWriter.tidy(created);
     }

@@ -28,6 +28,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -328,7 +329,8 @@ class ContinuousBackupTest {
     uploadHooks(2);
     BackupManifest first = BackupWriter.read(objects, BackupManifest.nameOf(1, 1));
     var later =
-        new BackupManifest(1, 1, 2, first.madeAt(), 1, first.nextSeq(), first.files(), null, null);
+        new BackupManifest(
+            1, 1, 2, first.madeAt(), 1, first.nextSeq(), first.files(), null, null, null);
     Files.write(location.resolve(later.name()), later.encode());
 
     assertThat(restoredHooks(restored())).containsExactly(1L);
@@ -427,12 +429,30 @@ class ContinuousBackupTest {
   }
 
   @Test
+  void aSecondRestoreNamesTheFirstLossUnlessThatWasDismissed() throws Exception {
+    RestoreNotice.record(node.settings, new RestoreNotice.Restore(Instant.EPOCH, Instant.EPOCH));
+    node.backUpOrFail();
+    try (BackupTestNode second = BackupTestNode.start(restored(), objects)) {
+      var notice = new RestoreNotice(restored());
+      assertThat(Objects.requireNonNull(notice.open()).completeAt()).isEqualTo(Instant.EPOCH);
+      notice.dismiss();
+      second.backUpOrFail();
+    }
+
+    StoreSettings third = TestStoreSettings.in(home.resolve("third")).build();
+    restoredHooks(third);
+    assertThat(Objects.requireNonNull(new RestoreNotice(third).open()).completeAt())
+        .isAfter(Instant.EPOCH);
+  }
+
+  @Test
   void theNoticeOfARestoreLastsUntilItIsDismissed() throws Exception {
     uploadHooks(1);
     restoredHooks(restored());
 
     assertThat(Objects.requireNonNull(new RestoreNotice(restored()).open()).completeAt())
-        .isEqualTo(Objects.requireNonNull(node.recoveryPoint.shown()).truncatedTo(ChronoUnit.MILLIS));
+        .isEqualTo(
+            Objects.requireNonNull(node.recoveryPoint.shown()).truncatedTo(ChronoUnit.MILLIS));
     assertThat(new RestoreNotice(restored()).dismiss()).isTrue();
     assertThat(new RestoreNotice(restored()).open()).isNull();
   }

@@ -30,7 +30,8 @@ class LocationLeaseTest {
     Path location = Files.createDirectory(home.resolve("elsewhere"));
     objects =
         new CrashingObjectStore(
-            new StorageLocation.Directory(location).open(S3Properties.DEFAULTS, OutboundProxy.NONE));
+            new StorageLocation.Directory(location)
+                .open(S3Properties.DEFAULTS, OutboundProxy.NONE));
     new LocationOwnership(objects).claim(generation.asOwner());
     DataDirectory.lock(home.resolve("data")).release();
     leaseOf("data").renewIfDue(generation);
