@@ -227,7 +227,7 @@ public final class BackupScheduler implements AutoCloseable {
           "The backup is incomplete: hooks and changes since {} may be only in {}. Keep that"
               + " directory, and start the node on it to complete the backup. Cause: {}",
           Objects.requireNonNullElse(recoveryPoint.shown(), "the last backup before this start"),
-          store.directory(),
+          store.directory().toAbsolutePath(),
           e.getCause() instanceof TimeoutException
               ? "it did not finish within " + FINISH_TIMEOUT.toSeconds() + " s"
               : e.getMessage());
