@@ -158,7 +158,7 @@ class SourceRecoveryTest {
         new HttpSinkFactory(
             clock,
             "Highwater/test",
-            source -> source.equals(SOURCE) ? EgressPolicy.PUBLIC_ONLY : EgressPolicy.ANY,
+            source -> SOURCE.equals(source) ? EgressPolicy.PUBLIC_ONLY : EgressPolicy.ANY,
             new TlsBundles(new DefaultSslBundleRegistry(), (_, _) -> false));
     URI url = URI.create(github.serve() + "/deliveries?per_page=100");
     try (github;

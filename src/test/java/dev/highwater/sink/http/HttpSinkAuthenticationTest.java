@@ -1,6 +1,7 @@
 package dev.highwater.sink.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -50,7 +51,7 @@ class HttpSinkAuthenticationTest {
       new HttpSinkFactory(
           InstantSource.system(),
           "Highwater/test",
-          source -> policies.getOrDefault(source.tenant(), EgressPolicy.ANY),
+          source -> policies.getOrDefault(requireNonNull(source).tenant(), EgressPolicy.ANY),
           EmptyTlsBundles.NONE,
           OutboundProxy.NONE,
           InetAddress::getAllByName,

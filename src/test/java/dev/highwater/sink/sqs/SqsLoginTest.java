@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -185,12 +186,12 @@ class SqsLoginTest {
     var configured =
         new EgressPolicySelector() {
           @Override
-          public EgressPolicy policyFor(SourceRef source) {
+          public EgressPolicy policyFor(@Nullable SourceRef source) {
             return policy;
           }
 
           @Override
-          public boolean isOperatorDefined(SourceRef source) {
+          public boolean isOperatorDefined(@Nullable SourceRef source) {
             return true;
           }
         };

@@ -13,6 +13,7 @@ import dev.highwater.sink.egress.EgressPolicy;
 import dev.highwater.sink.egress.EgressPolicySelector;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,12 +136,12 @@ class SqsSinkSettingsTest {
   private static EgressPolicySelector rules(EgressPolicy policy, boolean isOperatorDefined) {
     return new EgressPolicySelector() {
       @Override
-      public EgressPolicy policyFor(SourceRef source) {
+      public EgressPolicy policyFor(@Nullable SourceRef source) {
         return policy;
       }
 
       @Override
-      public boolean isOperatorDefined(SourceRef source) {
+      public boolean isOperatorDefined(@Nullable SourceRef source) {
         return isOperatorDefined;
       }
     };
