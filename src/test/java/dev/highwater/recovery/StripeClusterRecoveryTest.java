@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.FileSystemUtils;
 
 /** Recovery from Stripe on real nodes, in both modes. */
 @Tag("full")
@@ -140,6 +141,9 @@ class StripeClusterRecoveryTest {
       send(node, "evt_lost");
       stripe.add("evt_lost", Duration.ZERO);
 
+      // Only the log has the last hook.
+      node.stop();
+      assertThat(FileSystemUtils.deleteRecursively(backups.resolve("log"))).isTrue();
       node.wipe().start();
       awaitProblem(node, "recover default/pay --since");
       awaitStatus(node, "hooks may have been lost");
