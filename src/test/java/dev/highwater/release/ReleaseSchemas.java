@@ -90,6 +90,9 @@ final class ReleaseSchemas {
       String type = schema.at("/if/properties/type/const").asString("");
       add(use, subject, path + "(" + type + ")", schema.get("then"));
     }
+    if (schema.has("else")) {
+      add(use, subject, path, schema.get("else"));
+    }
     if (schema.has("items")) {
       add(use, subject, path + "[]", schema.get("items"));
     }
