@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -42,6 +43,8 @@ class DestinationsTest {
   private static final String SOURCE =
       "{\"type\": \"none\", \"sinks\": [{\"name\": \"out\", \"destination\": \"app\"%s}]}";
   private static final String OPEN = "tenants: [\"*\"]";
+  private static final String QUICK_PROBES =
+      OPEN + ", retry: {delays: [1h]}, breaker: {failures: 2, wait: 1s, max-wait: 1s}";
 
   @TempDir static Path directory;
 
@@ -122,6 +125,32 @@ class DestinationsTest {
       var service = node.bean(DestinationService.class);
       var app = service.find("app").orElseThrow();
       var _ = paused ? service.pause(app) : service.resume(app);
+    }
+
+    /** No retry is due and nobody asks for a probe. The nodes must have {@link #QUICK_PROBES}. */
+    void assertFindsTheEndOfAnOutage(List<TestNode> nodes) {
+      List<String> tenants = IntStream.range(0, 80).mapToObj(i -> "down" + i).toList();
+      tenants.parallelStream().forEach(this::create);
+      consumer.respondWith("app", 503);
+      List<String> ids = new ArrayList<>();
+      // As in a real outage, the sinks begin to wait at different times, with probes in between.
+      for (List<String> wave : tenants.stream().gather(Gatherers.windowFixed(10)).toList()) {
+        for (TestNode node : nodes) {
+          wave.forEach(tenant -> ids.add(send(node, tenant)));
+          await().until(() -> failing(node, wave) == wave.size());
+        }
+        int attempts = consumer.attempts().size();
+        await().until(() -> consumer.attempts().size() >= attempts + nodes.size());
+      }
+
+      consumer.respondWith("app", 204);
+
+      consumer.awaitDeliveries(ids);
+      await().until(() -> nodes.stream().allMatch(node -> failing(node, tenants) == 0));
+    }
+
+    private static long failing(TestNode node, List<String> tenants) {
+      return tenants.stream().filter(tenant -> sink(node, tenant).isFailing()).count();
     }
 
     /** A later hook of another sink has been through dispatch, and this one has not. */
@@ -290,6 +319,13 @@ class DestinationsTest {
       reload(a, app("tenants: []") + source.formatted("destination: app"));
 
       assertThat(consumer.awaitDelivery(id).path()).isEqualTo("app");
+    }
+
+    @Test
+    void manyTenantsResumeByThemselvesAfterAnOutage() throws IOException {
+      reload(a, app(QUICK_PROBES));
+
+      assertFindsTheEndOfAnOutage(List.of(a));
     }
 
     @Test
@@ -468,6 +504,13 @@ class DestinationsTest {
       return tenants.stream()
           .flatMap(tenant -> List.of(send(a, tenant), send(b, tenant)).stream())
           .toList();
+    }
+
+    @Test
+    void manyTenantsResumeByThemselvesAfterAnOutage() throws IOException {
+      reloadBoth(app(QUICK_PROBES));
+
+      assertFindsTheEndOfAnOutage(List.of(a, b));
     }
 
     @Test

@@ -71,11 +71,8 @@ public final class SharedOutage {
     }
   }
 
-  /** Whether a sink whose deliveries wait may probe now. If not, it keeps its place by asking. */
+  /** Whether a sink may probe the destination, which is down. It keeps its place by asking. */
   public boolean hasTurn(int sinkId, boolean hasUntriedHook, long now) {
-    if (!isDown) {
-      return true;
-    }
     line.put(sinkId, now);
     if (hasUntriedHook) {
       untried.put(sinkId, now);

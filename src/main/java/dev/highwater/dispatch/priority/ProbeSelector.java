@@ -91,14 +91,14 @@ final class ProbeSelector {
       newHooks.scan(lane, 0, now);
     }
     DestinationLaneQueue shared = lane.destination();
-    SharedOutage outage = needsTurn && shared != null ? shared.outage() : null;
-    boolean hasUntried = !lane.rows().ready(AttemptReason.NEW).isEmpty();
-    boolean isNext = outage == null || outage.hasTurn(lane.id(), hasUntried, now);
-    if (!isNext || (needsTurn && !acquireTurn(lane, sink, now))) {
-      if (isNext && outage != null) {
-        // A peer probes for this sink, which must not block the line meanwhile.
-        outage.endTurn(lane.id(), false, now);
-      }
+    SharedOutage outage =
+        needsTurn && shared != null && shared.outage().isDown() ? shared.outage() : null;
+    // A cluster's turns are by sink, so they cannot space the probes of a whole destination.
+    boolean mayProbe =
+        outage == null
+            ? !needsTurn || acquireTurn(lane, sink, now)
+            : outage.hasTurn(lane.id(), !lane.rows().ready(AttemptReason.NEW).isEmpty(), now);
+    if (!mayProbe) {
       retryAfter(plan, TURN_POLL, now);
       return false;
     }
