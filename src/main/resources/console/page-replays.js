@@ -94,15 +94,14 @@ async function askForReplay() {
 }
 
 /** A job without a selection always has a range, by default from 1970 to its start. */
-function scopeText({ kind, tenant, source, sinks, since, until }) {
-  const range = { since: new Date(since).getUTCFullYear() > 1970 && since, until };
-  return selectionText({ tenant, source, sink: sinks.join(' and '), ...range }, kind === 'dead-letters' ? 'dead-lettered' : 'received');
+function scopeOf({ tenant, source, sinks, since, until }) {
+  return { tenant, source, sink: sinks.join(' and '), since: new Date(since).getUTCFullYear() > 1970 && since, until };
 }
 
 function titleOf(job) {
   const { action = 'replay', kind, selection } = job;
   const title = action === 'replay' ? `Replay ${kinds[kind] ?? 'hooks'}` : (actions[action]?.title ?? action);
-  return `${title} of ${selection ? selectionText(selection) : scopeText(job)}`;
+  return `${title} of ${selectionText(selection ?? scopeOf(job), kind === 'dead-letters' ? 'dead-lettered' : 'received')}`;
 }
 
 /** The node calls a job that sends done once it has queued everything. */

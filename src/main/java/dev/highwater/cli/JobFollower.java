@@ -166,7 +166,9 @@ record JobFollower(OperatorApiClient node, CommandOutput out, boolean awaitsDeli
     long perSecond = Math.max(1, job.path("rate").asLong());
     String time = DurationFormatter.format(Duration.ofSeconds(left / perSecond + 1));
     // These count the hooks to look at, of which some may be of other sources or times.
-    boolean isBound = List.of("stored", "archived").contains(job.path("kind").asString(""));
+    boolean isBound =
+        job.hasNonNull("selection")
+            || List.of("stored", "archived").contains(job.path("kind").asString(""));
     return outcomes + (isBound ? "at most " : "") + left + " remaining, about " + time;
   }
 

@@ -156,10 +156,15 @@ class ConsoleBulkActionsTest extends SharedTabFixture {
         {"kind":"%s","source":"ranged","since":"2019-06-15T12:00:00Z","until":"2020-06-15T12:00:00Z"}""";
     api.call("POST", "/api/v1/replays", job.formatted("quarantine")).is(201);
     api.call("POST", "/api/v1/replays", job.formatted("dead-letters")).is(201);
+    String filtered =
+        """
+        {"kind":"dead-letters","selection":{"source":"ranged","event-type":"push","since":"2019-06-15T12:00:00Z"}}""";
+    api.call("POST", "/api/v1/replays", filtered).is(201);
 
     browser.go("replays", "dead letters of ranged, sink app, dead-lettered from Jun");
 
     assertThat(browser.text())
+        .contains("type push, dead-lettered from Jun")
         .containsPattern("requests of ranged, received from Jun 1., 2019, .*until Jun 1., 2020");
   }
 

@@ -370,11 +370,9 @@ public abstract class SelectionConformance extends OperatorConformance {
                 .path("due")
                 .asInt())
         .isZero();
-    assertThat(
-            awaitReplay(a, OperatorCalls.startReplay(a, request.formatted("since")), "done")
-                .path("delivered")
-                .asInt())
-        .isOne();
+    JsonNode job = awaitReplay(a, OperatorCalls.startReplay(a, request.formatted("since")), "done");
+    assertThat(job.path("delivered").asInt()).isOne();
+    assertThat(job.path("kind").asString()).isEqualTo("dead-letters");
   }
 
   @Test

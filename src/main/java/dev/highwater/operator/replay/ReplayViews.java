@@ -104,13 +104,15 @@ final class ReplayViews {
       ReplayJob job = view.job();
       ClockHistory range = job.kind() == ReplayJob.Kind.DEAD_LETTERS ? history : ClockHistory.NONE;
       JobSearch search = job.choice().search();
+      StoredSearch stored = search == null ? null : StoredSearch.of(search);
       boolean erases = job.action() == ReplayJob.Action.ERASE;
       return new JobView(
           job.id().toString(),
           job.key().isEmpty() ? null : job.key(),
           job.action(),
-          search == null ? null : StoredSearch.of(search).selection(),
-          job.kind(),
+          stored == null ? null : stored.selection(),
+          // Such a job scans stored hooks, but its period is that of their failures.
+          stored != null && stored.byFailure() ? ReplayJob.Kind.DEAD_LETTERS : job.kind(),
           job.source().tenant(),
           job.source().name(),
           job.sinks(),
