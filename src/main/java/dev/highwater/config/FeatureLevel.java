@@ -16,8 +16,8 @@ public enum FeatureLevel {
   COMPUTED_KEYS(3),
 
   /**
-   * The source types that hand over their secret, renewal at pull sinks, closed usual URLs, and
-   * jobs with a selection.
+   * Release 2.0.0: the source types that hand over their secret, renewal at pull sinks, closed
+   * usual URLs, jobs with a selection, and destinations.
    */
   SAFE_DEFAULTS(4);
 
